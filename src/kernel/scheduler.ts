@@ -65,10 +65,8 @@ export class Scheduler {
 
   /** Fires `event` at `time`. It must not be posted already; once it has fired it can be posted again. */
   post(time: Time, event: Event): void {
-    assert(
-      Number.isSafeInteger(time) && time >= this.#now,
-      () => `event at ${time}, now ${this.#now}: not a whole time from now on`,
-    );
+    // Without a function for the message, whose variables V8 would allocate for each event.
+    if (!(Number.isSafeInteger(time) && time >= this.#now)) this.#refuse(time);
     assert(!event.isPosted, "an event that waits for its time is posted again");
     this.#queue.push(time, event);
   }
@@ -104,9 +102,13 @@ export class Scheduler {
   }
 
   #moveTo(time: Time): void {
-    assert(time > this.#now, () => `time went back from ${this.#now} to ${time}`);
+    assert(time > this.#now, "time went back");
     this.#now = time;
     this.#atThisMoment = 0;
+  }
+
+  #refuse(time: Time): never {
+    throw new InvariantError(`event at ${time}, now ${this.#now}: not a whole time from now on`);
   }
 
   #standStill(): never {

@@ -61,7 +61,7 @@ export class ActivityJob extends Activity implements Job, Alarmed {
   wake(): void {
     const delay = this.host.wakeDelay();
     if (delay === 0) this.submit();
-    else this.host.scheduler.schedule(delay, () => this.submit());
+    else this.host.scheduler.schedule(delay, this.submit.bind(this));
   }
 
   /** Runs as soon as the processor is free, on the thread that calls this. */

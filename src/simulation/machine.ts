@@ -109,7 +109,7 @@ export class Machine {
   listen(): Host {
     const { scheduler, trace } = this.#owner;
     const host = this.#owner.launch(this);
-    host.slowness = this.#slowness;
+    host.slowness = this.#slowness();
     host.clock = this.#clock;
     this.host = host;
     if (this.isMember) this.silentSince = null;
@@ -137,24 +137,24 @@ export class Machine {
     }
   }
 
-  get #state(): ProcessState {
+  #state(): ProcessState {
     const { down, suspended, paused } = this.#holds;
     return down > 0 ? "down" : suspended > 0 ? "suspended" : paused > 0 ? "paused" : "running";
   }
 
-  get #slowness(): number {
+  #slowness(): number {
     return this.#slowdowns.reduce((product, { factor }) => product * factor, 1);
   }
 
   #setSlowdowns(slowdowns: readonly { readonly factor: number }[]): void {
     this.#slowdowns = slowdowns;
-    if (this.host !== null) this.host.slowness = this.#slowness;
+    if (this.host !== null) this.host.slowness = this.#slowness();
   }
 
   #count(state: Exclude<ProcessState, "running">, change: 1 | -1, graceful: boolean): void {
-    const before = this.#state;
+    const before = this.#state();
     this.#holds[state] += change;
-    const after = this.#state;
+    const after = this.#state();
     if (after === "down") {
       // Also when it was down before: a node that has not started yet may be listening.
       if (change > 0) this.#end(graceful);

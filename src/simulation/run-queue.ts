@@ -18,27 +18,42 @@ export interface RunQueue {
 
 /** First come, first served. */
 export class ArrivalOrder implements RunQueue {
-  readonly #jobs = new LinkedQueue<Job>();
-  readonly #started = new LinkedQueue<Job>();
+  // One list, linked through the jobs, with those that were started at its front.
+  #first: Job | null = null;
+  #lastStarted: Job | null = null;
+  #last: Job | null = null;
 
   push(job: Job): void {
-    this.#jobs.push(job);
+    if (this.#last === null) this.#first = job;
+    else this.#last.next = job;
+    this.#last = job;
   }
 
   pushTimed(job: Job): void {
-    this.#jobs.push(job);
+    this.push(job);
   }
 
   pushMessage(job: Job): void {
-    this.#jobs.push(job);
+    this.push(job);
   }
 
   pushStarted(job: Job): void {
-    this.#started.push(job);
+    const before = this.#lastStarted;
+    job.next = before === null ? this.#first : before.next;
+    if (before === null) this.#first = job;
+    else before.next = job;
+    if (job.next === null) this.#last = job;
+    this.#lastStarted = job;
   }
 
   shift(): Job | null {
-    return this.#started.shift() ?? this.#jobs.shift();
+    const job = this.#first;
+    if (job === null) return null;
+    this.#first = job.next;
+    if (job === this.#last) this.#last = null;
+    if (job === this.#lastStarted) this.#lastStarted = null;
+    job.next = null;
+    return job;
   }
 }
 

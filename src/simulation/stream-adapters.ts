@@ -33,45 +33,66 @@ type Message = Request | Response;
 
 /** A message all its way: a job for the processor that sends it, a packet, and a job for the processor that receives it; never two of them at once. */
 class MessageJob extends MessagePacket implements Job {
-  /** At whose end it is; on its way, that of the sender. */
-  adapter: StreamAdapter;
-  cost: Duration;
   next: Job | null = null;
+  cost: Duration = 0;
+  /** How many the message has, so that its arrival need not look at it. */
+  infos = 0;
+  /** At whose end it is; on its way, that of the sender. Null while it is free, so that using it then throws. */
+  #adapter: StreamAdapter | null = null;
+  #host: StreamHost | null = null;
   #hasArrived = false;
 
-  constructor(
-    adapter: StreamAdapter,
-    cost: Duration,
-    message: { payload: unknown; bytes: number; compressed: number },
-  ) {
-    super(message.payload, message.bytes, message.compressed);
-    this.adapter = adapter;
-    this.cost = cost;
-  }
-
   get host(): StreamHost {
-    return this.adapter.host;
+    return notNull(this.#host);
   }
 
   /** The reader of its end, or the writer. */
   get strand(): object | null {
-    return this.#hasArrived ? this.adapter : this.adapter.stream;
+    return this.#hasArrived ? this.#adapter : notNull(this.#adapter).stream;
   }
 
-  arriveAt(adapter: StreamAdapter, cost: Duration): void {
-    this.adapter = adapter;
-    this.cost = cost;
-    this.#hasArrived = true;
+  /** Becomes a job of the host at that end. */
+  moveTo(adapter: StreamAdapter, hasArrived: boolean): void {
+    const { host } = adapter;
+    this.#adapter = adapter;
+    this.#host = host;
+    this.#hasArrived = hasArrived;
+    this.cost = host.processing.message + host.processing.info * this.infos;
   }
 
   run(): void {
+    const adapter = notNull(this.#adapter);
+    const message = this.message as Message;
     const { trace, scheduler, slowness } = this.host;
-    if (trace.followsMessages) {
-      trace.messageReached(scheduler.now - Math.round(this.cost * slowness), this.message as Message, "begun");
+    if (trace.followsMessages) trace.messageReached(scheduler.now - Math.round(this.cost * slowness), message, "begun");
+    if (this.#hasArrived) {
+      this.#free();
+      adapter.processed(message);
+    } else {
+      adapter.leave(this);
     }
-    if (this.#hasArrived) this.adapter.processed(this.message as Message);
-    else this.adapter.leave(this);
   }
+
+  #free(): void {
+    this.unload();
+    this.#adapter = null;
+    this.#host = null;
+    this.next = freeJobs;
+    freeJobs = this;
+  }
+}
+
+/**
+ * Jobs whose messages have been processed, linked by `next`. Most answers take the job of the message that they answer, which is still in the cache. Those of
+ * messages that never arrive are left to the garbage collector.
+ */
+let freeJobs: MessageJob | null = null;
+
+function takeJob(): MessageJob {
+  const job = freeJobs ?? new MessageJob();
+  freeJobs = job.next as MessageJob | null;
+  job.next = null;
+  return job;
 }
 
 abstract class StreamAdapter implements StreamHandler, SimulatedSink {
@@ -100,20 +121,23 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   abstract opened(): void;
   abstract received(payload: unknown, packet: MessagePacket): void;
   abstract closed(reason: string | null): void;
+  protected abstract encode(codec: Codec, message: Message): Uint8Array;
   protected abstract deliver(message: Message): void;
 
-  protected transmit(message: Message, encode: (codec: Codec) => Uint8Array): void {
+  send(message: Message): void {
     const { host } = this;
     const { codec, compressedLength } = host;
     const stream = notNull(this.stream);
     const { length } = message;
-    const payload = codec === null ? message : encoded(message, encode(codec));
+    const payload = codec === null ? message : encoded(message, this.encode(codec, message));
     host.trace.messageSent(host.scheduler.now, host.id, message, stream.peerHost, stream);
     // Compressed now, since high-water stamps can be read only until the next one changes.
     const compressed = compressedLength === null ? length : compressedLength(payload);
-    host.processor.submitNext(
-      new MessageJob(this, processingCost(host, message), { payload, bytes: length, compressed }),
-    );
+    const job = takeJob();
+    job.load(payload, length, compressed);
+    job.infos = message.delta.length;
+    job.moveTo(this, false);
+    host.processor.submitNext(job);
   }
 
   /** The processor has sent a message. */
@@ -126,16 +150,19 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     } else if (stream.writable) {
       stream.sendPacket(job);
     } else {
-      const held = [job];
-      this.#held = held;
-      stream.whenWritable(() => this.#drain(stream, held));
+      this.#hold(stream, [job]);
     }
+  }
+
+  #hold(stream: StreamEnd, held: MessageJob[]): void {
+    this.#held = held;
+    stream.whenWritable(() => this.#drain(stream, held));
   }
 
   #drain(stream: StreamEnd, held: MessageJob[]): void {
     while (held.length > 0 && stream.writable) stream.sendPacket(present(held.shift()));
     if (held.length > 0) {
-      stream.whenWritable(() => this.#drain(stream, held));
+      this.#hold(stream, held);
       return;
     }
     this.#held = null;
@@ -153,7 +180,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   protected takeIn(job: MessageJob): void {
     const { trace, scheduler } = this.host;
     if (trace.followsMessages) trace.messageReached(scheduler.now, job.message as Message, "read");
-    job.arriveAt(this, processingCost(this.host, job.message as Message));
+    job.moveTo(this, true);
     this.host.processor.submitMessage(job, this);
   }
 
@@ -183,8 +210,8 @@ export class ClientStreamAdapter extends StreamAdapter implements ClientStream {
     this.stream = target === null ? null : from.dial(target, this);
   }
 
-  send(message: Request): void {
-    this.transmit(message, (codec) => codec.encodeRequest(message));
+  protected override encode(codec: Codec, message: Message): Uint8Array {
+    return codec.encodeRequest(message as Request);
   }
 
   close(): void {
@@ -224,8 +251,8 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
     host.setUp(() => {});
   }
 
-  send(message: Response): void {
-    this.transmit(message, (codec) => codec.encodeResponse(message));
+  protected override encode(codec: Codec, message: Message): Uint8Array {
+    return codec.encodeResponse(message as Response);
   }
 
   close(reason: string | null): void {
@@ -264,11 +291,6 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
   protected override deliver(message: Message): void {
     this.#core.received(message as Request);
   }
-}
-
-/** What the processor spends on a message, sent or received. */
-function processingCost({ processing }: StreamHost, message: Message): Duration {
-  return processing.message + processing.info * message.delta.length;
 }
 
 interface Encoded {

@@ -1,8 +1,10 @@
 import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
+import { present } from "../../kernel/assert.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { fullSegment } from "./overhead.ts";
 import { MessagePacket, type Packet } from "./packet.ts";
+import { TimedBytes } from "./timed-bytes.ts";
 
 /** Ten segments (RFC 6928). */
 const initialWindow = 10 * fullSegment;
@@ -23,12 +25,6 @@ export interface WindowedLink {
   /** So many bytes of the packet leave ahead of the rest. */
   launchPart(packet: Packet, bytes: number): void;
   drop(packet: Packet): void;
-}
-
-/** Bytes whose acknowledgement reaches the sender at that time. */
-interface Acknowledgement {
-  readonly time: Time;
-  readonly bytes: number;
 }
 
 /**
@@ -53,7 +49,7 @@ export class CongestionWindow implements Alarmed {
   #acknowledged = 0;
   #lastDeparture: Time = 0;
   /** On their way back, in order. */
-  readonly #acknowledgements: Acknowledgement[] = [];
+  readonly #acknowledgements = new TimedBytes();
   /** The first may have left in part. */
   readonly #waiting: Packet[] = [];
   /** The largest number of bytes in flight, until all that had left by then is acknowledged. */
@@ -71,8 +67,8 @@ export class CongestionWindow implements Alarmed {
 
   send(packet: Packet): void {
     this.#readAcknowledgements();
-    if (this.#inFlight === 0) this.#restartAfterPause();
-    if (this.#waiting.length === 0 && packet.bytes <= this.#room) {
+    if (this.#inFlight() === 0) this.#restartAfterPause();
+    if (this.#waiting.length === 0 && packet.bytes <= this.#room()) {
       this.#count(packet.bytes);
       this.#link.launch(packet);
       return;
@@ -86,7 +82,7 @@ export class CongestionWindow implements Alarmed {
   /** These bytes have arrived; the sender learns that at `time`. */
   arrived(bytes: number, time: Time): void {
     if (bytes === 0) return;
-    this.#acknowledgements.push({ time, bytes });
+    this.#acknowledgements.push(time, bytes);
     this.#wakeUpInTime();
   }
 
@@ -115,12 +111,12 @@ export class CongestionWindow implements Alarmed {
     for (const packet of this.#waiting.splice(0)) this.#link.drop(packet);
   }
 
-  get #inFlight(): number {
+  #inFlight(): number {
     return this.#sent - this.#acknowledged;
   }
 
-  get #room(): number {
-    return this.#size - this.#inFlight;
+  #room(): number {
+    return this.#size - this.#inFlight();
   }
 
   /** Once for all that is in flight when a loss is noticed (RFC 6582). */
@@ -135,18 +131,17 @@ export class CongestionWindow implements Alarmed {
   #count(bytes: number): void {
     this.#sent += bytes;
     this.#lastDeparture = this.#scheduler.now;
-    if (this.#acknowledged < this.#peakEnd && this.#inFlight <= this.#peak) return;
-    this.#peak = this.#inFlight;
+    if (this.#acknowledged < this.#peakEnd && this.#inFlight() <= this.#peak) return;
+    this.#peak = this.#inFlight();
     this.#peakEnd = this.#sent;
   }
 
   #readAcknowledgements(): void {
     const { now } = this.#scheduler;
-    const waiting = this.#acknowledgements;
-    for (let [next] = waiting; next !== undefined && next.time <= now; [next] = waiting) {
-      waiting.shift();
-      this.#acknowledged += next.bytes;
-      this.#grow(next.bytes);
+    while (this.#acknowledgements.nextTime <= now) {
+      const bytes = this.#acknowledgements.shift();
+      this.#acknowledged += bytes;
+      this.#grow(bytes);
     }
   }
 
@@ -171,8 +166,9 @@ export class CongestionWindow implements Alarmed {
 
   #sendWaiting(): void {
     const released: MessagePacket[] = [];
-    for (let [packet] = this.#waiting; packet !== undefined; [packet] = this.#waiting) {
-      const room = this.#room;
+    while (this.#waiting.length > 0) {
+      const packet = present(this.#waiting[0]);
+      const room = this.#room();
       if (packet.bytes > Math.min(room, acknowledgedTogether)) {
         const bytes = Math.min(Math.floor(room / fullSegment) * fullSegment, acknowledgedTogether);
         if (bytes <= 0) break;
@@ -194,9 +190,9 @@ export class CongestionWindow implements Alarmed {
 
   /** When the next acknowledgement comes, something may leave. */
   #wakeUpInTime(): void {
-    const [next] = this.#acknowledgements;
-    if (next === undefined || this.#waiting.length === 0) return;
+    if (this.#waiting.length === 0 || this.#acknowledgements.isEmpty) return;
     this.#alarm ??= new Alarm(this);
-    if (!this.#alarm.isPosted) this.#scheduler.post(Math.max(next.time, this.#scheduler.now), this.#alarm);
+    if (!this.#alarm.isPosted)
+      this.#scheduler.post(Math.max(this.#acknowledgements.nextTime, this.#scheduler.now), this.#alarm);
   }
 }

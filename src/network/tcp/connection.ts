@@ -81,10 +81,6 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
   }
 
-  now(): Time {
-    return this.#network.scheduler.now;
-  }
-
   get writeQuota(): number {
     return this.#network.writeQuota;
   }

@@ -1,6 +1,9 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
+
 import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
 import { assert, notNull } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
+import { Slabs } from "../../kernel/slabs.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Endpoint, HostedConnection, Socket } from "../fabric/endpoint.ts";
 import type { Path } from "../fabric/path.ts";
@@ -15,6 +18,19 @@ import type { Transport } from "./transport.ts";
 
 /** How long an acknowledgement waits for a packet to travel with (RFC 1122 4.2.3.2; Linux's minimum). */
 const acknowledgementDelay: Duration = 40 * millisecond;
+
+/**
+ * The times that change with each packet are a record:
+ *
+ *     | offset | type | meaning                                             | unit |
+ *     | 0      | f64  | when the packet arrives that the sender sent last   | ns   |
+ *     | 1      | f64  | when the sender last received anything              | ns   |
+ *     | 2      | f64  | when the sender last received a packet with payload | ns   |
+ */
+const slabs = new Slabs<Float64Array>(Float64Array);
+const lastArrivalAt = 0;
+const lastReceivedAt = 1;
+const lastPayloadAt = 2;
 
 /** The connection as its two directions see it. */
 export interface WholeConnection extends HostedConnection {
@@ -42,8 +58,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   isAlive = true;
   /** When the connection came to be for the sender. */
   establishedAt: Time;
-  /** When the sender last received anything from the other side. */
-  lastReceived: Time;
+  readonly #at = slabs.take(3);
+  readonly #times = slabs.current;
   readonly #network: Transport;
   readonly #fromId: number;
   /** Do packets wait in the queue of the sender's host, and in that of the receiver's? */
@@ -63,15 +79,12 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   readonly #window: CongestionWindow | null;
   /** Draws which segments arrive twice; null where none ever does. */
   readonly #duplicates: Random | null;
-  #lastArrival: Time = 0;
   /** How many packets the receiver's queue is taking in. */
   #waiting = 0;
   /** Null while packets get through. */
   #backlog: Backlog | null = null;
   #silenceAlarm: Alarm | null = null;
   // Acknowledgements of what the sender received from the other side:
-  /** When the last packet with a payload arrived. */
-  #lastPayload: Time = Number.NEGATIVE_INFINITY;
   #ackPending = false;
   /** The sender tends to answer at once, so that its acknowledgements wait for the answer. */
   #answersQuickly = false;
@@ -83,7 +96,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.from = from;
     this.to = to;
     this.establishedAt = network.scheduler.now;
-    this.lastReceived = network.scheduler.now;
+    this.#times[this.#at + lastReceivedAt] = network.scheduler.now;
+    this.#times[this.#at + lastPayloadAt] = Number.NEGATIVE_INFINITY;
     this.#network = network;
     this.#fromId = from.id;
     this.#queuesUp = from !== to && !from.up.isUnlimited;
@@ -97,6 +111,15 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
       : null;
     this.#window = network.hasCongestionWindow(from, to) ? new CongestionWindow(network.scheduler, this) : null;
     this.#duplicates = this.#path?.mayHave("duplication") ? network.stream("duplicate", from, to) : null;
+  }
+
+  now(): Time {
+    return this.#network.scheduler.now;
+  }
+
+  /** When the sender last received anything from the other side. */
+  get lastReceived(): Time {
+    return this.#times[this.#at + lastReceivedAt]!;
   }
 
   get isUp(): boolean {
@@ -185,8 +208,9 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   /** A packet that is faster than the one before it waits for it, since TCP delivers in order. */
   #drawArrival(departure: Time): Time {
     const arrival = departure + this.#network.latency(this.from, this.to, this.#random);
-    this.#lastArrival = Math.max(this.#lastArrival, arrival);
-    return this.#lastArrival;
+    const inOrder = Math.max(this.#times[this.#at + lastArrivalAt]!, arrival);
+    this.#times[this.#at + lastArrivalAt] = inOrder;
+    return inOrder;
   }
 
   #currentPath(path: Path): Path {
@@ -321,7 +345,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   handOver(packet: Packet): void {
     const { reverse } = this;
     if (this.to.isPaused) {
-      this.to.whenResumed(() => this.handOver(packet));
+      this.to.whenResumed(this.handOver.bind(this, packet));
       return;
     }
     if (reverse.isAlive && packet.hasPayload) {
@@ -338,11 +362,11 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   deliver(packet: Packet): void {
     if (this.to.isPaused) {
-      this.to.whenResumed(() => this.deliver(packet));
+      this.to.whenResumed(this.deliver.bind(this, packet));
       return;
     }
     if (this.reverse.isAlive) {
-      this.reverse.lastReceived = this.#network.scheduler.now;
+      this.reverse.#times[this.reverse.#at + lastReceivedAt] = this.#network.scheduler.now;
       if (packet instanceof MessagePacket) this.#deliverMessage(packet);
       else if (packet instanceof ControlPacket) packet.onArrival?.();
       return;
@@ -400,10 +424,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   // What others may watch
 
-  #reach(waypoint: Waypoint, packet: Packet, time = this.#network.scheduler.now): void {
+  #reach(waypoint: Waypoint, packet: Packet, time?: Time): void {
     const { observer } = this.#network;
     if (observer === null || observer.messageReached === null) return;
-    if (packet instanceof MessagePacket) observer.messageReached(time, packet.message, waypoint);
+    if (packet instanceof MessagePacket) observer.messageReached(time ?? this.now(), packet.message, waypoint);
   }
 
   // Bytes and acknowledgements
@@ -432,8 +456,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.#showPacket({ type: "again" }, bytes);
   }
 
-  #showPacket(content: PacketContent, bytes: number, time = this.#network.scheduler.now): void {
-    if (bytes > 0) this.#network.observer?.packets?.packetSent(time, this, content, bytes);
+  #showPacket(content: PacketContent, bytes: number): void {
+    if (bytes > 0) this.#network.observer?.packets?.packetSent(this.now(), this, content, bytes);
   }
 
   #countControl({ cost, component, isReset }: ControlPacket): void {
@@ -461,7 +485,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (this.#network.overhead.acknowledgement === 0) return;
     this.settle();
     const { now } = this.#network.scheduler;
-    this.#lastPayload = now;
+    this.#times[this.#at + lastPayloadAt] = now;
     let rest = bytes;
     for (; rest >= 2 * fullSegment; rest -= 2 * fullSegment) this.#acknowledgeAt(now);
     if (rest === 0) return;
@@ -474,13 +498,17 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (this.#network.overhead.acknowledgement === 0) return;
     this.settle();
     this.#ackPending = false;
-    if (!this.#answersQuickly && this.#network.scheduler.now - this.#lastPayload < acknowledgementDelay)
+    if (
+      !this.#answersQuickly &&
+      this.#network.scheduler.now - this.#times[this.#at + lastPayloadAt]! < acknowledgementDelay
+    )
       this.#answersQuickly = true;
   }
 
   get unreportedAcknowledgement(): Time | null {
-    const due = this.#lastPayload + acknowledgementDelay;
-    return this.#ackPending && due <= this.#network.scheduler.now ? due : null;
+    if (!this.#ackPending) return null;
+    const due = this.#times[this.#at + lastPayloadAt]! + acknowledgementDelay;
+    return due <= this.#network.scheduler.now ? due : null;
   }
 
   /** Counts the acknowledgement that has left by now, if one has. There was no answer in time: the next one will not wait (tcp_delack_timer_handler). */
@@ -502,6 +530,6 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.#ackPending = false;
     if (overhead.acknowledgement === 0) return;
     observer?.transportSent(time, this.#fromId, "acknowledgements", overhead.acknowledgement);
-    this.#showPacket({ type: "acknowledgement" }, overhead.acknowledgement, time);
+    observer?.packets?.packetSent(time, this, { type: "acknowledgement" }, overhead.acknowledgement);
   }
 }

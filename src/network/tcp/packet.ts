@@ -60,10 +60,10 @@ export abstract class Packet extends Event {
  * one object serves a message from the first to the last.
  */
 export class MessagePacket extends Packet implements MessageParts {
-  readonly messageBytes: number;
+  messageBytes = 0;
   /** Bytes after compression. */
-  readonly compressedBytes: number;
-  message: unknown;
+  compressedBytes = 0;
+  message: unknown = null;
   number = 0;
   framing = 0;
   tls = 0;
@@ -72,13 +72,25 @@ export class MessagePacket extends Packet implements MessageParts {
   opening = 0;
   // Known once it is sent.
   #carrier: Carrier | null = null;
+  #sender: MessageEnd | null = null;
   #receiver: MessageEnd | null = null;
 
-  constructor(message: unknown, bytes: number, compressedBytes: number) {
-    super();
+  /** Takes a message that has not been sent. The packet must be new, or have been received. */
+  load(message: unknown, bytes: number, compressedBytes: number): void {
+    this.attempts = 0;
+    this.isRest = false;
+    this.path = null;
     this.message = message;
     this.messageBytes = bytes;
     this.compressedBytes = compressedBytes;
+  }
+
+  /** Lets go of the message and its stream. If it arrives after this, that throws. */
+  unload(): void {
+    this.message = null;
+    this.#carrier = null;
+    this.#sender = null;
+    this.#receiver = null;
   }
 
   /** It is message `number` of that end. */
@@ -90,6 +102,7 @@ export class MessagePacket extends Packet implements MessageParts {
     const tls = overhead.tls(plain);
     const headers = overhead.headers(plain + tls);
     this.#carrier = sender.carrier;
+    this.#sender = sender;
     this.#receiver = sender.peer;
     this.number = number;
     this.framing = framing;
@@ -105,7 +118,7 @@ export class MessagePacket extends Packet implements MessageParts {
   }
 
   get sender(): MessageEnd {
-    return notNull(this.#receiver).peer;
+    return notNull(this.#sender);
   }
 
   get receiver(): MessageEnd {

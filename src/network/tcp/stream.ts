@@ -1,6 +1,7 @@
-import { assert, notNull } from "../../kernel/assert.ts";
+import { assert, InvariantError, notNull } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { type Carrier, type MessageEnd, MessagePacket } from "./packet.ts";
+import { TimedBytes } from "./timed-bytes.ts";
 
 /** 0: the side that dialled; 1: the side that was dialled. */
 export type Side = 0 | 1;
@@ -32,6 +33,7 @@ export interface StreamCarrier extends Carrier {
   readonly to: Process;
   /** Does the sending side still take the connection for alive? */
   readonly isAlive: boolean;
+  now(): Time;
   sendMessage(packet: MessagePacket, end: MessageEnd, number: number): void;
 }
 
@@ -39,7 +41,6 @@ export interface StreamCarrier extends Carrier {
 export interface StreamConnection {
   /** Bytes that an end may have accepted and not put on the wire. */
   readonly writeQuota: number;
-  now(): Time;
   from(side: Side): StreamCarrier;
   /** Tells the other end that this one has closed. */
   sendEnd(end: StreamEnd, reason: string | null): void;
@@ -71,12 +72,6 @@ export class Stream {
   }
 }
 
-/** How many bytes will have left by then. */
-interface Departure {
-  readonly time: Time;
-  readonly bytes: number;
-}
-
 /** One end of a bidirectional stream. */
 export class StreamEnd implements MessageEnd {
   readonly side: Side;
@@ -95,8 +90,8 @@ export class StreamEnd implements MessageEnd {
   #unsent = 0;
   #nextDeparture: Time = 0;
   #nextBytes = 0;
-  /** What follows the next departure, in order; null while nothing does. */
-  #laterDepartures: Departure[] | null = null;
+  /** What follows the next departure, in order; null until something does. */
+  #laterDepartures: TimedBytes | null = null;
   #stalled = 0;
   #whenWritable: (() => void) | null = null;
 
@@ -121,7 +116,9 @@ export class StreamEnd implements MessageEnd {
 
   /** Sends a message of `bytes` bytes, which is immutable from here on. No effect on a closed end. */
   send(message: unknown, bytes: number, compressedBytes = bytes): void {
-    this.sendPacket(new MessagePacket(message, bytes, compressedBytes));
+    const packet = new MessagePacket();
+    packet.load(message, bytes, compressedBytes);
+    this.sendPacket(packet);
   }
 
   /** The same for a message that is a packet already. */
@@ -162,7 +159,8 @@ export class StreamEnd implements MessageEnd {
       if (this.handler === null) return false;
     }
     const number = ++this.#received;
-    assert(packet.number === number, () => `message ${packet.number} of a stream arrived where ${number} was due`);
+    if (packet.number !== number)
+      throw new InvariantError(`message ${packet.number} of a stream arrived where ${number} was due`);
     this.handler.received(packet.message, packet);
     return true;
   }
@@ -177,8 +175,8 @@ export class StreamEnd implements MessageEnd {
       this.#nextDeparture = time;
       this.#nextBytes = bytes;
     } else {
-      this.#laterDepartures ??= [];
-      this.#laterDepartures.push({ time, bytes });
+      this.#laterDepartures ??= new TimedBytes();
+      this.#laterDepartures.push(time, bytes);
     }
     this.#unsent += bytes;
   }
@@ -205,20 +203,19 @@ export class StreamEnd implements MessageEnd {
       callback();
     } else if (this.#unsent > 0) {
       const { connection } = this.stream;
-      connection.checkAfter(this.#nextDeparture - connection.now(), this);
+      connection.checkAfter(this.#nextDeparture - this.carrier.now(), this);
     }
   }
 
   #forgetDeparted(): void {
-    const now = this.stream.connection.now();
+    const now = this.carrier.now();
     while (this.#nextDeparture <= now) {
       this.#unsent -= this.#nextBytes;
-      const next = this.#laterDepartures?.shift();
-      if (next === undefined) break;
-      this.#nextDeparture = next.time;
-      this.#nextBytes = next.bytes;
+      const later = this.#laterDepartures;
+      if (later === null || later.isEmpty) break;
+      this.#nextDeparture = later.nextTime;
+      this.#nextBytes = later.shift();
     }
-    if (this.#laterDepartures?.length === 0) this.#laterDepartures = null;
   }
 
   #settle(): void {

@@ -93,7 +93,7 @@ export class Stores {
     for (let changes = 0; changes < needed; changes++) wait += storeChangeInterval * exponential(this.#random);
     const { version } = store;
     this.#publishers.scheduler.schedule(Math.max(1, storeSpacing, Math.round(wait)), () => {
-      if (store.version === version && this.#isAlive) this.#publish([store]);
+      if (store.version === version && this.#isAlive()) this.#publish([store]);
     });
   }
 
@@ -109,14 +109,14 @@ export class Stores {
     }
   }
 
-  get #isAlive(): boolean {
+  #isAlive(): boolean {
     return this.#publishers.life(this.#node) === this.#life;
   }
 
   #repeat(first: Duration, every: Duration, action: () => void): void {
     const { scheduler } = this.#publishers;
     const next = () => {
-      if (!this.#isAlive) return;
+      if (!this.#isAlive()) return;
       action();
       scheduler.schedule(every, next);
     };
