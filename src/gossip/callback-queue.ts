@@ -4,14 +4,19 @@ import type { Info } from "./info.ts";
 
 export type InfoCallback = (key: string, rawBytes: Uint8Array) => void;
 
+/** What is called for infos. An object instead of a function, since each stream is called for each info and does not look at it. */
 export interface Listener {
-  readonly callback: InfoCallback;
-  /** For how many nanoseconds a call keeps the worker busy; null: for none. */
-  readonly duration: ((info: Info) => number) | null;
+  /** Returns for how many nanoseconds the call keeps the worker busy; null if its calls never take time. */
+  called(info: Info): number | null;
 }
 
-/** Elements of the queue that are kept while it is empty. */
-const keptPlaces = 32;
+/** An info that waits for its listeners. */
+interface Entry {
+  readonly info: Info;
+  readonly listeners: readonly Listener[];
+  readonly queuedAt: number;
+  next: Entry | null;
+}
 
 /**
  * The calls that wait, and the worker that makes them one after the other. A call that takes time holds up those behind it, but not the node: the
@@ -23,17 +28,13 @@ export class CallbackQueue implements Loops {
   readonly #environment: Pick<Environment, "elapsed">;
   readonly #observer: Observer | null;
   readonly #worker: Activity;
-  // Infos and, for each, its listeners and when it was queued. Only the first `#queued` elements count; the arrays are reused, since a new one
-  // reserves 17 elements.
-  #infos: Info[] = [];
-  #listeners: (readonly Listener[])[] = [];
-  #times: number[] = [];
-  #queued = 0;
-  /** The next call: the info, and which of its listeners. */
-  #atInfo = 0;
+  #first: Entry | null = null;
+  #last: Entry | null = null;
+  #size = 0;
+  /** Which listener of the first entry is next. */
   #atListener = 0;
-  /** When the call ends that the worker is making. */
-  #busyUntil = Number.NEGATIVE_INFINITY;
+  /** When the last call that takes time ends; null before there was one. */
+  #busyUntil: number | null = null;
 
   constructor(environment: Pick<Environment, "activity" | "elapsed">, observer: Observer | null) {
     this.#environment = environment;
@@ -41,21 +42,22 @@ export class CallbackQueue implements Loops {
     this.#worker = environment.activity(this, null);
   }
 
-  get #isBusy(): boolean {
-    return this.#busyUntil > this.#environment.elapsed();
+  #isBusy(): boolean {
+    return this.#busyUntil !== null && this.#busyUntil > this.#environment.elapsed();
   }
 
   add(info: Info, listeners: readonly Listener[]): void {
-    this.#infos[this.#queued] = info;
-    this.#listeners[this.#queued] = listeners;
-    this.#times[this.#queued] = this.#environment.elapsed();
-    this.#queued++;
-    if (this.#isBusy) this.#observer?.callbacksWait(this.#queued - this.#atInfo);
+    const entry = { info, listeners, queuedAt: this.#environment.elapsed(), next: null };
+    if (this.#last === null) this.#first = entry;
+    else this.#last.next = entry;
+    this.#last = entry;
+    this.#size++;
+    if (this.#isBusy()) this.#observer?.callbacksWait(this.#size);
   }
 
   /** Wakes the worker if there is something to do. */
   wake(): void {
-    if (this.#queued > 0 && !this.#isBusy) this.#worker.signal();
+    if (this.#size > 0 && !this.#isBusy()) this.#worker.signal();
   }
 
   stop(): void {
@@ -64,14 +66,13 @@ export class CallbackQueue implements Loops {
 
   /** Makes all calls up to the first that takes time; what the callbacks themselves queue comes last. */
   pass(): void {
-    if (this.#isBusy) return;
+    if (this.#isBusy()) return;
     let count = 0;
     let duration = 0;
-    while (this.#atInfo < this.#queued && duration === 0) {
-      duration = this.#callNext();
+    while (this.#first !== null && duration === 0) {
+      duration = this.#callNext(this.#first);
       count++;
     }
-    this.#forgetDone();
     if (count > 0) this.#observer?.calledBack(count);
     if (duration === 0) return;
     this.#busyUntil = this.#environment.elapsed() + duration;
@@ -79,37 +80,18 @@ export class CallbackQueue implements Loops {
   }
 
   /** How long the call takes. */
-  #callNext(): number {
-    const info = this.#infos[this.#atInfo]!;
-    const listeners = this.#listeners[this.#atInfo]!;
-    const { callback, duration } = listeners[this.#atListener]!;
-    const queuedAt = this.#times[this.#atInfo]!;
-    this.#atListener++;
+  #callNext(entry: Entry): number {
+    const { info, listeners, next } = entry;
+    const listener = listeners[this.#atListener++]!;
     if (this.#atListener === listeners.length) {
       this.#atListener = 0;
-      this.#atInfo++;
+      this.#size--;
+      this.#first = next;
+      if (next === null) this.#last = null;
     }
-    callback(info.key, info.value.bytes);
+    const duration = listener.called(info);
     if (duration === null) return 0;
-    this.#observer?.callbackStarted(this.#environment.elapsed() - queuedAt);
-    return duration(info);
-  }
-
-  /** Moves what still waits to the front once that is less than what is done. */
-  #forgetDone(): void {
-    const waiting = this.#queued - this.#atInfo;
-    if (waiting > this.#atInfo) return;
-    if (waiting > 0) {
-      this.#infos.copyWithin(0, this.#atInfo, this.#queued);
-      this.#listeners.copyWithin(0, this.#atInfo, this.#queued);
-      this.#times.copyWithin(0, this.#atInfo, this.#queued);
-    }
-    this.#atInfo = 0;
-    this.#queued = waiting;
-    const kept = Math.max(waiting, keptPlaces);
-    if (this.#infos.length <= kept) return;
-    this.#infos.length = kept;
-    this.#listeners.length = kept;
-    this.#times.length = kept;
+    this.#observer?.callbackStarted(this.#environment.elapsed() - entry.queuedAt);
+    return duration;
   }
 }

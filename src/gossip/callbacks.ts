@@ -1,21 +1,20 @@
 import { CallbackQueue, type InfoCallback, type Listener } from "./callback-queue.ts";
 import type { Environment, Observer } from "./environment.ts";
 import type { Info } from "./info.ts";
-import { type KeyMatcher, type KeyPattern, matcherOf } from "./key-matcher.ts";
+import { type KeyPattern, matchClassOf, matcherOf } from "./key-matcher.ts";
 import type { Key } from "./keys.ts";
 import type { ProtocolOptions } from "./options.ts";
-
-type Pattern = Pick<KeyMatcher, "matches">;
 
 export interface ListenerOptions {
   /** Whether it is called for unchanged values too (K3). */
   readonly redundant?: boolean;
   /** For how many nanoseconds each call keeps its worker busy; none by default. */
-  readonly duration?: Listener["duration"];
+  readonly duration?: ((info: Info) => number) | null;
 }
 
-interface Registration extends Listener {
-  readonly matcher: Pattern;
+interface Registration {
+  readonly listener: Listener;
+  readonly matches: (key: Key) => boolean;
   readonly redundant: boolean;
   readonly queue: CallbackQueue;
 }
@@ -24,10 +23,9 @@ interface Registration extends Listener {
 interface Calls {
   readonly together: readonly Listener[];
   readonly apart: readonly Registration[];
+  /** Others match the key too, and are called only for changes. */
+  readonly omitsSome: boolean;
 }
-
-/** As many as there are bits for. */
-const maxPatterns = 29;
 
 /**
  * Calls the registered functions for infos that enter the store, in the order in which they entered.
@@ -41,10 +39,8 @@ export class Callbacks {
   readonly #shared: CallbackQueue;
   #registrations: Registration[] = [];
   /** Those of registrations that have a worker of their own. */
-  #ownQueues: readonly CallbackQueue[] = [];
-  /** The different patterns that have been registered. */
-  #patterns: readonly Pattern[] = [];
-  /** What #callsFor answers, by the patterns that match (a bit each) and `all` (the lowest bit), until a registration comes or goes. */
+  #ownQueues: readonly CallbackQueue[] = none;
+  /** What #callsFor answers, by the match class of the key and `all` (the lowest bit), until a registration comes or goes. */
   #byMatch: (Calls | undefined)[] = [];
 
   constructor(options: {
@@ -63,24 +59,24 @@ export class Callbacks {
   /** K2: also queues a call for each of `present` that matches, in their order. Returns a function that unregisters. */
   register(
     pattern: KeyPattern,
-    callback: InfoCallback,
-    { redundant = false, duration = null, present }: ListenerOptions & { readonly present: Iterable<Info> },
+    callback: InfoCallback | Listener,
+    { redundant = false, duration = null, present }: ListenerOptions & { readonly present: readonly Info[] },
   ): () => void {
-    const matcher = matcherOf(pattern);
-    const registration = { matcher, redundant, callback, duration, queue: this.#queueFor(duration) };
+    const matches = matcherOf(pattern);
+    const listener = typeof callback === "function" ? new FunctionListener(callback, duration) : callback;
+    const registration = { matches, redundant, listener, queue: this.#queueFor(duration !== null) };
     this.#registrations = this.#registrations.concat(registration);
-    if (!this.#patterns.includes(matcher)) this.#patterns = this.#patterns.concat(matcher);
     this.#byMatch = [];
-    const only = [registration];
+    const only = [listener];
     for (const info of present) {
-      if (matcher.matches(info.record.key)) registration.queue.add(info, only);
+      if (pattern === ".*" || matches(info.record.key)) registration.queue.add(info, only);
     }
     return () => this.#unregister(registration);
   }
 
   /** Calls that take no time delay nothing, so they need no separate workers. */
-  #queueFor(duration: Listener["duration"]): CallbackQueue {
-    if (duration === null || this.#hasOneWorker) return this.#shared;
+  #queueFor(takesTime: boolean): CallbackQueue {
+    if (!takesTime || this.#hasOneWorker) return this.#shared;
     const queue = this.#newQueue();
     this.#ownQueues = this.#ownQueues.concat(queue);
     return queue;
@@ -90,19 +86,17 @@ export class Callbacks {
   queue(info: Info, changed: boolean): void {
     const { together, apart } = this.#callsFor(info.record.key, changed || this.#all);
     if (together.length > 0) this.#shared.add(info, together);
-    for (const registration of apart) registration.queue.add(info, [registration]);
+    for (const { queue, listener } of apart) queue.add(info, [listener]);
+  }
+
+  /** Whether it matters for the calls of this key that its value has changed. */
+  mindsChanges(key: Key): boolean {
+    return !this.#all && this.#callsFor(key, false).omitsSome;
   }
 
   /** `all`: also those that are not called for redundant infos. */
   #callsFor(key: Key, all: boolean): Calls {
-    const patterns = this.#patterns;
-    if (patterns.length > maxPatterns) return this.#findCalls(key, all);
-    let matching = all ? 1 : 0;
-    let bit = 2;
-    for (const pattern of patterns) {
-      if (pattern.matches(key)) matching |= bit;
-      bit <<= 1;
-    }
+    const matching = 2 * matchClassOf(key) + (all ? 1 : 0);
     let calls = this.#byMatch[matching];
     if (calls === undefined) {
       calls = this.#findCalls(key, all);
@@ -112,10 +106,13 @@ export class Callbacks {
   }
 
   #findCalls(key: Key, all: boolean): Calls {
-    const found = this.#registrations.filter(({ matcher, redundant }) => (all || redundant) && matcher.matches(key));
+    const matching = this.#registrations.filter(({ matches }) => matches(key));
+    const found = matching.filter(({ redundant }) => all || redundant);
+    const apart = found.filter(({ queue }) => queue !== this.#shared);
     return {
-      together: found.filter(({ queue }) => queue === this.#shared),
-      apart: found.filter(({ queue }) => queue !== this.#shared),
+      together: found.filter(({ queue }) => queue === this.#shared).map(({ listener }) => listener),
+      apart: apart.length === 0 ? none : apart,
+      omitsSome: found.length < matching.length,
     };
   }
 
@@ -139,5 +136,22 @@ export class Callbacks {
     if (last !== undefined && index < rest.length) rest[index] = last;
     this.#registrations = rest;
     this.#byMatch = [];
+  }
+}
+
+const none: readonly never[] = [];
+
+class FunctionListener implements Listener {
+  readonly #callback: InfoCallback;
+  readonly #duration: ListenerOptions["duration"];
+
+  constructor(callback: InfoCallback, duration: ListenerOptions["duration"]) {
+    this.#callback = callback;
+    this.#duration = duration;
+  }
+
+  called(info: Info): number | null {
+    this.#callback(info.key, info.value.bytes);
+    return this.#duration?.(info) ?? null;
   }
 }

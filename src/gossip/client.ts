@@ -1,6 +1,7 @@
 import type { Breakers } from "./breaker.ts";
+import type { Listener } from "./callback-queue.ts";
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "./environment.ts";
-import type { Info } from "./info.ts";
+import { type Info, noInfos } from "./info.ts";
 import { type Identity, makeRequest, type RequestKind, type Response } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
@@ -34,7 +35,7 @@ export const loopback = "loopback";
  *
  * Rules: L1 to L7.
  */
-export class Client implements ClientStreamHandler, Loops {
+export class Client implements ClientStreamHandler, Listener, Loops {
   readonly address: string;
   /** As `Environment.elapsed`. */
   readonly since: number;
@@ -61,7 +62,7 @@ export class Client implements ClientStreamHandler, Loops {
     this.#node = node;
     this.address = address;
     this.since = node.environment.elapsed();
-    this.#view = new PeerView(node.options);
+    this.#view = new PeerView(node);
   }
 
   /** L1. */
@@ -77,7 +78,7 @@ export class Client implements ClientStreamHandler, Loops {
     const { breakers, options } = this.#node;
     this.#cameUp = true;
     breakers.succeeded(this.address);
-    this.#send("request-first", []);
+    this.#send("request-first", noInfos);
     if (options.firstSend === "at-once") this.#startSending();
     else this.#sender?.setTimer(firstSendAtLatest);
   }
@@ -147,31 +148,32 @@ export class Client implements ClientStreamHandler, Loops {
     if (this.#unregister !== null) return;
     const { store } = this.#node;
     this.#sender?.clearTimer();
-    this.#unregister = store.register(".*", () => this.#wakeSender(), { redundant: true });
+    this.#unregister = store.register(".*", this, { redundant: true });
   }
 
-  /** A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
-  #wakeSender(): void {
+  /** An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
+  called(): null {
     const { batchDelay, resend } = this.#node.options;
     if (batchDelay > 0) this.#sender?.signalAfter(batchDelay);
     else if (this.#sender?.signal() === false && resend === "replace") this.#isSignalledAgain = true;
+    return null;
   }
 
   #sendDelta(): void {
     this.#hasSent = true;
-    const delta = this.#view.nextDelta(this.#node.store);
+    const delta = this.#view.nextDelta();
     if (delta.length > 0) this.#send("request-delta", delta);
   }
 
   #send(kind: RequestKind, delta: readonly Info[]): void {
-    const { nodeId, options, store } = this.#node;
+    const { nodeId, options } = this.#node;
     const named = !this.#identified || options.identity === "every-request";
     this.#identified = true;
     const request = makeRequest({
       kind,
       nodeId,
       identity: named ? this.#node.identity : null,
-      stamps: this.#view.stampsToSend(store.highWater),
+      stamps: this.#view.stampsToSend(),
       delta,
     });
     this.metrics.sent(request);

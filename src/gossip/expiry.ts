@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { Key } from "./keys.ts";
-import { lengthened } from "./short-list.ts";
-import { later, never, type Stamp, unset } from "./stamp.ts";
+import { grownLength } from "./short-list.ts";
+import { later, lengthenedStamps, never, type Stamp, unset } from "./stamp.ts";
 
 /** How far ahead, in nanoseconds, it looks. */
 const foresight = 1_000_000_000;
@@ -20,14 +20,18 @@ export class ExpiryQueue {
   #ends: Stamp[] = [];
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
+  /** Nothing expires earlier, and the horizon is not earlier either. */
+  #quietUntil: Stamp = unset;
   readonly #heapEnds: Stamp[] = [];
   readonly #heapIndices: number[] = [];
 
   /** The key has an info that ends at `end`, and no other. */
   watch({ index }: Key, end: Stamp): void {
-    if (this.#ends.length <= index) this.#ends = lengthened(this.#ends, index + 1, never);
+    if (this.#ends.length <= index)
+      this.#ends = lengthenedStamps(this.#ends, grownLength(this.#ends.length, index + 1), never);
     this.#ends[index] = end;
     if (end < this.#horizon) this.#push(end, index);
+    if (end < this.#quietUntil) this.#quietUntil = end;
   }
 
   forget({ index }: Key): void {
@@ -37,6 +41,10 @@ export class ExpiryQueue {
 
   /** Forgets a key whose info has ended by `now`, and returns the key's index; -1 when there is none. `now` does not go back. */
   popEnded(now: Stamp): number {
+    return now < this.#quietUntil ? -1 : this.#popHeap(now);
+  }
+
+  #popHeap(now: Stamp): number {
     if (now >= this.#horizon) this.#lookAhead(now);
     while (this.#heapEnds.length > 0 && this.#heapEnds[0]! <= now) {
       const index = this.#heapIndices[0]!;
@@ -45,6 +53,7 @@ export class ExpiryQueue {
       this.#ends[index] = never;
       return index;
     }
+    this.#quietUntil = this.#heapEnds[0] ?? this.#horizon;
     return -1;
   }
 

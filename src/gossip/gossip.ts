@@ -54,7 +54,7 @@ export class Gossip {
     node.store.register(patterns.systemConfig, mustBeSystemConfig);
     node.store.register(patterns.nodes, (key, rawBytes) => node.addressBook.update(key, rawBytes));
     node.store.register(patterns.stores, (_, rawBytes) => this.#storeMap.update(rawBytes));
-    node.store.register(".*", () => node.server.wakeSenders(), { redundant: true });
+    node.store.register(".*", node.server, { redundant: true });
   }
 
   /** Starts to look for peers at these addresses. */

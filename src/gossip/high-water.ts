@@ -1,6 +1,8 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { EncodedStamps, encodeStamps } from "./encoded-stamps.ts";
-import { type LogPosition, PositionLog } from "./log.ts";
-import { type Stamp, StampMap, stampEntryLength, stampLength, unset } from "./stamp.ts";
+import { ChangeLog, type LogReader } from "./log.ts";
+import { type Stamp, stampEntryLength, stampLength, unset } from "./stamp.ts";
+import { StampMap } from "./stamp-map.ts";
 
 /** An origin with the stamp of one of its infos. */
 export interface Stamped {
@@ -11,23 +13,23 @@ export interface Stamped {
 /**
  * A node's own high-water stamps: for each origin, the highest stamp of an info that the node has stored (S4.4, S8). They never decrease.
  *
- * Nearly every message carries all of them, and nearly all are the same as in the message before. So each change is also appended to a log, and a message
- * carries a position in that log instead of a copy: the receiver, which has followed the stream so far, reads only the changes between the previous
- * position and this one.
+ * Nearly every message carries all of them, and nearly all are the same as in the message before. So each change is also appended to a log, of which each stream
+ * has a reader, and a message holds only the changes since the one before: the receiver has the others already.
  *
  * Rules: S4.4, S8, V4.4, V4.6.
  */
 export class HighWater {
+  readonly changes = new ChangeLog<Stamped>();
   readonly #stamps = new StampMap();
-  readonly #changes = new PositionLog<Stamped>();
-  #count = 0;
   #length = 0;
-  /** The current snapshot, shared by all messages until the next change. */
-  #snapshot: StampSnapshot | null = null;
+  /** Counts the changes. */
+  #version = 0;
   /** By the number of the field: all stamps as messages carry them, from the first time that one is encoded. */
-  #encoded: EncodedStamps[] = [];
-  /** The last result of `changesSince`, and since which position: all streams that are woken together ask for the same. Null after the next change. */
-  #difference: { readonly from: LogPosition<Stamped>; readonly stamps: Stamps } | null = null;
+  #encoded: EncodedStamps[] | null = null;
+  // Streams that are woken together ask for the same, so answers are kept until the next change: the one for readers that were up to date, and the last other one.
+  #unchanged: StampUpdate | null = null;
+  #changed: StampUpdate | null = null;
+  #changedUnread = 0;
 
   get(nodeId: number): Stamp {
     return this.#stamps.get(nodeId);
@@ -39,55 +41,62 @@ export class HighWater {
     const old = this.#stamps.get(nodeId);
     if (!this.#stamps.ratchet(nodeId, originStamp)) return;
     const longer = old === unset ? stampEntryLength(nodeId, originStamp) : stampLength(originStamp) - stampLength(old);
-    if (old === unset) this.#count++;
     this.#length += longer;
-    if (this.#encoded.length > 0) {
-      if (longer === 0) for (const stamps of this.#encoded) stamps.replace(nodeId, originStamp);
-      else this.#encoded = [];
+    if (longer !== 0) this.#encoded = null;
+    if (this.#encoded !== null) for (const stamps of this.#encoded) stamps.replace(nodeId, originStamp);
+    this.changes.append(stamped);
+    this.#version++;
+    this.#unchanged = null;
+    this.#changed = null;
+  }
+
+  /** A copy of all stamps, for the first message of a stream. */
+  all(): Stamps {
+    return new StampCopy(this.#stamps.copy(), this.#length);
+  }
+
+  /** The stamps for a later message of the stream that has this reader of `changes`: all of them if `isFull`, otherwise those that have changed. */
+  next(reader: LogReader, isFull: boolean): StampUpdate {
+    const unread = this.changes.catchUp(reader);
+    if (unread === 0) {
+      if (this.#unchanged?.isFull !== isFull) this.#unchanged = this.#update(0, isFull);
+      return this.#unchanged;
     }
-    this.#changes.append(stamped);
-    this.#snapshot = null;
-    this.#difference = null;
-  }
-
-  /** All stamps as they are now. `previous`: any that were sent before on the same stream; null for the first message. */
-  snapshot(previous: Stamps | null): Stamps {
-    if (previous === null) return this.#copy();
-    this.#snapshot ??= new StampSnapshot(this, this.#changes.end(), this.#count, this.#length);
-    return this.#snapshot;
-  }
-
-  /** The stamps that have changed since `previous`; all when it is null. */
-  changesSince(previous: Stamps | null): Stamps {
-    if (previous?.position == null) return this.#copy();
-    const from = previous.position;
-    if (!this.#difference?.from.equals(from)) {
-      const changed = new Map<number, Stamp>();
-      const reader = from.copy();
-      for (let change = reader.next(); change !== undefined; change = reader.next())
-        changed.set(change.nodeId, change.originStamp);
-      const stamps = new StampList(
-        [...changed].sort((a, b) => a[0] - b[0]),
-        reader,
-      );
-      this.#difference = { from, stamps };
+    if (unread !== this.#changedUnread || this.#changed?.isFull !== isFull) {
+      this.#changed = this.#update(unread, isFull);
+      this.#changedUnread = unread;
     }
-    return this.#difference.stamps;
+    return this.#changed;
   }
 
-  #copy(): Stamps {
-    return new StampCopy(this.#stamps.copy(), this.#changes.end(), { count: this.#count, length: this.#length });
+  #update(unread: number, isFull: boolean): StampUpdate {
+    let count = 0;
+    let length = 0;
+    for (let back = unread; back > 0; back--) {
+      const { nodeId, originStamp } = this.changes.recent(back);
+      if (originStamp !== this.#stamps.get(nodeId)) continue;
+      collected[2 * count] = nodeId;
+      collected[2 * count + 1] = originStamp;
+      count++;
+      length += stampEntryLength(nodeId, originStamp);
+    }
+    const pairs = count === 0 ? noPairs : collected.slice(0, 2 * count);
+    const version = this.#version;
+    return isFull
+      ? new StampUpdate(pairs, { source: this, version, count: this.#stamps.size, length: this.#length })
+      : new StampUpdate(pairs, { source: null, version, count, length });
   }
 
-  /** All stamps, for a snapshot that is still current. */
-  entriesOf(snapshot: StampSnapshot): [number, Stamp][] {
-    this.#mustBeCurrent(snapshot);
+  /** All stamps, ascending by node id. Throws if they have changed since `version`. */
+  entries(version = this.#version): [number, Stamp][] {
+    this.#mustBeCurrent(version);
     return this.#stamps.entries();
   }
 
   /** The same as fields of a message; the next change writes over them. */
-  encodedOf(snapshot: StampSnapshot, field: number): Uint8Array {
-    this.#mustBeCurrent(snapshot);
+  encoded(field: number, version = this.#version): Uint8Array {
+    this.#mustBeCurrent(version);
+    this.#encoded ??= [];
     let encoded = this.#encoded.find((stamps) => stamps.field === field);
     if (encoded === undefined) {
       encoded = new EncodedStamps(field, this.#stamps.entries(), this.#length);
@@ -96,42 +105,41 @@ export class HighWater {
     return encoded.bytes;
   }
 
-  #mustBeCurrent(snapshot: StampSnapshot): void {
-    if (snapshot !== this.#snapshot) throw new Error("a snapshot of stamps must be read before the next change");
+  #mustBeCurrent(version: number): void {
+    if (version !== this.#version) throw new Error("the stamps of a message must be read before the next change");
   }
 }
+
+/** Collects pairs before they are copied in their final number. It starts with a stamp, so that V8 makes all copies arrays of doubles. */
+const collected: Stamp[] = [unset];
+const noPairs = collected.slice(0, 0);
 
 /** High-water stamps as a message carries them (A.1); their length is exact (A.4). */
 export interface Stamps {
   readonly count: number;
+  /** How many of them are not known to be the same as earlier on the stream. */
+  readonly changed: number;
   /** Encoded bytes of all entries. */
   readonly length: number;
-  /** The position in the sender's log of changes at which they were taken; null when unknown, as for stamps decoded from bytes. Never moved. */
-  readonly position: LogPosition<Stamped> | null;
   /** Ascending by node id. */
   entries(): readonly (readonly [number, Stamp])[];
   /** All entries as fields with this number. To be read at once, since later stamps may be written over them. */
   encoded(field: number): Uint8Array;
-  /**
-   * Raises the stamps of `target` to these. `read`: what this returned for the previous message of the stream, which is how far the sender's log has been
-   * merged; null for the first message.
-   */
-  mergeInto(target: StampMap, read: LogPosition<Stamped> | null): LogPosition<Stamped> | null;
+  /** Raises the stamps of `target` to these. Those of all earlier messages of the stream must have been merged into it. */
+  mergeInto(target: StampMap): void;
 }
 
 /** Some stamps, by themselves. */
 export class StampList implements Stamps {
   readonly count: number;
+  readonly changed: number;
   readonly length: number;
-  readonly position: LogPosition<Stamped> | null;
   readonly #entries: readonly (readonly [number, Stamp])[];
-  /** By the number of the field: several messages carry the same. */
-  #encoded: Uint8Array[] | null = null;
 
-  constructor(entries: readonly (readonly [number, Stamp])[], position: LogPosition<Stamped> | null) {
+  constructor(entries: readonly (readonly [number, Stamp])[]) {
     this.#entries = entries;
-    this.position = position;
     this.count = entries.length;
+    this.changed = entries.length;
     let length = 0;
     for (const [nodeId, stamp] of entries) length += stampEntryLength(nodeId, stamp);
     this.length = length;
@@ -142,30 +150,27 @@ export class StampList implements Stamps {
   }
 
   encoded(field: number): Uint8Array {
-    this.#encoded ??= [];
-    this.#encoded[field] ??= encodeStamps(field, this.#entries, this.length);
-    return this.#encoded[field];
+    return encodeStamps(field, this.#entries, this.length);
   }
 
-  mergeInto(target: StampMap): LogPosition<Stamped> | null {
+  mergeInto(target: StampMap): void {
     for (const [nodeId, stamp] of this.#entries) target.ratchet(nodeId, stamp);
-    return this.position === null ? null : this.position.copy();
   }
 }
 
-export const noStamps: Stamps = new StampList([], null);
+export const noStamps: Stamps = new StampList([]);
 
-/** All stamps of a node, as its first message on a stream carries them: the receiver has not followed the log. */
+/** All stamps of a node, as its first message on a stream carries them. */
 class StampCopy implements Stamps {
   readonly count: number;
+  readonly changed: number;
   readonly length: number;
-  readonly position: LogPosition<Stamped>;
   readonly #stamps: StampMap;
 
-  constructor(stamps: StampMap, position: LogPosition<Stamped>, { count, length }: { count: number; length: number }) {
+  constructor(stamps: StampMap, length: number) {
     this.#stamps = stamps;
-    this.position = position;
-    this.count = count;
+    this.count = stamps.size;
+    this.changed = stamps.size;
     this.length = length;
   }
 
@@ -177,41 +182,56 @@ class StampCopy implements Stamps {
     return encodeStamps(field, this.entries(), this.length);
   }
 
-  mergeInto(target: StampMap): LogPosition<Stamped> {
+  mergeInto(target: StampMap): void {
     target.ratchetAll(this.#stamps);
-    return this.position.copy();
   }
 }
 
-/** All stamps of a node, for a receiver that has followed its log: it reads what has changed since the message before. */
-export class StampSnapshot implements Stamps {
+/** The stamps of a later message. It holds those that have changed; where it stands for all, it asks its source for the others. */
+export class StampUpdate implements Stamps {
   readonly count: number;
+  readonly changed: number;
   readonly length: number;
-  readonly position: LogPosition<Stamped>;
-  readonly #source: HighWater;
+  /** Node ids and their stamps in turn. */
+  readonly #pairs: readonly Stamp[];
+  readonly #source: HighWater | null;
+  readonly #version: number;
 
-  constructor(source: HighWater, position: LogPosition<Stamped>, count: number, length: number) {
-    this.#source = source;
-    this.position = position;
-    this.count = count;
-    this.length = length;
+  constructor(
+    pairs: readonly Stamp[],
+    sent: { source: HighWater | null; version: number; count: number; length: number },
+  ) {
+    this.count = sent.count;
+    this.changed = pairs.length >> 1;
+    this.length = sent.length;
+    this.#pairs = pairs;
+    this.#source = sent.source;
+    this.#version = sent.version;
+  }
+
+  /** Whether it stands for all stamps of the sender. */
+  get isFull(): boolean {
+    return this.#source !== null;
+  }
+
+  /** Those that have changed since the message before, in no order. */
+  changes(): [number, Stamp][] {
+    const pairs = this.#pairs;
+    const changes: [number, Stamp][] = [];
+    for (let at = 0; at < pairs.length; at += 2) changes.push([Number(pairs[at]) | 0, pairs[at + 1]!]);
+    return changes;
   }
 
   entries(): [number, Stamp][] {
-    return this.#source.entriesOf(this);
+    return this.#source?.entries(this.#version) ?? this.changes().sort((a, b) => a[0] - b[0]);
   }
 
   encoded(field: number): Uint8Array {
-    return this.#source.encodedOf(this, field);
+    return this.#source?.encoded(field, this.#version) ?? encodeStamps(field, this.entries(), this.length);
   }
 
-  mergeInto(target: StampMap, read: LogPosition<Stamped> | null): LogPosition<Stamped> | null {
-    if (read === null) throw new Error("stamps by position cannot follow stamps that came as bytes");
-    while (!read.equals(this.position)) {
-      const stamped = read.next();
-      if (stamped === undefined) throw new Error("stamps were merged beyond their position");
-      target.ratchet(stamped.nodeId, stamped.originStamp);
-    }
-    return read;
+  mergeInto(target: StampMap): void {
+    const pairs = this.#pairs;
+    for (let at = 0; at < 2 * this.changed; at += 2) target.ratchet(Number(pairs[at]) | 0, pairs[at + 1]!);
   }
 }

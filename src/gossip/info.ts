@@ -38,6 +38,8 @@ export interface InfoFields extends InfoRecordFields {
 export class InfoRecord {
   readonly key: Key;
   readonly value: Value;
+  /** That of the value. */
+  readonly time: Stamp;
   readonly originStamp: Stamp;
   readonly ttlStamp: Stamp;
   readonly nodeId: number;
@@ -49,6 +51,7 @@ export class InfoRecord {
   constructor(fields: InfoRecordFields, dialect: Dialect) {
     this.key = keyOf(fields.key);
     this.value = fields.value;
+    this.time = fields.value.time;
     this.originStamp = fields.originStamp;
     this.ttlStamp = fields.ttlStamp;
     this.nodeId = fields.nodeId;
@@ -59,6 +62,10 @@ export class InfoRecord {
 /** An info as one node holds it (A.1). Immutable; knows its encoded length (A.4). */
 export class Info implements InfoFields {
   readonly record: InfoRecord;
+  // Repeated from the record, since each info of each message is asked for them.
+  readonly keyIndex: number;
+  readonly originStamp: Stamp;
+  readonly nodeId: number;
   readonly hops: number;
   readonly peerId: number;
   /** Bytes as an entry of a delta: tag, length, key and info. */
@@ -68,6 +75,9 @@ export class Info implements InfoFields {
 
   constructor(record: InfoRecord, hops: number, peerId: number) {
     this.record = record;
+    this.keyIndex = record.key.index;
+    this.originStamp = record.originStamp;
+    this.nodeId = record.nodeId;
     this.hops = hops;
     this.peerId = peerId;
     this.entryLength = fieldLength(fieldLength(record.key.length) + fieldLength(this.length));
@@ -85,16 +95,8 @@ export class Info implements InfoFields {
     return this.record.value;
   }
 
-  get originStamp(): Stamp {
-    return this.record.originStamp;
-  }
-
   get ttlStamp(): Stamp {
     return this.record.ttlStamp;
-  }
-
-  get nodeId(): number {
-    return this.record.nodeId;
   }
 
   /** The copy that a node makes of an info that peer `peerId` sent (S5). */
@@ -117,6 +119,8 @@ export class Info implements InfoFields {
     return this.record.ttlStamp <= now;
   }
 }
+
+export const noInfos: readonly Info[] = [];
 
 /** The largest uint32 (A.1). */
 const maxHops = 0xffffffff;

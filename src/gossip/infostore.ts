@@ -1,21 +1,22 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import type { InfoCallback } from "./callback-queue.ts";
+import type { InfoCallback, Listener } from "./callback-queue.ts";
 import type { Callbacks, ListenerOptions } from "./callbacks.ts";
 import { encodeValue } from "./checksum.ts";
 import type { MonotonicClock } from "./clock.ts";
 import type { Observer } from "./environment.ts";
 import { ExpiryQueue } from "./expiry.ts";
 import { HighWater } from "./high-water.ts";
-import { type Dialect, Info, InfoRecord, sortByKey, ttlStampOf } from "./info.ts";
+import { type Dialect, Info, InfoRecord, noInfos, sortByKey, ttlStampOf } from "./info.ts";
 import type { KeyPattern } from "./key-matcher.ts";
 import { type Key, knownKey } from "./keys.ts";
-import { type LogPosition, PositionLog } from "./log.ts";
+import { ChangeLog, type LogReader } from "./log.ts";
 import { NodeDistances } from "./node-distances.ts";
 import type { NodeSet } from "./node-set.ts";
 import { sameBytes } from "./same-bytes.ts";
 import { lengthened } from "./short-list.ts";
-import { shuffled } from "./shuffle.ts";
-import { type Stamp, type StampMap, unset } from "./stamp.ts";
+import { type Dice, shuffled, skipShuffle } from "./shuffle.ts";
+import { type Stamp, unset } from "./stamp.ts";
+import type { StampMap } from "./stamp-map.ts";
 
 export interface InfoStoreOptions {
   /** See `InfoStore.nodeId`. */
@@ -29,8 +30,8 @@ export interface InfoStoreOptions {
   readonly ownMayBeDistant: boolean;
   /** v2.1: own infos that a peer sends back advance the clock (S5). */
   readonly ratchetsClock: boolean;
-  /** Uniform in [0, 1). Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
-  readonly uniform: () => number;
+  /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
+  readonly dice: Dice;
   readonly observer: Observer | null;
 }
 
@@ -47,23 +48,31 @@ export class InfoStore {
   /** Of the node itself; 0 until the cluster has assigned one. */
   nodeId: number;
   readonly highWater = new HighWater();
+  /** The infos in the order in which they entered. */
+  readonly arrivals = new ChangeLog<Info>();
   readonly #options: InfoStoreOptions;
   readonly #clock: MonotonicClock;
+  readonly #dice: Dice;
+  readonly #callbacks: Callbacks;
+  readonly #observer: Observer | null;
   /** By the index of the key; null for a key without an info. */
   #infos: (Info | null)[] = [];
-  /** The keys that have an info, in order of arrival: the first `#size` elements. */
-  #keys: Key[] = [];
+  /** The indices of the keys that have an info, in order of arrival: the first `#size` elements. */
+  #keys: number[] = [];
   #size = 0;
   readonly #nodes = new NodeDistances();
   readonly #expiry = new ExpiryQueue();
-  readonly #arrivals = new PositionLog<Info>();
-  /** What arrived since a position; null once the store has changed. */
-  #news: News | null = null;
+  /** The last answer of `#newsOf`, and for how many arrivals it was; 0 once the store has changed. */
+  #news = noInfos;
+  #newsArrivals = 0;
 
   constructor(options: InfoStoreOptions) {
     this.nodeId = options.nodeId;
     this.#options = options;
     this.#clock = options.clock;
+    this.#dice = options.dice;
+    this.#callbacks = options.callbacks;
+    this.#observer = options.observer;
   }
 
   get size(): number {
@@ -84,35 +93,50 @@ export class InfoStore {
   /** S4. False when the store has something at least as fresh. */
   add(info: Info): boolean {
     if (info.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
-    if (!replaces(info.record, info.hops, this.#at(info.record.key))) return false;
+    if (!replaces(info.record, info.hops, this.#at(info.keyIndex))) return false;
     this.#store(info.originStamp === unset ? this.#stamped(info) : info);
     return true;
   }
 
   /** S5. How many of the infos that `peerId` sent were accepted. */
   combine(delta: readonly Info[], peerId: number): number {
-    const { nodeId } = this;
-    const { ratchetsClock, uniform } = this.#options;
     let fresh = 0;
-    for (const info of shuffled(delta, uniform)) {
-      const { record } = info;
-      if (record.originStamp === unset) throw new Error(`info ${info.key} came without an origin stamp (S5)`);
-      if (record.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
-      if (ratchetsClock && record.nodeId === nodeId) this.#clock.ratchet(record.originStamp);
-      // Checked before the info is copied, since most are duplicates.
-      if (!replaces(record, info.hops + 1, this.#at(record.key))) continue;
-      this.#store(info.relayed(peerId));
-      fresh++;
+    // Most deltas consist of duplicates, whose order changes nothing.
+    if (this.#screen(delta)) {
+      for (const info of shuffled(delta, this.#dice)) {
+        if (!this.#accepts(info)) continue;
+        this.#store(info.relayed(peerId));
+        fresh++;
+      }
+    } else {
+      skipShuffle(delta.length, this.#dice);
     }
-    this.#options.observer?.combined(delta.length, fresh);
-    this.#options.callbacks.wake();
+    this.#observer?.combined(delta.length, fresh);
+    this.#callbacks.wake();
     return fresh;
+  }
+
+  /** The part of S5 that applies to duplicates, too. Returns whether the store accepts any of the infos. */
+  #screen(delta: readonly Info[]): boolean {
+    let isAnyFresh = false;
+    for (const info of delta) {
+      if (info.originStamp === unset) throw new Error(`info ${info.key} came without an origin stamp (S5)`);
+      if (info.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
+      if (info.nodeId === this.nodeId && this.#options.ratchetsClock) this.#clock.ratchet(info.originStamp);
+      if (this.#accepts(info)) isAnyFresh = true;
+    }
+    return isAnyFresh;
+  }
+
+  /** Whether the copy of a peer's info would replace what the store has. */
+  #accepts({ record, hops, keyIndex }: Info): boolean {
+    return replaces(record, hops + 1, this.#at(keyIndex));
   }
 
   /** S3. */
   get(key: string): Info | undefined {
     const known = knownKey(key);
-    const info = known === undefined ? null : this.#at(known);
+    const info = known === undefined ? null : this.#at(known.index);
     if (info === null) return undefined;
     if (!info.isExpired(this.#clock.now())) return info;
     if (this.#options.deletesOnGet) {
@@ -125,14 +149,14 @@ export class InfoStore {
   /** The unexpired info of a key, for those who watch a node: unlike `get`, this drops nothing and does not tick the clock (C3). */
   peek(key: string, now: Stamp): Info | undefined {
     const known = knownKey(key);
-    const info = known === undefined ? null : this.#at(known);
+    const info = known === undefined ? null : this.#at(known.index);
     return info === null || info.isExpired(now) ? undefined : info;
   }
 
   /** K2; see Callbacks.register. */
-  register(pattern: KeyPattern, callback: InfoCallback, options: ListenerOptions = {}): () => void {
-    const { callbacks, uniform } = this.#options;
-    const unregister = callbacks.register(pattern, callback, { ...options, present: shuffled(this.infos(), uniform) });
+  register(pattern: KeyPattern, callback: InfoCallback | Listener, options: ListenerOptions = {}): () => void {
+    const { callbacks, dice } = this.#options;
+    const unregister = callbacks.register(pattern, callback, { ...options, present: shuffled(this.infos(), dice) });
     callbacks.wake();
     return unregister;
   }
@@ -155,54 +179,41 @@ export class InfoStore {
     const infos = this.infos();
     // The original collects the markers by a second look at the store, which is another tick (C3).
     if (withMarkers) this.#visit();
-    const isMarker = (info: Info) => info.record.key.nodeId !== null && this.#at(info.record.key) === info;
-    return sortByKey(
-      infos.filter((info) => info.originStamp > remote.get(info.nodeId) || (withMarkers && isMarker(info))),
-    );
-  }
-
-  /** Where the log of arrivals ends now. */
-  get lastArrival(): LogPosition<Info> {
-    return this.#arrivals.end();
+    const isMarker = (info: Info) => info.record.key.nodeId !== null && this.#at(info.keyIndex) === info;
+    return sortByKey(infos.filter((info) => isNews(info, remote) || (withMarkers && isMarker(info))));
   }
 
   /**
-   * S6 for a peer that was sent everything it lacked up to `position`, and has not confirmed `unconfirmed`. In key order. Moves the position to the end of
-   * the log.
+   * S6 for a peer that was sent everything it lacked of what `reader` has passed of the arrivals, and has not confirmed `unconfirmed`. In key order. Moves the
+   * reader to the end.
    */
-  deltaSince(position: LogPosition<Info>, remote: StampMap, unconfirmed: readonly Info[]): Info[] {
+  deltaSince(reader: LogReader, remote: StampMap, unconfirmed: readonly Info[]): readonly Info[] {
     this.#visit();
-    let count = 0;
-    for (const info of unconfirmed) {
-      if (this.#at(info.record.key) === info && isNews(info, remote)) found[count++] = info;
-    }
-    const again = count;
-    for (const info of this.#newsSince(position)) {
-      if (isNews(info, remote)) found[count++] = info;
-    }
-    if (count === 0) return nothing;
-    const delta = found.slice(0, count);
-    return again === 0 ? delta : sortByKey(delta);
+    const news = lackedBy(remote, this.#newsOf(this.arrivals.catchUp(reader)));
+    if (unconfirmed.length === 0) return news;
+    return sortByKey(this.#stillHeld(lackedBy(remote, unconfirmed)).concat(news));
+  }
+
+  #stillHeld(infos: readonly Info[]): Info[] {
+    return infos.filter((info) => this.#at(info.keyIndex) === info);
   }
 
   /**
-   * What has arrived since `position` and is still in the store, in key order. Moves the position to the end of the log. An arrival wakes all streams, and
-   * they ask for the same one after the other: so the last answer is kept until the store changes.
+   * Those of the last `arrivals` infos that are still in the store, in key order. An arrival wakes all streams, and they ask for the same one after the other: so
+   * the last answer is kept until the store changes.
    */
-  #newsSince(position: LogPosition<Info>): readonly Info[] {
-    const known = this.#news;
-    if (known?.from.equals(position)) {
-      position.moveTo(known.to);
-      return known.infos;
-    }
-    const from = position.copy();
+  #newsOf(arrivals: number): readonly Info[] {
+    if (arrivals === 0) return noInfos;
+    if (arrivals === this.#newsArrivals) return this.#news;
+    const news = new Array<Info>(arrivals);
     let count = 0;
-    for (let info = position.next(); info !== undefined; info = position.next()) {
-      if (this.#at(info.record.key) === info) arrived[count++] = info;
+    for (let back = arrivals; back > 0; back--) {
+      const info = this.arrivals.recent(back);
+      if (this.#at(info.keyIndex) === info) news[count++] = info;
     }
-    const infos = count === 0 ? nothing : sortByKey(arrived.slice(0, count));
-    this.#news = { from, to: position.copy(), infos };
-    return infos;
+    this.#news = sortByKey(count === arrivals ? news : news.slice(0, count));
+    this.#newsArrivals = arrivals;
+    return this.#news;
   }
 
   /** An upper bound of the hops that `mostDistant` returns, in constant time. */
@@ -214,14 +225,14 @@ export class InfoStore {
   mostDistant(skip: (nodeId: number) => boolean): { nodeId: number; hops: number } {
     this.#visit();
     const { nodeId: own } = this;
-    const { ownMayBeDistant, uniform } = this.#options;
+    const { ownMayBeDistant, dice } = this.#options;
     const isWanted = (key: Key) => {
-      const { nodeId } = this.#at(key)!;
+      const { nodeId } = this.#at(key.index)!;
       return (nodeId !== own || ownMayBeDistant) && !skip(nodeId);
     };
-    const key = this.#nodes.farthest(isWanted, uniform);
+    const key = this.#nodes.farthest(isWanted, () => dice.uniform());
     if (key === null) return { nodeId: 0, hops: 0 };
-    const { nodeId, hops } = this.#at(key)!;
+    const { nodeId, hops } = this.#at(key.index)!;
     return { nodeId, hops };
   }
 
@@ -234,7 +245,7 @@ export class InfoStore {
     for (const [peerId, { size }] of origins) {
       if (size > least.count) continue;
       ties = size < least.count ? 1 : ties + 1;
-      if (ties === 1 || this.#options.uniform() * ties < 1) least = { peerId, count: size };
+      if (ties === 1 || this.#dice.uniform() * ties < 1) least = { peerId, count: size };
     }
     return least.peerId;
   }
@@ -249,30 +260,30 @@ export class InfoStore {
     return new Info(new InfoRecord({ key, value, originStamp, ttlStamp, nodeId: info.nodeId }, dialect), hops, peerId);
   }
 
-  #at(key: Key): Info | null {
-    return key.index < this.#infos.length ? this.#infos[key.index]! : null;
+  #at(keyIndex: number): Info | null {
+    return keyIndex < this.#infos.length ? this.#infos[keyIndex]! : null;
   }
 
   /** S4.4 to S4.6. */
   #store(info: Info): void {
     const { key, ttlStamp, value } = info.record;
-    const old = this.#at(key);
+    const old = this.#at(key.index);
     if (old === null) this.#makePlace(key);
     this.#infos[key.index] = info;
-    this.#news = null;
+    this.#newsArrivals = 0;
     if (key.nodeId !== null) this.#nodes.set(key, info.hops);
     this.#expiry.watch(key, ttlStamp);
     this.highWater.ratchet(info.record);
-    this.#arrivals.append(info);
-    const changed = old === null || !sameBytes(old.value.bytes, value.bytes);
-    this.#options.observer?.stored(info);
-    this.#options.callbacks.queue(info, changed);
+    this.arrivals.append(info);
+    const changed = old === null || (this.#callbacks.mindsChanges(key) && !sameBytes(old.value.bytes, value.bytes));
+    this.#observer?.stored(info);
+    this.#callbacks.queue(info, changed);
   }
 
   #makePlace(key: Key): void {
     if (this.#infos.length <= key.index) this.#infos = lengthened(this.#infos, key.index + 1, null);
-    if (this.#size === this.#keys.length) this.#keys = lengthened(this.#keys, this.#size + 1, key);
-    this.#keys[this.#size++] = key;
+    if (this.#size === this.#keys.length) this.#keys = lengthened(this.#keys, this.#size + 1, 0);
+    this.#keys[this.#size++] = key.index;
   }
 
   /** Drops expired infos (S11) and ticks the clock (C3). */
@@ -290,37 +301,36 @@ export class InfoStore {
     const { key } = info.record;
     if (key.nodeId !== null) this.#nodes.drop(key);
     this.#infos[key.index] = null;
-    this.#news = null;
+    this.#newsArrivals = 0;
     this.#expiry.forget(key);
   }
 
   #forgetDropped(): void {
-    this.#keys = this.#keys.filter((key, place) => place < this.#size && this.#at(key) !== null);
+    this.#keys = this.#keys.filter((index, place) => place < this.#size && this.#at(index) !== null);
     this.#size = this.#keys.length;
   }
 }
 
-/** The infos that arrived between two positions of the log, and are still in the store, in key order. */
-interface News {
-  readonly from: LogPosition<Info>;
-  readonly to: LogPosition<Info>;
-  readonly infos: readonly Info[];
+/** Those that a peer with these stamps lacks. Mostly it lacks all or none, and then messages share the list. */
+function lackedBy(remote: StampMap, infos: readonly Info[]): readonly Info[] {
+  let count = 0;
+  // Counted first, in a loop that only reads: the processor then fetches the stamps of several infos at once.
+  for (let at = 0; at < infos.length; at++) count += Number(isNews(infos[at]!, remote));
+  if (count === 0) return noInfos;
+  if (count === infos.length) return infos;
+  const lacked = new Array<Info>(count);
+  for (let at = infos.length - 1; count > 0; at--) if (isNews(infos[at]!, remote)) lacked[--count] = infos[at]!;
+  return lacked;
 }
 
-const nothing: Info[] = [];
-/** These collect infos before they are copied in their final number: an array that grows reserves 17 elements. */
-const found: Info[] = [];
-const arrived: Info[] = [];
-
-/** Not known to a peer with these stamps? */
-function isNews({ record }: Info, remote: StampMap): boolean {
-  return record.originStamp > remote.get(record.nodeId);
+function isNews(info: Info, remote: StampMap): boolean {
+  return remote.lacks(info.nodeId, info.originStamp);
 }
 
 /** S4.2, for a record that has come over `hops` hops. */
 function replaces(record: InfoRecord, hops: number, old: Info | null): boolean {
   if (old === null) return true;
   if (record === old.record) return hops < old.hops;
-  const { time } = record.value;
-  return time > old.value.time || (time === old.value.time && hops < old.hops);
+  const { time } = record;
+  return time > old.record.time || (time === old.record.time && hops < old.hops);
 }

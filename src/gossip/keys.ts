@@ -8,13 +8,13 @@ import { compareUtf8, utf8Length } from "./varint.ts";
  */
 export class Key {
   readonly text: string;
-  /** Counts the keys of the process from 0: different from run to run, and nothing's order may depend on it. */
+  /** A small number of its own (see `nextIndex`): different from run to run, and nothing's order may depend on it. */
   readonly index: number;
   /** Bytes as UTF-8. */
   readonly length: number;
   /** The node that a `node:` key is about; null for any other key. */
   readonly nodeId: number | null;
-  /** Counts the `node:` keys of the process as `index` counts all; -1 for any other key. */
+  /** Counts the `node:` keys of the process from 0; -1 for any other key. */
   readonly nodeIndex: number;
   /** Its place in the order of the keys that were there when they were ranked last; `unranked` if it came later. */
   rank = unranked;
@@ -40,10 +40,31 @@ let compared = 0;
 export function keyOf(text: string): Key {
   let key = keys.get(text);
   if (key === undefined) {
-    key = new Key(text, keys.size);
+    key = new Key(text, nextIndex(text));
     keys.set(text, key);
   }
   return key;
+}
+
+/** By prefix: the indices that are reserved for it, and how many were reserved last. */
+const reserved = new Map<string, { next: number; left: number; size: number }>();
+let indices = 0;
+
+/**
+ * Keys of one prefix get neighbouring indices, in blocks of up to 16. They are renewed equally often, so what changes all the time shares few cache lines in the
+ * arrays by key.
+ */
+function nextIndex(text: string): number {
+  const prefix = text.slice(0, text.indexOf(":") + 1);
+  let block = reserved.get(prefix);
+  if (block === undefined || block.left === 0) {
+    const size = block === undefined ? 1 : Math.min(2 * block.size, 16);
+    block = { next: indices, left: size, size };
+    indices += size;
+    reserved.set(prefix, block);
+  }
+  block.left--;
+  return block.next++;
 }
 
 /** The key with this text, if it has been interned. */

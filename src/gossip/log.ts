@@ -1,75 +1,69 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { appended } from "./short-list.ts";
 
+/** A reader of a log, from `open` until `close`. */
+export type LogReader = number;
+
 /**
- * A list that only grows, with any number of readers, each at its own position. It is a chain of chunks, so that what all readers have passed is garbage,
- * however far behind the slowest one is.
+ * A list that only grows, with any number of readers, each at its own position. It keeps only what some reader has yet to read.
  *
  * Rules: S6, S8 (how a stream finds what is new).
  */
-export class PositionLog<T> {
-  #last = new Chunk<T>();
-  /** The first chunk while it is also the last. */
-  #first: Chunk<T> | null = this.#last;
+export class ChangeLog<T> {
+  /** The first `#length` elements count. */
+  #items: T[] = [];
+  #length = 0;
+  /** At this length it drops what all have read. */
+  #limit = minLimit;
+  /** By reader: the index of its next item, or `closed`. */
+  #positions: number[] = [];
 
   append(item: T): void {
-    const last = this.#last;
-    // Many logs never fill their first chunk.
-    if (last === this.#first) last.items = appended(last.items, item);
-    else last.items.push(item);
-    if (last.items.length < chunkSize) return;
-    const next = new Chunk<T>();
-    last.next = next;
-    this.#first = null;
-    this.#last = next;
+    if (this.#length === this.#limit) this.#dropRead();
+    if (this.#length < this.#items.length) this.#items[this.#length] = item;
+    else this.#items = appended(this.#items, item);
+    this.#length++;
   }
 
-  /** The position after the last item. */
-  end(): LogPosition<T> {
-    return new LogPosition(this.#last, this.#last.items.length);
-  }
-}
-
-const chunkSize = 64;
-
-class Chunk<T> {
-  items: T[] = [];
-  next: Chunk<T> | null = null;
-}
-
-/** The position of a reader in a log. */
-export class LogPosition<T> {
-  #chunk: Chunk<T>;
-  #offset: number;
-
-  constructor(chunk: Chunk<T>, offset: number) {
-    this.#chunk = chunk;
-    this.#offset = offset;
+  /** A reader of what is appended from now on. */
+  open(): LogReader {
+    const free = this.#positions.indexOf(closed);
+    const reader = free < 0 ? this.#positions.length : free;
+    this.#positions[reader] = this.#length;
+    return reader;
   }
 
-  copy(): LogPosition<T> {
-    return new LogPosition(this.#chunk, this.#offset);
+  close(reader: LogReader): void {
+    this.#positions[reader] = closed;
   }
 
-  /** Are both at the same place? */
-  equals(other: LogPosition<T>): boolean {
-    return this.#offset === other.#offset && this.#chunk === other.#chunk;
+  /** Moves the reader to the end, and returns how many items it has passed. Throws if it is closed. */
+  catchUp(reader: LogReader): number {
+    const position = this.#positions[reader]!;
+    if (position === closed) throw new Error("a reader of a log is used after it was closed");
+    this.#positions[reader] = this.#length;
+    return this.#length - position;
   }
 
-  /** Moves to where `other` is. */
-  moveTo(other: LogPosition<T>): void {
-    this.#chunk = other.#chunk;
-    this.#offset = other.#offset;
+  /** The item that is `back` places before the end: from 1 to what `catchUp` has returned, until the next `append`. */
+  recent(back: number): T {
+    return this.#items[this.#length - back]!;
   }
 
-  /** Returns the next item and moves past it; undefined at the end. */
-  next(): T | undefined {
-    if (this.#offset === this.#chunk.items.length) return undefined;
-    const item = this.#chunk.items[this.#offset++];
-    // A full chunk has a next one. So each place has a single representation, which `equals` relies on.
-    if (this.#offset === chunkSize && this.#chunk.next !== null) {
-      this.#chunk = this.#chunk.next;
-      this.#offset = 0;
+  #dropRead(): void {
+    const positions = this.#positions;
+    let read = this.#length;
+    for (const position of positions) if (position !== closed && position < read) read = position;
+    for (let reader = 0; reader < positions.length; reader++) {
+      if (positions[reader] !== closed) positions[reader]! -= read;
     }
-    return item;
+    const items = this.#items;
+    this.#length -= read;
+    for (let at = 0; at < this.#length; at++) items[at] = items[at + read]!;
+    this.#limit = Math.max(minLimit, 2 * this.#length);
+    if (items.length > 2 * this.#limit) items.length = this.#limit;
   }
 }
+
+const closed = -1;
+const minLimit = 32;

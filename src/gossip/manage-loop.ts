@@ -42,9 +42,9 @@ export class ManageLoop implements Loops {
   readonly #loop: Activity;
   /** In the order in which they start (M1). */
   readonly #timers: ReadonlyMap<Activity, Timer>;
-  readonly #disconnected: Client[] = [];
+  #disconnected: readonly Client[] = none;
   /** In the order in which they were signalled, each once. */
-  readonly #ready: Signal[] = [];
+  #ready: readonly Signal[] = none;
   /** After a cull nothing else happens before some client has ended (M4). */
   #awaitsDisconnect = false;
   /** Intervals that are drawn once per process (M1). */
@@ -75,12 +75,12 @@ export class ManageLoop implements Loops {
   }
 
   disconnected(client: Client): void {
-    this.#disconnected.push(client);
+    this.#disconnected = this.#disconnected.concat(client);
     this.#loop.signal();
   }
 
   pass(activity: Activity): void {
-    const timer = this.#timers.get(activity);
+    const timer = activity === this.#loop ? undefined : this.#timers.get(activity);
     if (timer === undefined) {
       this.#handleOne();
     } else {
@@ -90,7 +90,9 @@ export class ManageLoop implements Loops {
   }
 
   #signal(signal: Signal): void {
-    if (!this.#ready.includes(signal)) this.#ready.push(signal);
+    const ready = this.#ready;
+    if (signal === "tighten" && (ready === none || ready === onlyTighten)) this.#ready = onlyTighten;
+    else if (!ready.includes(signal)) this.#ready = ready.concat(signal);
     if (!this.#awaitsDisconnect) this.#loop.signal();
   }
 
@@ -139,8 +141,10 @@ export class ManageLoop implements Loops {
     const lost = this.#disconnected.length > 0 ? 1 : 0;
     // Nearly always there is only one, and nothing to draw.
     const index = ready + lost < 2 ? 0 : Math.floor(this.#node.environment.uniform() * (ready + lost));
-    if (index < ready) return ready === 1 ? this.#ready.pop() : this.#ready.splice(index, 1)[0];
-    return this.#disconnected.shift();
+    const event = index < ready ? this.#ready[index] : this.#disconnected[0];
+    if (index < ready) this.#ready = without(this.#ready, index);
+    else this.#disconnected = without(this.#disconnected, 0);
+    return event;
   }
 
   /** M2. */
@@ -182,4 +186,12 @@ export class ManageLoop implements Loops {
     this.#awaitsDisconnect = true;
     client.close("culled");
   }
+}
+
+// Nearly every message signals `tighten`, and nothing else is ready: all nodes share these lists.
+const none: readonly never[] = [];
+const onlyTighten: readonly Signal[] = ["tighten"];
+
+function without<T>(list: readonly T[], index: number): readonly T[] {
+  return list.length < 2 ? none : list.toSpliced(index, 1);
 }

@@ -1,5 +1,5 @@
 import { noStamps, type Stamps } from "./high-water.ts";
-import type { Info } from "./info.ts";
+import { type Info, noInfos } from "./info.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
 /**
@@ -65,8 +65,6 @@ export function makeResponse(parts: Pick<Response, "kind" | "nodeId"> & Partial<
   return new ResponseMessage({ kind, nodeId, alternate, stamps, delta });
 }
 
-const noInfos: readonly Info[] = [];
-
 // Messages are immutable. Their lengths by part are computed on demand, since few users need them.
 
 class RequestMessage implements Request {
@@ -89,12 +87,10 @@ class RequestMessage implements Request {
   }
 
   get lengths(): Lengths {
-    return {
-      infos: this.#infos,
-      stamps: this.stamps.length,
-      identity: identityLength(this.identity),
-      envelope: nodeIdField(this.nodeId),
-    };
+    const infos = this.#infos;
+    const stamps = this.stamps.length;
+    const envelope = nodeIdField(this.nodeId);
+    return { infos, stamps, identity: this.length - infos - stamps - envelope, envelope };
   }
 }
 
@@ -114,7 +110,7 @@ class ResponseMessage implements Response {
     this.stamps = stamps;
     this.delta = delta;
     this.#infos = deltaLength(delta);
-    this.length = this.#infos + stamps.length + emptyAddressField + this.#envelope;
+    this.length = this.#infos + stamps.length + emptyAddressField + this.#envelope();
   }
 
   get lengths(): Lengths {
@@ -123,11 +119,11 @@ class ResponseMessage implements Response {
       infos: this.#infos,
       stamps: this.stamps.length,
       identity: emptyAddressField,
-      envelope: this.#envelope,
+      envelope: this.#envelope(),
     };
   }
 
-  get #envelope(): number {
+  #envelope(): number {
     const { nodeId, alternate } = this;
     const own = nodeIdField(nodeId);
     return alternate === null ? own : own + addressField(alternate.address) + nodeIdField(alternate.nodeId);

@@ -21,10 +21,11 @@ export class NodeDistances {
   /** By `Key.nodeIndex`: the level in which the key is, if any, and its place there. */
   #levelOf: (Level | null)[] = [];
   #places: number[] = [];
+  #most = 0;
 
   /** No node is farther; 0 when there is none. */
   get most(): number {
-    return this.#levels.at(-1)?.hops ?? 0;
+    return this.#most;
   }
 
   set(key: Key, hops: number): void {
@@ -72,7 +73,9 @@ export class NodeDistances {
   #take({ nodeIndex }: Key, level: Level): void {
     const last = level.keys.pop()!;
     if (last.nodeIndex !== nodeIndex) this.#put(level.keys, this.#places[nodeIndex]!, last);
-    if (level.keys.length === 0) this.#levels.splice(this.#levelIndex(level.hops), 1);
+    if (level.keys.length > 0) return;
+    this.#levels.splice(this.#levelIndex(level.hops), 1);
+    this.#most = this.#levels.at(-1)?.hops ?? 0;
   }
 
   #put(keys: Key[], place: number, key: Key): void {
@@ -86,6 +89,7 @@ export class NodeDistances {
     if (found?.hops === hops) return found;
     const level = { hops, keys: [] };
     this.#levels.splice(index, 0, level);
+    this.#most = Math.max(this.#most, hops);
     return level;
   }
 

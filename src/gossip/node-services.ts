@@ -77,7 +77,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       deletesOnGet: options.deletesOnGet,
       ownMayBeDistant: options.ownMayBeDistant,
       ratchetsClock: options.ratchetsClock,
-      uniform: () => environment.uniform(),
+      dice: environment,
       observer,
     });
     this.outgoing = new NodeSet(options.minPeers);
@@ -149,7 +149,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   #cleanUpBootstrapAddresses(): void {
     if (!this.bootstrapAddresses.needsCleanUp) return;
     const known: { address: string; nodeId: number }[] = [];
-    for (const { key, value } of shuffled(this.store.infos(), () => this.environment.uniform())) {
+    for (const { key, value } of shuffled(this.store.infos(), this.environment)) {
       const descriptor = key.startsWith("node") ? parseNode(value.bytes) : null;
       if (descriptor !== null && descriptor.address !== "" && descriptor.address !== this.address)
         known.push(descriptor);

@@ -1,9 +1,9 @@
-import { type HighWater, noStamps, type Stamped, type Stamps } from "./high-water.ts";
-import type { Info } from "./info.ts";
+import type { Stamps } from "./high-water.ts";
+import { type Info, noInfos } from "./info.ts";
 import type { InfoStore } from "./infostore.ts";
-import type { LogPosition } from "./log.ts";
+import type { LogReader } from "./log.ts";
 import type { GossipOptions } from "./options.ts";
-import { StampMap } from "./stamp.ts";
+import { StampMap } from "./stamp-map.ts";
 
 /**
  * What one end of a stream knows about the other: which infos it has (the "remote stamps" of V2 and L2) and which stamps it was sent.
@@ -12,25 +12,30 @@ import { StampMap } from "./stamp.ts";
  */
 export class PeerView {
   readonly #options: GossipOptions;
+  readonly #store: InfoStore;
   readonly #remote = new StampMap();
-  /** How far the peer's log of stamps has been merged into them. */
-  #read: LogPosition<Stamped> | null = null;
-  #sent: Stamps | null = null;
-  /** Everything before this position has been sent, or was known to the peer; null before the first delta. */
-  #sentUpTo: LogPosition<Info> | null = null;
+  /** Of the changes of the node's stamps; null before the first message. */
+  #stampReader: LogReader | null = null;
+  /** Of the node's arrivals: what it has passed was sent, or was known to the peer. Null before the first delta. */
+  #infoReader: LogReader | null = null;
+  #isEnded = false;
   /** What was sent last and is sent again until the peer's stamps cover it (V6, `resend: replace`). */
   #unconfirmed: readonly Info[] = noInfos;
 
-  constructor(options: GossipOptions) {
+  constructor({ options, store }: { readonly options: GossipOptions; readonly store: InfoStore }) {
     this.#options = options;
+    this.#store = store;
   }
 
-  /** To be called when the stream has ended. A position in a log keeps all later entries in memory for as long as the stream is referenced. */
+  /** To be called when the stream has ended: until then, the node keeps all that the stream has not sent. */
   end(): void {
-    this.#read = null;
-    this.#sent = null;
-    this.#sentUpTo = null;
+    const { highWater, arrivals } = this.#store;
+    if (this.#stampReader !== null) highWater.changes.close(this.#stampReader);
+    if (this.#infoReader !== null) arrivals.close(this.#infoReader);
+    this.#stampReader = null;
+    this.#infoReader = null;
     this.#unconfirmed = noInfos;
+    this.#isEnded = true;
   }
 
   /**
@@ -38,30 +43,28 @@ export class PeerView {
    * message; the versions differ in whether stamps of sent infos are added (`resend`).
    */
   learn(stamps: Stamps): void {
-    this.#read = stamps.mergeInto(this.#remote, this.#read);
+    stamps.mergeInto(this.#remote);
   }
 
   /** The infos that the peer lacks; the first delta of a stream also carries the markers (V3, L4). */
-  nextDelta(store: InfoStore): Info[] {
-    const sentUpTo = this.#sentUpTo;
+  nextDelta(): readonly Info[] {
+    const store = this.#store;
+    const reader = this.#infoReader;
     const delta =
-      sentUpTo === null
+      reader === null
         ? store.delta(this.#remote, this.#options.startMarkers)
-        : store.deltaSince(sentUpTo, this.#remote, this.#unconfirmed);
-    this.#sentUpTo ??= store.lastArrival;
+        : store.deltaSince(reader, this.#remote, this.#unconfirmed);
+    if (!this.#isEnded) this.#infoReader ??= store.arrivals.open();
     if (this.#options.resend === "replace") this.#unconfirmed = delta;
     else for (const info of delta) this.#remote.ratchet(info.nodeId, info.originStamp);
     return delta;
   }
 
   /** The stamps for the next message to the peer. */
-  stampsToSend(highWater: HighWater): Stamps {
-    const full = this.#options.highWaterStamps === "full";
-    const stamps = full ? highWater.snapshot(this.#sent) : highWater.changesSince(this.#sent);
-    // With full stamps it matters only whether something was sent, so nothing needs to be kept alive.
-    this.#sent = full ? noStamps : stamps;
-    return stamps;
+  stampsToSend(): Stamps {
+    const { highWater } = this.#store;
+    if (this.#stampReader !== null) return highWater.next(this.#stampReader, this.#options.highWaterStamps === "full");
+    if (!this.#isEnded) this.#stampReader = highWater.changes.open();
+    return highWater.all();
   }
 }
-
-const noInfos: readonly Info[] = [];

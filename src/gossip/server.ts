@@ -1,5 +1,6 @@
+import type { Listener } from "./callback-queue.ts";
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "./environment.ts";
-import type { Info } from "./info.ts";
+import { type Info, noInfos } from "./info.ts";
 import { makeResponse, type Request, type Response, type ResponseKind } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import { NodeSet } from "./node-set.ts";
@@ -20,7 +21,7 @@ interface ConnectedNode {
  *
  * Rules: V1 to V7, N1; what a stream still has to tell is in peer-view.ts.
  */
-export class Server {
+export class Server implements Listener {
   readonly incoming: NodeSet;
   readonly node: NodeView;
   /** The metrics that the original exports for a node: those of these streams alone (B.13). */
@@ -41,8 +42,9 @@ export class Server {
   }
 
   /** An info entered the store: wakes every sender (the "ready" broadcast of K6). */
-  wakeSenders(): void {
+  called(): null {
     for (const stream of this.#streams) stream.wakeSender();
+    return null;
   }
 
   connectedNodes(): readonly ConnectedNode[] {
@@ -94,7 +96,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
     this.#server = server;
     this.#options = options;
     this.#stream = stream;
-    this.#view = new PeerView(options);
+    this.#view = new PeerView(server.node);
     this.#sender = environment.activity(this, stream);
     this.#receiver = environment.activity(this, stream);
   }
@@ -155,7 +157,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
 
   /** V3. */
   #sendDelta(): void {
-    const delta = this.#view.nextDelta(this.#server.node.store);
+    const delta = this.#view.nextDelta();
     const isFirst = !this.#sentFirst;
     this.#sentFirst = true;
     if (delta.length === 0 && !(isFirst && this.#options.emptyFirstReply)) return;
@@ -170,7 +172,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
     if (request.delta.length > 0) node.store.combine(request.delta, request.nodeId);
     this.#view.learn(request.stamps);
     node.signalTighten();
-    this.#send("response-ack", nothing);
+    this.#send("response-ack", noInfos);
   }
 
   /** V4.1: loopback, duplicate, accepted or refused. False when the stream ended. */
@@ -208,8 +210,8 @@ class IncomingStream implements ServerStreamHandler, Loops {
   }
 
   #send(kind: ResponseKind, delta: readonly Info[]): void {
-    const { nodeId, store } = this.#server.node;
-    const stamps = this.#view.stampsToSend(store.highWater);
+    const { nodeId } = this.#server.node;
+    const stamps = this.#view.stampsToSend();
     this.#transmit(makeResponse({ kind, nodeId, delta, stamps }));
   }
 
@@ -223,8 +225,6 @@ class IncomingStream implements ServerStreamHandler, Loops {
     this.closed();
   }
 }
-
-const nothing: readonly Info[] = [];
 
 function isZero(bytes: Uint8Array): boolean {
   return bytes.every((byte) => byte === 0);

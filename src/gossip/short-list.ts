@@ -18,6 +18,10 @@ const few = 8;
  * that grows in place takes half as much again as it needs, and this one an eighth. The list that was given must not be used any more.
  */
 export function lengthened<T>(list: T[], length: number, item: T): T[] {
-  const enough = Math.max(length, list.length + (list.length >> 3));
-  return list.concat(new Array<T>(enough - list.length).fill(item));
+  return list.concat(new Array<T>(grownLength(list.length, length) - list.length).fill(item));
+}
+
+/** The new length of a list that has to grow to at least `needed`. */
+export function grownLength(length: number, needed: number): number {
+  return Math.max(needed, length + (length >> 3));
 }

@@ -1,5 +1,3 @@
-// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import { lengthened } from "./short-list.ts";
 import { int64VarintLength, varintLength } from "./varint.ts";
 
 /**
@@ -62,103 +60,11 @@ export function stampEntryLength(nodeId: number, stamp: Stamp): number {
   return 2 + 1 + varintLength(nodeId) + 1 + stampLength(stamp);
 }
 
-const denseLimit = 1 << 16;
-/** With more ids than this for each stamp, the array would take more room than a map. */
-const sparseFrom = 16;
-
 /**
- * Stamps by node id, which are only raised (S8). They are in an array, since every message looks them up, unless few of the ids up to the largest have one:
- * where few of many nodes publish, the others must not take room at every node.
+ * The list with `stamp` added until it is `length` long. Not `lengthened`: V8 keeps numbers unboxed only in arrays from a place in the code that has never
+ * made arrays of objects.
  */
-export class StampMap {
-  /** NaN where the stamp is a bigint. */
-  #dense: number[] = [];
-  /** Bigints, and all stamps of negative ids and of ids beyond the array. */
-  #sparse: Map<number, Stamp> | null = null;
-  /** How many nodes have a stamp. */
-  #count = 0;
-
-  /** `unset` for a node without a stamp. */
-  get(nodeId: number): Stamp {
-    const dense = this.#dense;
-    const stamp = nodeId >= 0 && nodeId < dense.length ? dense[nodeId]! : Number.NaN;
-    return Number.isNaN(stamp) ? (this.#sparse?.get(nodeId) ?? unset) : stamp;
-  }
-
-  /** Raises the stamp; true if it did. Node 0 has none (S8). */
-  ratchet(nodeId: number, stamp: Stamp): boolean {
-    const old = this.get(nodeId);
-    if (nodeId === 0 || !(stamp > old)) return false;
-    if (old === unset) this.#count++;
-    if (typeof stamp === "number" && nodeId > 0 && nodeId < this.#dense.length && typeof old === "number") {
-      this.#dense[nodeId] = stamp;
-    } else {
-      this.#raise(nodeId, stamp);
-    }
-    return true;
-  }
-
-  /** Raises the stamps of all nodes to those of `other`. */
-  ratchetAll(other: StampMap): void {
-    if (this.#count === 0) {
-      this.#adopt(other);
-      return;
-    }
-    const dense = other.#dense;
-    for (let nodeId = 0; nodeId < dense.length; nodeId++) {
-      const stamp = dense[nodeId]!;
-      if (stamp !== unset && !Number.isNaN(stamp)) this.ratchet(nodeId, stamp);
-    }
-    for (const [nodeId, stamp] of other.#sparse ?? []) this.ratchet(nodeId, stamp);
-  }
-
-  copy(): StampMap {
-    const copy = new StampMap();
-    copy.#adopt(this);
-    return copy;
-  }
-
-  #adopt(other: StampMap): void {
-    this.#dense = other.#dense.slice();
-    this.#sparse = other.#sparse === null ? null : new Map(other.#sparse);
-    this.#count = other.#count;
-  }
-
-  #raise(nodeId: number, stamp: Stamp): void {
-    if (nodeId >= 0 && nodeId < Math.min(sparseFrom * this.#count, denseLimit)) {
-      if (this.#dense.length <= nodeId) this.#extend(nodeId + 1);
-      this.#dense[nodeId] = typeof stamp === "number" ? stamp : Number.NaN;
-      if (typeof stamp === "number") {
-        this.#sparse?.delete(nodeId);
-        return;
-      }
-    }
-    this.#sparse ??= new Map();
-    this.#sparse.set(nodeId, stamp);
-  }
-
-  /** Makes room for at least this many ids in the array. */
-  #extend(length: number): void {
-    this.#dense = lengthened(this.#dense, length, unset);
-    for (const [nodeId, stamp] of this.#sparse ?? []) {
-      if (nodeId < 0 || nodeId >= this.#dense.length) continue;
-      this.#dense[nodeId] = typeof stamp === "number" ? stamp : Number.NaN;
-      if (typeof stamp === "number") this.#sparse!.delete(nodeId);
-    }
-  }
-
-  /** Ascending by node id. */
-  entries(): [number, Stamp][] {
-    const entries: [number, Stamp][] = [];
-    const dense = this.#dense;
-    for (let nodeId = 0; nodeId < dense.length; nodeId++) {
-      const stamp = dense[nodeId]!;
-      if (stamp !== unset && !Number.isNaN(stamp)) entries.push([nodeId, stamp]);
-    }
-    if (this.#sparse !== null && this.#sparse.size > 0) {
-      for (const entry of this.#sparse) entries.push(entry);
-      entries.sort((a, b) => a[0] - b[0]);
-    }
-    return entries;
-  }
+export function lengthenedStamps(list: Stamp[], length: number, stamp: Stamp): Stamp[] {
+  const more = new Array<Stamp>(length - list.length).fill(stamp);
+  return list.length === 0 ? more : list.concat(more);
 }

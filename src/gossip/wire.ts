@@ -194,10 +194,7 @@ function writeAddress(writer: FieldWriter, field: number, address: string): void
 
 function readStamps(map: Record<string, Int64>): Stamps {
   const entries = Object.entries(map).map(([nodeId, stamp]) => [Number(nodeId), stampFrom(stamp)] as const);
-  return new StampList(
-    entries.sort((a, b) => a[0] - b[0]),
-    null,
-  );
+  return new StampList(entries.sort((a, b) => a[0] - b[0]));
 }
 
 /** Null for a message that omits it (option `identity`). */

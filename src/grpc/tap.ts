@@ -1,7 +1,8 @@
 import { StampList } from "../gossip/high-water.ts";
 import type { Info } from "../gossip/info.ts";
 import { makeRequest, type Response } from "../gossip/messages.ts";
-import { never, StampMap } from "../gossip/stamp.ts";
+import { never } from "../gossip/stamp.ts";
+import { StampMap } from "../gossip/stamp-map.ts";
 import { Codec } from "../gossip/wire.ts";
 import type { Credentials } from "./credentials.ts";
 import { defaultIntakeLimits, Intake } from "./intake.ts";
@@ -73,7 +74,7 @@ export class Tap {
       kind: "request-first",
       nodeId: 0,
       identity: { address: "", clusterId: new Uint8Array(16) },
-      stamps: new StampList(this.#stamps.entries(), null),
+      stamps: new StampList(this.#stamps.entries()),
       delta: [],
     });
     stream.send(codec.encodeRequest(request));

@@ -1,21 +1,14 @@
 import type { Info } from "../gossip/info.ts";
 import type { Stamp } from "../gossip/stamp.ts";
 import { present } from "../kernel/assert.ts";
+import { Slabs } from "../kernel/slabs.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ByKey } from "./by-key.ts";
+import { HeldVersions } from "./held-versions.ts";
 import { Histogram } from "./histogram.ts";
 import { everything, type Part } from "./part.ts";
 import type { Summary } from "./statistics.ts";
-
-/** One published value of a key: its age is the same for all that hold it. */
-interface Version {
-  /** Counts the versions of all keys from 1. */
-  readonly serial: number;
-  readonly valueTime: Stamp;
-  readonly publishedAt: Time;
-  holders: number;
-}
 
 interface Held {
   /** Of the latest publications, in their order: the stamp of the value, and when it was. */
@@ -28,9 +21,10 @@ interface Held {
   /** The clusters whose nodes publish it, and are expected to hold it. */
   clusters: readonly number[];
   /** Versions that some node holds, or held until they expired. */
-  versions: readonly Version[];
-  /** By node id: the serial of the last version that it has held; 0 for none. */
+  readonly versions: HeldVersions;
+  /** By node id, from `at` on: the serial of the last version that it has held; 0 for none. */
   readonly byNode: Int32Array;
+  readonly at: number;
 }
 
 /** Over all infos held by live nodes at one moment. */
@@ -58,7 +52,7 @@ export function ageProbe(options: {
   let live = 0;
   const keys = new ByKey<Held>();
   const ages = new Histogram();
-  let serial = 0;
+  const slabs = new Slabs<Int32Array>(Int32Array);
   let next: Time = Math.max(bin, Math.ceil(part.from / bin) * bin);
 
   const series: MeanAge[] = [];
@@ -73,17 +67,19 @@ export function ageProbe(options: {
     };
     for (const held of keys.values()) {
       if (held.expiry <= next) continue;
-      const { byNode, since, clusters: publishing } = held;
+      const { byNode, at, versions, since, clusters: publishing } = held;
       let holding = 0;
-      for (const { publishedAt, holders } of held.versions) {
-        add(Math.max(publishedAt, since), holders);
+      for (let place = 0; place < versions.size; place++) {
+        const holders = versions.holdersOf(place);
+        add(Math.max(versions.publicationOf(place), since), holders);
         holding += holders;
       }
       if (holding >= live) continue;
       // Some nodes should hold the key and never got it.
       for (let node = 1; node < upSince.length; node++) {
         const start = present(upSince[node]);
-        if (byNode[node] !== 0 || Number.isNaN(start) || !publishing.includes(present(clusters[node - 1]))) continue;
+        if (byNode[at + node] !== 0 || Number.isNaN(start) || !publishing.includes(present(clusters[node - 1])))
+          continue;
         add(Math.max(since, start), 1);
       }
     }
@@ -94,23 +90,15 @@ export function ageProbe(options: {
     for (; next <= time && next < part.to; next += bin) sample();
   };
   const release = (held: Held, node: number) => {
-    const holds = held.byNode[node] ?? 0;
+    const holds = held.byNode[held.at + node] ?? 0;
     if (holds === 0) return;
-    held.byNode[node] = 0;
-    const version = bySerial(held.versions, holds);
-    if (--version.holders === 0) held.versions = held.versions.filter(({ holders }) => holders > 0);
+    held.byNode[held.at + node] = 0;
+    held.versions.release(holds);
   };
   const hold = (held: Held, node: number, info: Info) => {
-    const { time } = info.value;
+    const { time } = info.record;
     release(held, node);
-    let version = byValueTime(held.versions, time);
-    if (version === undefined) {
-      const publishedAt = publicationOf(held, time);
-      version = { serial: ++serial, valueTime: time, publishedAt, holders: 0 };
-      held.versions = held.versions.concat(version);
-    }
-    version.holders++;
-    held.byNode[node] = version.serial;
+    held.byNode[held.at + node] = held.versions.hold(time) ?? held.versions.add(time, publicationOf(held, time));
   };
 
   const publish = (held: Held, time: Time, node: number, info: Info) => {
@@ -141,14 +129,14 @@ export function ageProbe(options: {
       for (const held of keys.values()) release(held, node);
     },
     stored(time, node, info) {
-      const { key } = info.record;
-      if (!part.hasKey(key.text)) return;
+      if (part !== everything && !part.hasKey(info.key)) return;
       catchUp(time);
-      let held = keys.get(key);
+      let held = keys.get(info.keyIndex);
       if (held === undefined) {
-        const byNode = new Int32Array(clusters.length + 1);
-        held = { stamps: [], times: [], expiry: 0, since: time, clusters: [], versions: [], byNode };
-        keys.set(key, held);
+        const at = slabs.take(clusters.length + 1);
+        const versions = new HeldVersions();
+        held = { stamps: [], times: [], expiry: 0, since: time, clusters: [], versions, byNode: slabs.current, at };
+        keys.set(info.record.key, held);
       }
       if (info.peerId === 0) publish(held, time, node, info);
       if (part.hasNode(node)) hold(held, node, info);
@@ -167,16 +155,4 @@ const maxPublications = 1024;
 
 function publicationOf({ stamps, times }: Held, stamp: Stamp): Time {
   return present(times[Math.max(0, stamps.lastIndexOf(stamp))]);
-}
-
-// Loops rather than `find`, which would allocate a function for each info that is stored.
-
-function bySerial(versions: readonly Version[], serial: number): Version {
-  for (const version of versions) if (version.serial === serial) return version;
-  throw new Error(`nobody holds version ${serial}`);
-}
-
-function byValueTime(versions: readonly Version[], time: Stamp): Version | undefined {
-  for (const version of versions) if (version.valueTime === time) return version;
-  return undefined;
 }

@@ -5,7 +5,8 @@ export class ByKey<T> {
   readonly #byIndex: (T | undefined)[] = [];
   readonly #values: T[] = [];
 
-  get({ index }: Key): T | undefined {
+  /** `index` is that of the key. */
+  get(index: number): T | undefined {
     return index < this.#byIndex.length ? this.#byIndex[index] : undefined;
   }
 

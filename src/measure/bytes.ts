@@ -35,7 +35,7 @@ export function bytesProbe(options: {
 } {
   const { places, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
   const nodes = places.length;
-  const byKind = new Map<MessageKind, Counter>(kinds.map((kind) => [kind, { messages: 0, bytes: 0, infos: 0 }]));
+  const byKind = kinds.map((): Counter => ({ messages: 0, bytes: 0, infos: 0 }));
   const groups = new KeyGroups((key) => ({ key, bytes: 0, infos: 0 }));
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
   const wire = noWireBytes();
@@ -57,7 +57,7 @@ export function bytesProbe(options: {
 
   return {
     messageSent(time, node, { kind, lengths, length, delta }, to) {
-      const counter = present(byKind.get(kind));
+      const counter = present(byKind[kindIndexOf(kind)]);
       counter.messages++;
       counter.bytes += length;
       counter.infos += delta.length;
@@ -68,7 +68,7 @@ export function bytesProbe(options: {
       sentPerNode[node - 1] = (sentPerNode[node - 1] ?? 0) + length;
       links.add(node, to, length);
       for (const info of delta) {
-        const group = groups.of(info.record.key);
+        const group = groups.of(info);
         group.bytes += info.entryLength;
         group.infos++;
       }
@@ -85,7 +85,9 @@ export function bytesProbe(options: {
       series.at(time - start).wire += messageBytes + compression + framing + tls + headers;
     },
     wireControl(time, _, component, bytes) {
-      wire[component] += bytes;
+      // By name for those that are as many as messages.
+      if (component === "acknowledgements") wire.acknowledgements += bytes;
+      else wire[component] += bytes;
       series.at(time - start).wire += bytes;
       for (const moment of moments) if (time <= moment.time) moment.wire += bytes;
     },
@@ -105,14 +107,13 @@ export function bytesProbe(options: {
       return { total, wire: sum("wire"), messages: sum("messages") };
     },
     measurement() {
-      const counters = [...byKind.values()];
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
       const rates = (...names: (keyof Sums)[]) =>
         summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
       return {
         total: total(),
-        messages: counters.reduce((sum, { messages }) => sum + messages, 0),
-        byKind: Object.fromEntries(byKind) as Measured["byKind"],
+        messages: byKind.reduce((sum, { messages }) => sum + messages, 0),
+        byKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])) as Measured["byKind"],
         byComponent: { ...component },
         infosByKey: groups
           .all()
@@ -166,6 +167,12 @@ const kinds: readonly MessageKind[] = [
   "response-ack",
   "response-forward",
 ];
+
+function kindIndexOf(kind: MessageKind): number {
+  let index = 0;
+  while (kinds[index] !== kind) index++;
+  return index;
+}
 
 type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "wire" | "messages", number>;
 

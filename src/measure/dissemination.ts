@@ -2,6 +2,7 @@ import type { Info } from "../gossip/info.ts";
 import type { Key } from "../gossip/keys.ts";
 import type { Stamp } from "../gossip/stamp.ts";
 import { present } from "../kernel/assert.ts";
+import { Slabs } from "../kernel/slabs.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ByKey } from "./by-key.ts";
@@ -26,7 +27,6 @@ interface Version {
   /** Position among the versions of its key, from 1. */
   readonly index: number;
   readonly publishedAt: Time;
-  readonly valueTime: Stamp;
   /** Null: it was published outside of the window, and is followed for the sake of others. */
   readonly group: Group | null;
   readonly bound: Duration;
@@ -43,9 +43,12 @@ interface Version {
 interface Followed {
   readonly key: Key;
   versions: number;
-  open: Version[];
-  /** By node id: the index of the version it holds. */
+  readonly open: Version[];
+  /** The time of the value of each open version, in one array since each arrival searches them. */
+  readonly valueTimes: Stamp[];
+  /** By node id, from `heldAt` on: the index of the version it holds. */
   readonly held: Int32Array;
+  readonly heldAt: number;
   readonly group: Group;
 }
 
@@ -87,6 +90,7 @@ export function disseminationProbe(options: {
   const groups = new KeyGroups<Group>((key) => ({ key, published: 0, t50: new Sample(), t99: new Sample() }));
   /** Over all versions, for each of `thresholds`. */
   const times = [new Sample(), new Sample(), new Sample(), new Sample(), new Sample()] as const;
+  const slabs = new Slabs<Int32Array>(Int32Array);
   const openKeys = new Set<Followed>();
   /** By node id; Infinity while down. */
   const upSince = new Float64Array(nodes + 1).fill(Number.POSITIVE_INFINITY);
@@ -99,13 +103,20 @@ export function disseminationProbe(options: {
   let overtaken = 0;
   let boundBytes = 0;
 
-  const followed = (key: Key): Followed => {
-    let found = keys.get(key);
-    if (found === undefined) {
-      found = { key, versions: 0, open: [], held: new Int32Array(nodes + 1), group: groups.of(key) };
-      keys.set(key, found);
-    }
-    return found;
+  const follow = (info: Info): Followed => {
+    const { key } = info.record;
+    const heldAt = slabs.take(nodes + 1);
+    const followed = {
+      key,
+      versions: 0,
+      open: [],
+      valueTimes: [],
+      held: slabs.current,
+      heldAt,
+      group: groups.of(info),
+    };
+    keys.set(key, followed);
+    return followed;
   };
 
   const publish = (time: Time, node: number, info: Info, key: Followed) => {
@@ -119,7 +130,6 @@ export function disseminationProbe(options: {
     key.open.push({
       index: ++key.versions,
       publishedAt: time,
-      valueTime: info.value.time,
       group,
       bound,
       eligible: live,
@@ -128,6 +138,7 @@ export function disseminationProbe(options: {
       lastReached: time,
       next: 0,
     });
+    key.valueTimes.push(info.record.time);
     openKeys.add(key);
   };
 
@@ -153,18 +164,22 @@ export function disseminationProbe(options: {
   };
 
   const close = (key: Followed) => {
-    key.open = key.open.filter((version) => version.next < thresholds.length);
+    for (let place = key.open.length - 1; place >= 0; place--) {
+      if (present(key.open[place]).next < thresholds.length) continue;
+      key.open.splice(place, 1);
+      key.valueTimes.splice(place, 1);
+    }
     if (key.open.length === 0) openKeys.delete(key);
   };
 
   const arrive = (time: Time, node: number, info: Info, key: Followed) => {
     const { open } = key;
-    const place = placeOf(open, info.value.time);
+    const place = placeOf(key.valueTimes, info.record.time);
     const index = place < 0 ? 0 : present(open[place]).index;
-    const before = key.held[node] ?? 0;
+    const before = key.held[key.heldAt + node] ?? 0;
     // A closed version can only come again to a node that was not waited for.
     if (index <= before) return;
-    key.held[node] = index;
+    key.held[key.heldAt + node] = index;
     let done = false;
     for (let at = placeAfter(open, before, place); at <= place; at++) {
       const version = present(open[at]);
@@ -192,7 +207,7 @@ export function disseminationProbe(options: {
       if (!part.hasNode(node)) return;
       live++;
       upSince[node] = time;
-      for (const key of keys.values()) key.held[node] = 0;
+      for (const key of keys.values()) key.held[key.heldAt + node] = 0;
       bounds.nodeUp(node);
     },
     nodeDown(time, node) {
@@ -204,7 +219,7 @@ export function disseminationProbe(options: {
         for (const version of key.open) {
           if (version.publishedAt < (upSince[node] ?? 0)) continue;
           version.eligible--;
-          if ((key.held[node] ?? 0) >= version.index) version.reached--;
+          if ((key.held[key.heldAt + node] ?? 0) >= version.index) version.reached--;
           if (version.eligible > 0 && cross(time, version)) done = true;
         }
         if (done) close(key);
@@ -212,8 +227,8 @@ export function disseminationProbe(options: {
       upSince[node] = Number.POSITIVE_INFINITY;
     },
     stored(time, node, info) {
-      if (!part.hasKey(info.key)) return;
-      const key = followed(info.record.key);
+      if (part !== everything && !part.hasKey(info.key)) return;
+      const key = keys.get(info.keyIndex) ?? follow(info);
       if (info.nodeId === node && info.peerId === 0) publish(time, node, info, key);
       if (part.hasNode(node)) arrive(time, node, info, key);
     },
@@ -250,16 +265,16 @@ export function disseminationProbe(options: {
 // The open versions are ascending by index, and nearly always one of the newest arrives.
 
 /** Where the version with this value is; -1 when it is not open. Of several that were published at the same moment it is the first. */
-function placeOf(open: readonly Version[], valueTime: Stamp): number {
-  let place = open.length - 1;
-  while (place >= 0 && present(open[place]).valueTime !== valueTime) place--;
-  while (place > 0 && present(open[place - 1]).valueTime === valueTime) place--;
+function placeOf(valueTimes: readonly Stamp[], valueTime: Stamp): number {
+  let place = valueTimes.length - 1;
+  while (place >= 0 && valueTimes[place] !== valueTime) place--;
+  while (place > 0 && valueTimes[place - 1] === valueTime) place--;
   return place;
 }
 
 /** Where those begin that come after version `index`, at or before `place`. */
 function placeAfter(open: readonly Version[], index: number, place: number): number {
   let first = place;
-  while (first > 0 && present(open[first - 1]).index > index) first--;
+  while (first > 0 && present(open[first]).index > index + 1 && present(open[first - 1]).index > index) first--;
   return first;
 }

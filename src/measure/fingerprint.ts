@@ -22,7 +22,7 @@ export function fingerprintEvents(hash: Hash) {
       hash.number(info.nodeId);
       hash.number(info.hops);
       // Virtual times are numbers, and so are the stamps made from them.
-      hash.number(Number(info.value.time));
+      hash.number(Number(info.record.time));
     },
     messageSent: (time, node, message) => {
       hash.add(4, time, node);
@@ -43,7 +43,7 @@ export function fingerprintEvents(hash: Hash) {
     },
     wireControl: (time, node, component, bytes) => {
       hash.add(8, time, node);
-      hash.number(components[component]);
+      hash.number(component === "acknowledgements" ? components.acknowledgements : components[component]);
       hash.number(bytes);
     },
     fault: (time, effect, active) => {

@@ -1,3 +1,4 @@
+import type { Info } from "../gossip/info.ts";
 import type { Key } from "../gossip/keys.ts";
 import { ByKey } from "./by-key.ts";
 
@@ -18,8 +19,8 @@ export class KeyGroups<T> {
     this.#make = make;
   }
 
-  of(key: Key): T {
-    return this.#byKey.get(key) ?? this.#find(key);
+  of(info: Info): T {
+    return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
   }
 
   /** All groups, in the order in which they came. */

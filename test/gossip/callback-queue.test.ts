@@ -15,7 +15,7 @@ function waiting(seconds: readonly number[], isObserved: boolean): number[] {
   const queue = new CallbackQueue(environment, isObserved ? observer : null);
   for (const time of seconds) {
     environment.advance(time * second - environment.time);
-    queue.add(info({ key: "a" }), [{ callback: () => {}, duration: () => 2 * second }]);
+    queue.add(info({ key: "a" }), [{ called: () => 2 * second }]);
     queue.wake();
     environment.settle();
   }

@@ -18,7 +18,7 @@ export function requestFrom(
     kind: first ? "request-first" : "request-delta",
     nodeId,
     identity: { address, clusterId },
-    stamps: new StampList([], null),
+    stamps: new StampList([]),
     delta,
   });
 }

@@ -109,7 +109,7 @@ describe("the server's responses", () => {
         kind: "request-delta",
         nodeId: 2,
         identity: { address: addressOf(2), clusterId: zero },
-        stamps: highWater.snapshot(null),
+        stamps: highWater.all(),
         delta,
       }),
     );
@@ -147,7 +147,7 @@ describe("the server's responses", () => {
     const first = (startMarkers: boolean) => {
       const node = new TestNode({ options: { ...quiet, startMarkers } });
       node.accept(requestFrom(3, { delta: [nodeInfo(3), nodeInfo(4, 1), info({ key: "a", nodeId: 3 })] }));
-      const stamps = new StampList([...node.gossip.store.highWater.snapshot(null).entries()], null);
+      const stamps = new StampList([...node.gossip.store.highWater.entries()]);
       const stream = node.accept(makeRequest({ ...requestFrom(2), stamps }));
       node.gossip.addInfo("b", zero, 0);
       node.environment.settle();
@@ -332,7 +332,7 @@ describe("a client", () => {
   test("L7: does not send back infos that it received over the stream", () => {
     const { node, stream } = connectedNode();
     stream.sent.length = 0;
-    const stamps = new StampList([[3, 100]], null);
+    const stamps = new StampList([[3, 100]]);
     stream.handler.received(responseFrom(2, [info({ key: "a", nodeId: 3, originStamp: 100 })], stamps));
     node.environment.settle();
     expect(stream.sent).toEqual([]);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { encodeStamps } from "../../src/gossip/encoded-stamps.ts";
-import { HighWater, noStamps, StampList, type Stamps } from "../../src/gossip/high-water.ts";
-import { type Stamp, StampMap, stampEntryLength, unset } from "../../src/gossip/stamp.ts";
+import { HighWater, StampList, type Stamps } from "../../src/gossip/high-water.ts";
+import { type Stamp, stampEntryLength, unset } from "../../src/gossip/stamp.ts";
+import { StampMap } from "../../src/gossip/stamp-map.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 
-type Read = ReturnType<Stamps["mergeInto"]>;
 type Model = Map<number, Stamp>;
 
 const raise = (model: Model, nodeId: number, stamp: Stamp) => {
@@ -26,7 +26,17 @@ const step = fc.oneof(
 const steps = fc.array(step, { maxLength: 60 });
 
 /** Bytes as they would come: without a place in anybody's log. */
-const received = (stamps: Stamps) => new StampList([...stamps.entries()], null);
+const received = (stamps: Stamps) => new StampList([...stamps.entries()]);
+
+/** Returns a function that gives the stamps for the next message of a new stream. */
+function streamOf(highWater: HighWater, isFull: boolean): () => Stamps {
+  let reader: number | null = null;
+  return () => {
+    if (reader !== null) return highWater.next(reader, isFull);
+    reader = highWater.changes.open();
+    return highWater.all();
+  };
+}
 
 describe("StampMap", () => {
   test("takes the later of two stamps for each node from another map", () => {
@@ -57,6 +67,7 @@ describe("StampMap", () => {
         for (const { nodeId, stamp } of raises) {
           const before = model.get(nodeId);
           raise(model, nodeId, stamp);
+          expect(map.lacks(nodeId, stamp)).toBe(stamp > (before ?? unset));
           expect(map.ratchet(nodeId, stamp)).toBe(model.get(nodeId) !== before);
           expect(map.get(nodeId)).toBe(model.get(nodeId) ?? unset);
         }
@@ -94,7 +105,9 @@ test("a single high node id does not allocate space for the others", () => {
   expect(maps.every((map) => map.get(60_000) === 1)).toBe(true);
 });
 
-describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => {
+describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => {
+  const full = kind === "full";
+
   test.each([
     ["as objects", (stamps: Stamps) => stamps],
     ["as bytes", received],
@@ -105,25 +118,22 @@ describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => 
         const model: Model = new Map();
         const remote = new StampMap();
         let atLastMessage: Model = new Map();
-        let sent: Stamps | null = null;
-        let read: Read = null;
+        const next = streamOf(highWater, full);
         for (const what of steps) {
           if (what !== "message") {
             highWater.ratchet({ nodeId: what.nodeId, originStamp: what.stamp });
             raise(model, what.nodeId, what.stamp);
             continue;
           }
-          sent = highWater[taken](sent);
-          const carried =
-            taken === "snapshot"
-              ? sorted(model)
-              : sorted(model).filter(([id, stamp]) => atLastMessage.get(id) !== stamp);
+          const sent = next();
+          const carried = full ? sorted(model) : sorted(model).filter(([id, stamp]) => atLastMessage.get(id) !== stamp);
           expect(sent.entries()).toEqual(carried);
           expect(sent.count).toBe(carried.length);
           expect(sent.length).toBe(carried.reduce((sum, [id, stamp]) => sum + stampEntryLength(id, stamp), 0));
+          expect(sent.changed).toBe([...model].filter(([id, stamp]) => atLastMessage.get(id) !== stamp).length);
           atLastMessage = new Map(model);
           const message: Stamps = travel(sent);
-          read = message.mergeInto(remote, read);
+          message.mergeInto(remote);
           expect(remote.entries()).toEqual(sorted(model));
         }
         for (const [id, stamp] of model) expect(highWater.get(id)).toBe(stamp);
@@ -136,11 +146,12 @@ describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => 
     fc.assert(
       fc.property(steps, (steps) => {
         const highWater = new HighWater();
+        const next = streamOf(highWater, full);
         const messages: { stamps: Stamps; model: Model }[] = [];
         const model: Model = new Map();
         for (const what of steps) {
           if (what === "message") {
-            const stamps = highWater[taken](messages.at(-1)?.stamps ?? null);
+            const stamps = next();
             messages.push({ stamps, model: new Map(model) });
           } else {
             highWater.ratchet({ nodeId: what.nodeId, originStamp: what.stamp });
@@ -148,9 +159,8 @@ describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => 
           }
         }
         const remote = new StampMap();
-        let read: Read = null;
         for (const { stamps, model } of messages) {
-          read = stamps.mergeInto(remote, read);
+          stamps.mergeInto(remote);
           expect(remote.entries()).toEqual(sorted(model));
         }
       }),
@@ -160,13 +170,13 @@ describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => 
   test("streams are independent of each other", () => {
     const highWater = new HighWater();
     highWater.ratchet({ nodeId: 1, originStamp: 10 });
-    const a = highWater[taken](null);
+    const [nextA, nextB] = [streamOf(highWater, full), streamOf(highWater, full)];
+    nextA();
     highWater.ratchet({ nodeId: 2, originStamp: 20 });
-    const b = highWater[taken](null);
+    const b = nextB();
     highWater.ratchet({ nodeId: 1, originStamp: 11 });
-    const a2 = highWater[taken](a);
-    const b2 = highWater[taken](b);
-    const full = taken === "snapshot";
+    const a2 = nextA();
+    const b2 = nextB();
     expect(a2.entries()).toEqual([
       [1, 11],
       [2, 20],
@@ -180,7 +190,8 @@ describe.each(["snapshot", "changesSince"] as const)("HighWater.%s", (taken) => 
         : [[1, 11]],
     );
     const remote = new StampMap();
-    b2.mergeInto(remote, b.mergeInto(remote, null));
+    b.mergeInto(remote);
+    b2.mergeInto(remote);
     expect(remote.entries()).toEqual([
       [1, 11],
       [2, 20],
@@ -194,7 +205,7 @@ test("merging is idempotent and commutative (S8)", () => {
     fc.property(list, list, (a, b) => {
       const merged = (...lists: (typeof a)[]) => {
         const map = new StampMap();
-        for (const entries of lists) new StampList(entries, null).mergeInto(map);
+        for (const entries of lists) new StampList(entries).mergeInto(map);
         return map.entries();
       };
       expect(merged(a, b)).toEqual(merged(b, a));
@@ -205,24 +216,19 @@ test("merging is idempotent and commutative (S8)", () => {
 
 test("D.1 19: finds the stamps that changed since the last message, and merges them in full", () => {
   const highWater = new HighWater();
-  const differences = (previous: Stamps | null) => {
-    const message = highWater.changesSince(previous);
-    return [message.entries(), message] as const;
-  };
+  const next = streamOf(highWater, false);
   for (const [node, stamp] of [
     [1, 10],
     [2, 20],
     [3, 30],
   ] as const)
     highWater.ratchet({ nodeId: node, originStamp: stamp });
-  const [all, first] = differences(null);
-  expect(all).toEqual([
+  expect(next().entries()).toEqual([
     [1, 10],
     [2, 20],
     [3, 30],
   ]);
-  const [none, second] = differences(first);
-  expect(none).toEqual([]);
+  expect(next().entries()).toEqual([]);
   for (const [node, stamp] of [
     [2, 21],
     [4, 40],
@@ -234,10 +240,16 @@ test("D.1 19: finds the stamps that changed since the last message, and merges t
     [2, 22],
     [4, 40],
   ];
-  // Whoever was told of all but the last change hears of that alone; whoever missed more, of more.
-  expect(differences(second)[0]).toEqual(changed);
-  expect(differences(first)[0]).toEqual(changed);
-  expect(differences(differences(second)[1])[0]).toEqual([]);
+  expect(next().entries()).toEqual(changed);
+  expect(next().entries()).toEqual([]);
+});
+
+test("full stamps cannot be listed once they have changed", () => {
+  const highWater = new HighWater();
+  const stamps = highWater.next(highWater.changes.open(), true);
+  highWater.ratchet({ nodeId: 1, originStamp: 10 });
+  expect(() => stamps.entries()).toThrow("before the next change");
+  expect(() => stamps.encoded(3)).toThrow("before the next change");
 });
 
 test("stamps that are written over those before are encoded as if they were new", () => {
@@ -249,9 +261,9 @@ test("stamps that are written over those before are encoded as if they were new"
           highWater.ratchet({ nodeId: step.nodeId, originStamp: step.stamp });
           continue;
         }
-        const stamps = highWater.snapshot(noStamps);
+        const stamps = highWater.next(highWater.changes.open(), true);
         expect(stamps.encoded(field)).toEqual(encodeStamps(field, stamps.entries(), stamps.length));
-        expect(stamps.encoded(field)).toEqual(highWater.snapshot(null).encoded(field));
+        expect(stamps.encoded(field)).toEqual(highWater.all().encoded(field));
       }
     }),
     { numRuns: cases(200) },

@@ -6,7 +6,8 @@ import { StampList } from "../../src/gossip/high-water.ts";
 import { Info } from "../../src/gossip/info.ts";
 import { makeRequest, makeResponse, type Request } from "../../src/gossip/messages.ts";
 import { WireError } from "../../src/gossip/proto.ts";
-import { later, never, StampMap, stampOf, unset } from "../../src/gossip/stamp.ts";
+import { later, never, stampOf, unset } from "../../src/gossip/stamp.ts";
+import { StampMap } from "../../src/gossip/stamp-map.ts";
 import { Codec } from "../../src/gossip/wire.ts";
 import fc, { cases } from "../property.ts";
 import {
@@ -80,14 +81,11 @@ function orWireError<T>(decode: () => T): T | null {
   }
 }
 
-const stamps = new StampList(
-  [
-    [1, 5],
-    [200, 2n ** 60n],
-    [70_000, never],
-  ],
-  null,
-);
+const stamps = new StampList([
+  [1, 5],
+  [200, 2n ** 60n],
+  [70_000, never],
+]);
 const delta = [
   info({ key: "gossip-clients:2", value: madeAt("gossip-clients:2", "3,1,4", 7), nodeId: 2, hops: 3, peerId: 9 }),
   info({ key: "node:1", value: { bytes: encodeValue("node:1", descriptorBytes()), time: 3 } }),
@@ -218,7 +216,7 @@ describe("unusual but valid messages", () => {
       kind: "request-first",
       nodeId: 0,
       identity: null,
-      stamps: new StampList([], null),
+      stamps: new StampList([]),
       delta: [],
     });
     expect(plainRequest(decodeRequest(fromHex(digits)))).toEqual(plainRequest({ ...empty, ...fields }));
@@ -261,9 +259,9 @@ describe("unusual but valid messages", () => {
   });
 
   test("a map entry without key or value has the defaults", () => {
-    reads("1a021005", { stamps: new StampList([[0, stampOf(5n)]], null) });
-    reads("1a020805", { stamps: new StampList([[5, unset]], null) });
-    reads("1a00", { stamps: new StampList([[0, unset]], null) });
+    reads("1a021005", { stamps: new StampList([[0, stampOf(5n)]]) });
+    reads("1a020805", { stamps: new StampList([[5, unset]]) });
+    reads("1a00", { stamps: new StampList([[0, unset]]) });
     const nothing = Info.of(
       {
         key: "",
@@ -282,7 +280,7 @@ describe("unusual but valid messages", () => {
   });
 
   test("the last of two map entries with the same key replaces the first", () => {
-    reads("1a04080510071a0408051003", { stamps: new StampList([[5, stampOf(3n)]], null) });
+    reads("1a04080510071a0408051003", { stamps: new StampList([[5, stampOf(3n)]]) });
     const { delta } = decodeRequest(fromHex("22070a01611202200122070a016112022802"));
     expect(delta.map(({ key, hops, nodeId }) => [key, hops, nodeId])).toEqual([["a", 0, 2]]);
   });
@@ -421,7 +419,7 @@ describe("a million entries", () => {
 
   test("stamps can be merged and listed", () => {
     const map = new StampMap();
-    decodeRequest(stampBytes(many, 2003)).stamps.mergeInto(map, null);
+    decodeRequest(stampBytes(many, 2003)).stamps.mergeInto(map);
     expect(map.entries().length).toBe(many);
   });
 });

@@ -4,7 +4,8 @@ import { MonotonicClock } from "../../src/gossip/clock.ts";
 import type { Info } from "../../src/gossip/info.ts";
 import { nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
 import { NodeSet } from "../../src/gossip/node-set.ts";
-import { never, StampMap, unset } from "../../src/gossip/stamp.ts";
+import { never, unset } from "../../src/gossip/stamp.ts";
+import { StampMap } from "../../src/gossip/stamp-map.ts";
 import { Random } from "../../src/kernel/random.ts";
 import fc, { cases } from "../property.ts";
 import { info, madeAt, makeStore, promptCallbacks, second } from "./support.ts";
@@ -220,7 +221,7 @@ describe("S5: combining", () => {
         const { store } = makeStore({ nodeId: 99 });
         for (const delta of deltas) {
           const times = new Map(store.infos().map(({ key, value }) => [key, value.time]));
-          const stamps = new Map(store.highWater.snapshot(null).entries());
+          const stamps = new Map(store.highWater.entries());
           store.combine(delta, 2);
           for (const { key, value } of store.infos())
             expect(value.time).toBeGreaterThanOrEqual(times.get(key) ?? unset);
@@ -263,7 +264,7 @@ describe("S6, S7: deltas", () => {
     const infos: Info[][] = [];
     for (let i = 0; i < 10; i++) {
       const remote = new StampMap();
-      for (const [id, stamp] of made.store.highWater.snapshot(null).entries()) remote.ratchet(id, stamp);
+      for (const [id, stamp] of made.store.highWater.entries()) remote.ratchet(id, stamp);
       stamps.push(remote);
       infos.push(
         ["a", "b", "c"].map((name, n) =>
@@ -529,11 +530,11 @@ describe("the store compared with a simple model", () => {
         made.time = 1000;
         const twin = new Twin();
         const remote = new StampMap();
-        let told = store.lastArrival;
+        const streams = [store.arrivals.open(), store.arrivals.open()];
         // What a stream sends again until it is confirmed (V6): remote stamps that only the peer raises.
         const confirmed = new StampMap();
-        const resent = store.lastArrival;
-        let unconfirmed: Info[] = [];
+        const resent = store.arrivals.open();
+        let unconfirmed: readonly Info[] = [];
         for (const what of steps) {
           if ("add" in what) {
             expect(store.add(what.add)).toBe(twin.add(what.add));
@@ -546,12 +547,10 @@ describe("the store compared with a simple model", () => {
             // Each look at the store is a tick of its clock (C3), at which something may expire: the twin looks anew after each.
             const present = () => twin.visit(Number(made.clock.last));
             // A stream that has told all it found so far goes on from where it stood.
-            const another = told.copy();
-            for (const stream of [told, another]) {
+            for (const stream of streams) {
               const incremental = store.deltaSince(stream, remote, []);
               expect(incremental).toEqual(present().delta(remote));
             }
-            expect(another.equals(told)).toBe(true);
             const whole = store.delta(remote);
             expect(whole).toEqual(present().delta(remote));
             unconfirmed = store.deltaSince(resent, confirmed, unconfirmed);
@@ -566,7 +565,6 @@ describe("the store compared with a simple model", () => {
             expect(most).toBe(Math.max(0, ...distances));
             expect(store.size).toBe(twin.infos.length);
             for (const { nodeId, originStamp } of whole) remote.ratchet(nodeId, originStamp);
-            told = store.lastArrival;
           }
         }
       }),

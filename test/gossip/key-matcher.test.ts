@@ -4,7 +4,7 @@ import { keyOf } from "../../src/gossip/keys.ts";
 
 describe("K1: matches keys by pattern", () => {
   const texts = ["node:1", "my-node:1", "node", "store:1", "system-db", "a.b", "axb"];
-  const matched = (pattern: KeyPattern) => texts.filter((text) => matcherOf(pattern).matches(keyOf(text)));
+  const matched = (pattern: KeyPattern) => texts.filter((text) => matcherOf(pattern)(keyOf(text)));
 
   test.each<[KeyPattern, string[]]>([
     [".*", texts],

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type LogPosition, PositionLog } from "../../src/gossip/log.ts";
+import { ChangeLog, type LogReader } from "../../src/gossip/log.ts";
 import fc from "../property.ts";
 
-/** Long enough for several chunks. */
+/** Long enough for the log to drop items, grow and shrink. */
 const steps = fc.array(
   fc.oneof(
     {
@@ -10,31 +10,43 @@ const steps = fc.array(
       arbitrary: fc.record({ do: fc.constant("append" as const), count: fc.integer({ min: 1, max: 150 }) }),
     },
     { weight: 1, arbitrary: fc.record({ do: fc.constant("enter" as const), count: fc.constant(0) }) },
-    { weight: 3, arbitrary: fc.record({ do: fc.constant("read" as const), count: fc.nat(200) }) },
-    { weight: 1, arbitrary: fc.record({ do: fc.constant("copy" as const), count: fc.constant(0) }) },
+    { weight: 3, arbitrary: fc.record({ do: fc.constant("read" as const), count: fc.constant(0) }) },
+    { weight: 1, arbitrary: fc.record({ do: fc.constant("close" as const), count: fc.constant(0) }) },
   ),
   { maxLength: 40 },
 );
 
-test("readers behave as on an array, and positions are equal when they are at the same entry (S6, S8)", () => {
+test("each reader gets what was appended since it last read, whatever the others do (S6, S8)", () => {
   fc.assert(
     fc.property(steps, fc.infiniteStream(fc.nat()), (steps, choices) => {
-      const log = new PositionLog<number>();
-      let length = 0;
-      const readers: { position: LogPosition<number>; at: number }[] = [];
-      const any = () => readers[choices.next().value! % readers.length];
+      const log = new ChangeLog<number>();
+      const all: number[] = [];
+      let readers: { reader: LogReader; at: number }[] = [];
       for (const step of steps) {
-        if (step.do === "append") for (let i = 0; i < step.count; i++) log.append(length++);
-        if (step.do === "enter") readers.push({ position: log.end(), at: length });
-        const reader = any();
-        if (reader === undefined) continue;
-        if (step.do === "copy") readers.push({ position: reader.position.copy(), at: reader.at });
-        for (let i = 0; step.do === "read" && i < step.count; i++) {
-          expect(reader.position.next()).toBe(reader.at < length ? reader.at : undefined);
-          if (reader.at < length) reader.at++;
+        if (step.do === "append") for (let i = 0; i < step.count; i++) log.append(all.push(all.length) - 1);
+        if (step.do === "enter") readers.push({ reader: log.open(), at: all.length });
+        const one = readers[choices.next().value! % readers.length];
+        if (one !== undefined && step.do === "close") {
+          log.close(one.reader);
+          readers = readers.filter((other) => other !== one);
+        } else if (one !== undefined && step.do === "read") {
+          const length = log.catchUp(one.reader);
+          expect(Array.from({ length }, (_, at) => log.recent(length - at))).toEqual(all.slice(one.at));
+          one.at = all.length;
         }
-        for (const other of readers) expect(other.position.equals(reader.position)).toBe(other.at === reader.at);
       }
     }),
   );
+});
+
+test("a closed reader cannot read, and its place is used again", () => {
+  const log = new ChangeLog<number>();
+  const [first, second] = [log.open(), log.open()];
+  log.close(first);
+  for (let item = 0; item < 100; item++) {
+    log.append(item);
+    log.catchUp(second);
+  }
+  expect(() => log.catchUp(first)).toThrow("after it was closed");
+  expect(log.open()).toBe(first);
 });

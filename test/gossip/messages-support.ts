@@ -69,7 +69,7 @@ const arbitraryStamps: fc.Arbitrary<Stamps> = fc
   .uniqueArray(fc.tuple(arbitraryNodeId, arbitraryStamp), { selector: ([nodeId]) => nodeId, maxLength: 30 })
   .map((entries) => {
     const ascending = entries.sort((a, b) => a[0] - b[0]);
-    return new StampList(ascending, null);
+    return new StampList(ascending);
   });
 
 const arbitraryAddress = fc.oneof(

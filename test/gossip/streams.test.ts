@@ -31,7 +31,7 @@ describe("a server", () => {
     node.gossip.addInfo("a", zero, 0);
     const { originStamp } = node.gossip.store.get("a")!;
     node.gossip.addInfo("b", zero, 0);
-    const stamps = new StampList([[1, originStamp]], null);
+    const stamps = new StampList([[1, originStamp]]);
     expect(deltas(node.accept(makeRequest({ ...requestFrom(2), stamps })))).toEqual([["b"], []]);
   });
 
@@ -57,8 +57,7 @@ describe("a server", () => {
 
   test("V4.6: keeps the stamps that a later Request omits", () => {
     const node = new TestNode();
-    const knowing = (entries: [number, number][]) =>
-      makeRequest({ ...requestFrom(2), stamps: new StampList(entries, null) });
+    const knowing = (entries: [number, number][]) => makeRequest({ ...requestFrom(2), stamps: new StampList(entries) });
     const stream = node.accept(knowing([[3, 60]]));
     stream.handler.received(knowing([]));
     node.gossip.store.combine([info({ key: "old", nodeId: 3, originStamp: 55 })], 4);
@@ -75,7 +74,7 @@ describe("a client", () => {
     node.environment.settle();
     const stream = node.lastDialled;
     stream.handler.opened();
-    stream.handler.received(responseFrom(2, [nodeInfo(3)], new StampList([[3, 100]], null)));
+    stream.handler.received(responseFrom(2, [nodeInfo(3)], new StampList([[3, 100]])));
     node.environment.settle();
     node.gossip.addInfo("b", zero, 0);
     node.environment.settle();
@@ -85,7 +84,7 @@ describe("a client", () => {
   test("L2, L4: does not send infos covered by the server's stamps", () => {
     const { node, stream } = connectedNode();
     node.gossip.addInfo("a", zero, 0);
-    stream.handler.received(responseFrom(2, [], new StampList([[1, node.gossip.store.highWater.get(1)]], null)));
+    stream.handler.received(responseFrom(2, [], new StampList([[1, node.gossip.store.highWater.get(1)]])));
     node.environment.settle();
     expect(deltas(stream)).toEqual([[]]);
   });

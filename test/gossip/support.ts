@@ -79,7 +79,7 @@ export function makeStore(
     deletesOnGet: old,
     ownMayBeDistant: old,
     ratchetsClock: !old,
-    uniform: () => made.uniform(),
+    dice: made,
     observer: null,
   });
   return made;

@@ -27,7 +27,7 @@ function stampsOf(stamps: Record<number, Stamp>) {
   const highWater = new HighWater();
   for (const [nodeId, stamp] of Object.entries(stamps))
     highWater.ratchet({ nodeId: Number(nodeId), originStamp: stamp });
-  return highWater.snapshot(null);
+  return highWater.all();
 }
 
 const sentinel = (dialect: Dialect) =>

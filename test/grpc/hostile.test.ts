@@ -4,7 +4,8 @@ import { afterEach, describe, expect, test } from "vitest";
 import { StampList } from "../../src/gossip/high-water.ts";
 import { Info } from "../../src/gossip/info.ts";
 import { makeRequest, type Request } from "../../src/gossip/messages.ts";
-import { later, never, StampMap } from "../../src/gossip/stamp.ts";
+import { later, never } from "../../src/gossip/stamp.ts";
+import { StampMap } from "../../src/gossip/stamp-map.ts";
 import { Codec } from "../../src/gossip/wire.ts";
 import { announcedVersion, encodePing, unmeasured } from "../../src/grpc/heartbeat.ts";
 import { withHead } from "../../src/grpc/message-reader.ts";
@@ -70,7 +71,7 @@ function rawStream(node: NetworkNode, encoding = "identity") {
 
 function requestOf(parts: Partial<Parameters<typeof makeRequest>[0]>): Request {
   const identity = { address: "127.0.0.1:1", clusterId: new Uint8Array(16) };
-  const stamps = new StampList(new StampMap().entries(), null);
+  const stamps = new StampList(new StampMap().entries());
   return makeRequest({ kind: "request-first", nodeId: 66, identity, stamps, delta: [], ...parts } as Parameters<
     typeof makeRequest
   >[0]);

@@ -131,7 +131,7 @@ export class Bench {
   send(end: TracedStreamEnd, kind: RequestKind | ResponseKind, parts: Parts = {}): Message {
     const { delta = [], stamps, alternate, sender = end.side === 0 ? end.stream.dialler : end.stream.listener } = parts;
     const all = [...this.ledger.nodes.get(sender)!.stamps].sort((a, b) => a[0] - b[0]);
-    const told = new StampList(stamps ?? (kind === "response-forward" ? [] : all), null);
+    const told = new StampList(stamps ?? (kind === "response-forward" ? [] : all));
     const identity = parts.identity === null ? null : { address: address(sender), clusterId: new Uint8Array(16) };
     const message = kind.startsWith("request")
       ? makeRequest({ kind: kind as RequestKind, nodeId: sender, identity, stamps: told, delta })

@@ -16,7 +16,7 @@ faults:
  * How many there may be for each node, with those that crashed within the last 75 seconds, whose timers have not run out. What is held too long grows
  * with each crash or each message.
  */
-const limits = { Client: 3, PeerView: 6, Stream: 3, Connection: 4, Event: 40, LogPosition: 15, Info: 150 };
+const limits = { Client: 3, PeerView: 6, Stream: 3, Connection: 4, Event: 40, StampUpdate: 15, Info: 150 };
 
 test.skipIf(queryObjects === undefined)(
   "a cluster with repeated crashes does not leak streams, timers or log entries",

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { queryObjects } from "node:v8";
 import { Client } from "../../dist/gossip/client.js";
 import { Gossip } from "../../dist/gossip/gossip.js";
+import { StampUpdate } from "../../dist/gossip/high-water.js";
 import { Info } from "../../dist/gossip/info.js";
-import { LogPosition } from "../../dist/gossip/log.js";
 import { PeerView } from "../../dist/gossip/peer-view.js";
 import { Event } from "../../dist/kernel/event-queue.js";
 import { Connection } from "../../dist/network/tcp/connection.js";
@@ -13,7 +13,7 @@ import { Stream } from "../../dist/network/tcp/stream.js";
 import { parseScenario } from "../../dist/scenario/parse.js";
 import { run } from "../../dist/simulation/run.js";
 
-const classes = { Client, Gossip, Info, LogPosition, PeerView, Event, Connection, Stream };
+const classes = { Client, Gossip, Info, StampUpdate, PeerView, Event, Connection, Stream };
 const [, , file = ""] = process.argv;
 const scenario = parseScenario({ file, text: readFileSync(file, "utf8"), read: () => "" });
 const counts = [];

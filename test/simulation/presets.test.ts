@@ -149,7 +149,7 @@ const rows: readonly Row[] = [
     shown(version) {
       const { node, stream } = connected(version);
       stream.handler.received(responseFrom(2, [nodeInfo(3)]));
-      const stamps = node.gossip.store.highWater.snapshot(null);
+      const stamps = node.gossip.store.highWater.all();
       const accepted = node.accept({ ...requestFrom(4), stamps });
       return accepted.sent.flatMap(({ delta }) => delta.map(({ key }) => key));
     },

@@ -1,5 +1,4 @@
 import { Codec } from "../../gossip/wire.ts";
-import { present } from "../../kernel/assert.ts";
 import { millisecond, type Time } from "../../kernel/time.ts";
 import type { PacketContent, PacketLink } from "../../network/observer.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -34,8 +33,6 @@ export function captureExporter({ scenario, to, notes }: ExportOptions): Exporte
   const codec = new Codec(scenario.protocol.dialect);
   /** Those of connections that are not over. */
   const streams = new Map<object, FollowedStream>();
-  /** By stream, from its first message on, which may never leave. */
-  const begun = new WeakMap<object, BothEnds>();
   let connectionCount = 0;
   let streamCount = 0;
   let writtenTo = 0;
@@ -50,14 +47,9 @@ export function captureExporter({ scenario, to, notes }: ExportOptions): Exporte
     return found;
   };
 
-  const begin = (stream: object): BothEnds => {
-    const messages = [new MessageNotes(codec, notes), new MessageNotes(codec, notes)] as const;
-    begun.set(stream, messages);
-    return messages;
-  };
-
   const followStream = (stream: object, link: PacketLink): FollowedStream => {
-    const found = { id: streamCount++, link, messages: present(begun.get(stream)) };
+    const messages = [new MessageNotes(codec, notes), new MessageNotes(codec, notes)] as const;
+    const found = { id: streamCount++, link, messages };
     streams.set(stream, found);
     return found;
   };
@@ -102,10 +94,6 @@ export function captureExporter({ scenario, to, notes }: ExportOptions): Exporte
   };
 
   const probe: Probe = {
-    messageSent(_time, _node, { kind, stamps }, _to, { stream, side }) {
-      if (kind !== "request-first" && kind !== "response-first") return;
-      (begun.get(stream) ?? begin(stream))[side].begin(stamps);
-    },
     packetSent(time, link, content, bytes) {
       // What comes late has been asked for.
       if (time >= to || time < writtenTo) return;

@@ -1,10 +1,8 @@
-import { HighWater, noStamps, type Stamped, StampSnapshot, type Stamps } from "../../gossip/high-water.ts";
-import type { LogPosition } from "../../gossip/log.ts";
+import { HighWater, noStamps, StampUpdate } from "../../gossip/high-water.ts";
 import type { Request, Response } from "../../gossip/messages.ts";
 import { nanosecondsSince1970, type Stamp, stampOf } from "../../gossip/stamp.ts";
 import { fieldLength } from "../../gossip/varint.ts";
 import type { Codec } from "../../gossip/wire.ts";
-import { notNull, present } from "../../kernel/assert.ts";
 import type { NoteReader, Notes } from "../notes.ts";
 import { messageHead } from "./http2.ts";
 import type { MessageRoom } from "./message-room.ts";
@@ -27,38 +25,32 @@ const stampField = { request: 3, response: 6 } as const;
 export class MessageNotes {
   readonly #codec: Codec;
   readonly #notes: Notes;
-  /** Those of the first message, until the changes since then are noted, or none will be. */
-  #first: Stamps | null = null;
-  /** How far the sender's log of changes has been noted. */
-  #noted: LogPosition<Stamped> | null = null;
+  /** The stamps that were last noted within their message, which the reader does not keep. */
+  #inMessage = noStamps;
 
   constructor(codec: Codec, notes: Notes) {
     this.#codec = codec;
     this.#notes = notes;
   }
 
-  /** The first message is made, with the stamps of all nodes. It may never leave. */
-  begin(stamps: Stamps): void {
-    this.#first = stamps;
-  }
-
   /** `head`: words that the note begins with. */
   add(message: Travelling, head: readonly number[]): void {
     if ("bytes" in message) {
-      this.#first = null;
       this.#room(head, message.bytes.length).set(message.bytes);
       this.#notes.word(0);
-    } else if (message.stamps instanceof StampSnapshot) {
+    } else if (message.stamps instanceof StampUpdate && message.stamps.isFull) {
       this.#addChanges(message, message.stamps, head);
     } else {
-      if (message.stamps.position !== null && message.stamps !== this.#first) this.#first = null;
+      if (message.stamps !== noStamps) this.#inMessage = message.stamps;
       this.#encode(message, this.#room(head, message.length));
       this.#notes.word(0);
     }
   }
 
-  #addChanges(message: Request | Response, stamps: StampSnapshot, head: readonly number[]): void {
-    const changes = this.#changesUntil(stamps.position);
+  #addChanges(message: Request | Response, stamps: StampUpdate, head: readonly number[]): void {
+    const changes = stamps.changes();
+    for (const [nodeId, stamp] of this.#inMessage.entries()) changes.push([nodeId, stamp]);
+    this.#inMessage = noStamps;
     const length = message.length - stamps.length;
     const bytes = this.#room(head, length, 2 + 4 * changes.length);
     const { nodeId, delta } = message;
@@ -75,22 +67,10 @@ export class MessageNotes {
       notes.word(length - message.lengths.infos - (identity === null ? 0 : fieldLength(identity.clusterId.length)));
     }
     notes.word(changes.length);
-    for (const { nodeId, originStamp } of changes) {
+    for (const [nodeId, originStamp] of changes) {
       notes.word(nodeId);
       noteStamp(originStamp, notes);
     }
-  }
-
-  #changesUntil(position: LogPosition<Stamped>): Stamped[] {
-    const changes: Stamped[] = [];
-    if (this.#noted === null) {
-      const first = notNull(this.#first);
-      this.#noted = notNull(first.position).copy();
-      for (const [nodeId, originStamp] of first.entries()) changes.push({ nodeId, originStamp });
-      this.#first = null;
-    }
-    while (!this.#noted.equals(position)) changes.push(present(this.#noted.next()));
-    return changes;
   }
 
   #encode(message: Request | Response, into: Uint8Array<ArrayBuffer>): void {
@@ -128,7 +108,7 @@ export class NotedMessages {
     const place = notes.word();
     for (let left = notes.word(); left > 0; left--)
       this.#stamps.ratchet({ nodeId: notes.word() | 0, originStamp: readStamp(notes) });
-    const stamps = this.#stamps.snapshot(noStamps).encoded(field);
+    const stamps = this.#stamps.encoded(field);
     const whole = room.take(messageHead + rest.length + stamps.length);
     whole.set(rest.subarray(0, place), messageHead);
     whole.set(stamps, messageHead + place);

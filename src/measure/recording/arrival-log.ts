@@ -60,8 +60,8 @@ export class ArrivalLog {
 
   stored(time: Time, node: number, info: Info): void {
     const { record, peerId } = info;
-    const key = this.#keys[record.key.index] ?? this.#addKey(record.key);
-    const valueTime = record.value.time;
+    const key = this.#keys[info.keyIndex] ?? this.#addKey(record.key);
+    const valueTime = record.time;
     let version = key.newest;
     if (peerId === 0 && record.nodeId === node) version = this.#publish(time, node, info, key);
     else if (valueTime !== key.newestTime) version = olderVersion(key, valueTime);

@@ -140,7 +140,7 @@ export class Narrator implements Probe {
   /** All that a node knows, a line for its stamps and one for each info. */
   contents(store: InfoStore): string[] {
     const infos = store.held().sort(byKey);
-    return [this.#stamps(store.highWater.snapshot(null).entries()), ...infos.map((info) => this.#content(info))];
+    return [this.#stamps(store.highWater.entries()), ...infos.map((info) => this.#content(info))];
   }
 
   #content(info: Info): string {
