@@ -2,11 +2,24 @@
 // the packages that are in the bundle.
 import { createHash } from "node:crypto";
 import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const folder = `${root}dist/bundle`;
+
+/** What is loaded in one go by nearly everybody. */
+const stages = {
+  cli: ["cli/process-io", "cli/cli"],
+  scenario: ["files/load-scenario"],
+  run: ["runner/run-scenarios", "runner/report-scenario"],
+  simulation: ["runner/simulate-job"],
+  library: ["index"],
+};
+/** The modules of each stage. */
+let modulesOf;
+
 rmSync(folder, { recursive: true, force: true });
 const { output } = await build({
   cwd: root,
@@ -17,14 +30,36 @@ const { output } = await build({
     "format-worker": "src/runner/format-worker.ts",
     "grpc-worker": "src/runner/real/grpc-worker.ts",
   },
+  preserveEntrySignatures: "allow-extension",
   platform: "node",
   // Native code, packages that look for files of their own, and what is optional.
   external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
   transform: { define: { bundledEngine: JSON.stringify(digestOf(`${root}src/`)) } },
-  output: { dir: folder, entryFileNames: "[name].js", chunkFileNames: "[name].js" },
+  output: {
+    dir: folder,
+    entryFileNames: "[name].js",
+    chunkFileNames: "[name].js",
+    comments: false,
+    codeSplitting: { groups: [{ name: chunkOf, debugName: "stages", includeDependenciesRecursively: false }] },
+  },
 });
 chmodSync(`${folder}/gossipsim.js`, 0o755);
 writeFileSync(`${folder}/LICENSES.txt`, licences(output.flatMap(({ moduleIds = [] }) => moduleIds)));
+
+/**
+ * Modules that the same stages need share a file. Left to itself the bundler also tells apart what each of the rarer commands needs, and a run would load
+ * 140 files.
+ */
+function chunkOf(id, context) {
+  modulesOf ??= Object.entries(stages).map(([name, files]) => {
+    const ids = new Set(files.map((file) => join(root, "src", `${file}.ts`)));
+    for (const one of ids) for (const imported of context.getModuleInfo(one)?.importedIds ?? []) ids.add(imported);
+    return { name, ids };
+  });
+  const names = modulesOf.filter(({ ids }) => ids.has(id)).map(({ name }) => name);
+  const name = names.join("-");
+  return name === "" || name === "library" ? null : `for-${name}`;
+}
 
 /** Of all sources, so that builds of different code never pass for the same engine. */
 function digestOf(sources) {

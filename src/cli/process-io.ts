@@ -1,5 +1,4 @@
 import { availableParallelism } from "node:os";
-import { setFlagsFromString } from "node:v8";
 import { SystemError } from "../files/user-error.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
@@ -8,18 +7,7 @@ import type { Io } from "../runner/io.ts";
 import { coloured } from "./colours.ts";
 import { Interrupt } from "./interrupt.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
-
-/**
- * V8 lets a heap grow up to fourfold between full collections. With twofold, 1,000 nodes take 1.1 GB instead of 1.8, in the same time. The setting
- * affects all threads of the process, so only the command line uses it, and not the library.
- */
-const heapGrowingPercent = 100;
-
-/**
- * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a third of this, a short run spends a fifth of its time on
- * optimizing functions that are hardly used any more. Later versions have another compiler before that, and no such setting.
- */
-const interruptBudget = 400_000;
+import { tuneV8 } from "./tune-v8.ts";
 
 /** Connects the program to its process. Throws `SystemError` when the working directory is gone. */
 export function processIo(): Io {
@@ -29,6 +17,7 @@ export function processIo(): Io {
   const controller = new AbortController();
   onSignal("SIGINT", exitCode.interrupted, controller);
   onSignal("SIGTERM", exitCode.terminated, controller);
+  tuneV8();
   return {
     cwd: workingDirectory(),
     env,
@@ -54,11 +43,7 @@ export function processIo(): Io {
     peakMemory: () => process.resourceUsage().maxRSS * 1024,
     interrupted: controller.signal,
     cores: availableParallelism(),
-    createSimulator: (threads) => {
-      setFlagsFromString(`--heap-growing-percent=${heapGrowingPercent}`);
-      if (process.versions.node.startsWith("20.")) setFlagsFromString(`--interrupt-budget=${interruptBudget}`);
-      return createSimulator(threads);
-    },
+    createSimulator,
   };
 }
 

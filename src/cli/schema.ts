@@ -18,8 +18,8 @@ export const schema: Command = {
   examples: [["schema > scenario.schema.json", "save it for an editor"]],
   prepare: (given) => async (io) => {
     if (given.flag("events")) {
-      const [{ z }, { eventSchema }] = await Promise.all([import("zod"), import("../exports/event-schema.ts")]);
-      io.out(`${JSON.stringify(z.toJSONSchema(eventSchema), null, 2)}\n`);
+      const { eventSchema } = await import("../exports/event-schema.ts");
+      io.out(`${JSON.stringify(eventSchema.toJSONSchema(), null, 2)}\n`);
       return exitCode.ok;
     }
     io.out(readFileSync(schemaFile, "utf8"));

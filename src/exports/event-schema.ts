@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 
 const node = z.int().min(1).describe("Id of the node to which it happened.");
 const bytes = z.int().min(0);

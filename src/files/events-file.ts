@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { EventMarks } from "../measure/event-marks.ts";
 import { readTextFile } from "./read-file.ts";
 import { SystemError, UserError } from "./user-error.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { maxSeed } from "../kernel/max-seed.ts";
 import type { Report } from "../report/run/report.ts";
 import { unlimitedWord } from "../scenario/outline.ts";

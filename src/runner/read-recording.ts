@@ -1,6 +1,6 @@
 import { dirname, join } from "node:path";
 import { inflateSync } from "node:zlib";
-import { z } from "zod";
+import * as z from "zod";
 import { fileError, UnsuitableFile } from "../files/file-error.ts";
 import { readRegularFile } from "../files/read-file.ts";
 import { recordingFile } from "../files/report-parts.ts";

@@ -1,5 +1,5 @@
 import { parse } from "yaml";
-import { z } from "zod";
+import * as z from "zod";
 import { present } from "../../kernel/assert.ts";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import { fnv1a } from "../fnv.ts";

@@ -37,15 +37,12 @@ export function pngAddress(bytes: Uint8Array): string {
 }
 
 export function base64(bytes: Uint8Array): string {
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 3) {
-    const [a = 0, b, c] = [bytes[at], bytes[at + 1], bytes[at + 2]];
-    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
-    text += digits.charAt(bits >> 18) + digits.charAt((bits >> 12) & 63);
-    text += b === undefined ? "=" : digits.charAt((bits >> 6) & 63);
-    text += c === undefined ? "=" : digits.charAt(bits & 63);
+  const parts: string[] = [];
+  for (let at = 0; at < bytes.length; at += maxArguments) {
+    parts.push(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + maxArguments)));
   }
-  return text;
+  return btoa(parts.join(""));
 }
 
-const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+/** Well below what a call can take. */
+const maxArguments = 8192;

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { Trial } from "../../explore/trial.ts";
 import type { JournalFormat } from "../sweep/journal.ts";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import { metrics } from "../../metrics/catalog.ts";
 

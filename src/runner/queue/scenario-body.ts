@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { z } from "zod";
+import * as z from "zod";
 import { UserError } from "../../files/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 

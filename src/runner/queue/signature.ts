@@ -1,5 +1,5 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
-import { z } from "zod";
+import * as z from "zod";
 import { UserError } from "../../files/user-error.ts";
 
 /** Environment variable with the secret that a sweep shares with its workers. */

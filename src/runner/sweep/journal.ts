@@ -3,7 +3,7 @@ import { type FileHandle, mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import crc32 from "crc-32";
-import { z } from "zod";
+import * as z from "zod";
 import { fileError } from "../../files/file-error.ts";
 import { openRegularFile } from "../../files/read-file.ts";
 import { UserError } from "../../files/user-error.ts";
