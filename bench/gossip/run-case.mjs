@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
-/** Runs case.mjs in a process of its own, with V8 set as the command line sets it for its threads (src/cli/process-io.ts, worker-simulator.ts). */
+/** Runs case.mjs in a process of its own, with V8 set as the command line sets it for its threads (src/cli/tune-v8.ts, worker-simulator.ts). */
 export function runCase(kind, nodes, seconds, processors = "busy") {
   return runNode("case.mjs", kind, nodes, seconds, processors);
 }
@@ -10,7 +10,7 @@ export function runCase(kind, nodes, seconds, processors = "busy") {
 export function runNode(script, ...args) {
   const path = fileURLToPath(new URL(script, import.meta.url));
   const flags = ["--max-old-space-size=16384", "--max-semi-space-size=32", "--heap-growing-percent=100"];
-  if (process.versions.node.startsWith("20.")) flags.push("--interrupt-budget=400000");
+  if (process.versions.node.startsWith("20.")) flags.push("--interrupt-budget=135000");
   const output = execFileSync(process.execPath, [...flags, path, ...args.map(String)], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],

@@ -2,7 +2,14 @@
 import { appended } from "./short-list.ts";
 
 /** A reader of a log, from `open` until `close`. */
-export type LogReader = number;
+export class LogReader {
+  /** The index of its next item, or `closed`; for the log's use. */
+  position = closed;
+
+  get isOpen(): boolean {
+    return this.position !== closed;
+  }
+}
 
 /**
  * A list that only grows, with any number of readers, each at its own position. It keeps only what some reader has yet to read.
@@ -15,8 +22,7 @@ export class ChangeLog<T> {
   #length = 0;
   /** At this length it drops what all have read. */
   #limit = minLimit;
-  /** By reader: the index of its next item, or `closed`. */
-  #positions: number[] = [];
+  #readers: readonly LogReader[] = [];
 
   append(item: T): void {
     if (this.#length === this.#limit) this.#dropRead();
@@ -25,23 +31,23 @@ export class ChangeLog<T> {
     this.#length++;
   }
 
-  /** A reader of what is appended from now on. */
-  open(): LogReader {
-    const free = this.#positions.indexOf(closed);
-    const reader = free < 0 ? this.#positions.length : free;
-    this.#positions[reader] = this.#length;
+  /** Lets a closed reader read what is appended from now on. */
+  open(reader = new LogReader()): LogReader {
+    reader.position = this.#length;
+    this.#readers = this.#readers.concat(reader);
     return reader;
   }
 
   close(reader: LogReader): void {
-    this.#positions[reader] = closed;
+    if (reader.isOpen) this.#readers = this.#readers.toSpliced(this.#readers.indexOf(reader), 1);
+    reader.position = closed;
   }
 
   /** Moves the reader to the end, and returns how many items it has passed. Throws if it is closed. */
   catchUp(reader: LogReader): number {
-    const position = this.#positions[reader]!;
+    const { position } = reader;
     if (position === closed) throw new Error("a reader of a log is used after it was closed");
-    this.#positions[reader] = this.#length;
+    reader.position = this.#length;
     return this.#length - position;
   }
 
@@ -51,12 +57,9 @@ export class ChangeLog<T> {
   }
 
   #dropRead(): void {
-    const positions = this.#positions;
     let read = this.#length;
-    for (const position of positions) if (position !== closed && position < read) read = position;
-    for (let reader = 0; reader < positions.length; reader++) {
-      if (positions[reader] !== closed) positions[reader]! -= read;
-    }
+    for (const { position } of this.#readers) if (position < read) read = position;
+    for (const reader of this.#readers) reader.position -= read;
     const items = this.#items;
     this.#length -= read;
     for (let at = 0; at < this.#length; at++) items[at] = items[at + read]!;

@@ -1,7 +1,7 @@
 import type { Stamps } from "./high-water.ts";
 import { type Info, noInfos } from "./info.ts";
 import type { InfoStore } from "./infostore.ts";
-import type { LogReader } from "./log.ts";
+import { LogReader } from "./log.ts";
 import type { GossipOptions } from "./options.ts";
 import { StampMap } from "./stamp-map.ts";
 
@@ -14,10 +14,10 @@ export class PeerView {
   readonly #options: GossipOptions;
   readonly #store: InfoStore;
   readonly #remote = new StampMap();
-  /** Of the changes of the node's stamps; null before the first message. */
-  #stampReader: LogReader | null = null;
-  /** Of the node's arrivals: what it has passed was sent, or was known to the peer. Null before the first delta. */
-  #infoReader: LogReader | null = null;
+  /** Of the changes of the node's stamps; closed before the first message. */
+  readonly #stampReader = new LogReader();
+  /** Of the node's arrivals: what it has passed was sent, or was known to the peer. Closed before the first delta. */
+  readonly #infoReader = new LogReader();
   #isEnded = false;
   /** What was sent last and is sent again until the peer's stamps cover it (V6, `resend: replace`). */
   #unconfirmed: readonly Info[] = noInfos;
@@ -30,10 +30,8 @@ export class PeerView {
   /** To be called when the stream has ended: until then, the node keeps all that the stream has not sent. */
   end(): void {
     const { highWater, arrivals } = this.#store;
-    if (this.#stampReader !== null) highWater.changes.close(this.#stampReader);
-    if (this.#infoReader !== null) arrivals.close(this.#infoReader);
-    this.#stampReader = null;
-    this.#infoReader = null;
+    highWater.changes.close(this.#stampReader);
+    arrivals.close(this.#infoReader);
     this.#unconfirmed = noInfos;
     this.#isEnded = true;
   }
@@ -50,11 +48,10 @@ export class PeerView {
   nextDelta(): readonly Info[] {
     const store = this.#store;
     const reader = this.#infoReader;
-    const delta =
-      reader === null
-        ? store.delta(this.#remote, this.#options.startMarkers)
-        : store.deltaSince(reader, this.#remote, this.#unconfirmed);
-    if (!this.#isEnded) this.#infoReader ??= store.arrivals.open();
+    const delta = reader.isOpen
+      ? store.deltaSince(reader, this.#remote, this.#unconfirmed)
+      : store.delta(this.#remote, this.#options.startMarkers);
+    if (!reader.isOpen && !this.#isEnded) store.arrivals.open(reader);
     if (this.#options.resend === "replace") this.#unconfirmed = delta;
     else for (const info of delta) this.#remote.ratchet(info.nodeId, info.originStamp);
     return delta;
@@ -63,8 +60,8 @@ export class PeerView {
   /** The stamps for the next message to the peer. */
   stampsToSend(): Stamps {
     const { highWater } = this.#store;
-    if (this.#stampReader !== null) return highWater.next(this.#stampReader, this.#options.highWaterStamps === "full");
-    if (!this.#isEnded) this.#stampReader = highWater.changes.open();
+    if (this.#stampReader.isOpen) return highWater.next(this.#stampReader, this.#options.highWaterStamps === "full");
+    if (!this.#isEnded) highWater.changes.open(this.#stampReader);
     return highWater.all();
   }
 }

@@ -4,8 +4,7 @@ import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
 import type { BytesMeasurement, MessageKind } from "./measurements.ts";
-import { NumberLog } from "./number-log.ts";
-import { PairIndex } from "./pair-index.ts";
+import { type PairSums, PairTraffic } from "./pair-traffic.ts";
 import { summarize } from "./statistics.ts";
 
 /** The traffic up to a moment. */
@@ -42,7 +41,7 @@ export function bytesProbe(options: {
   const moments: { time: Time; total: number; wire: number }[] = [];
   const sentPerNode = new Float64Array(nodes);
   const receivedPerNode = new Float64Array(nodes);
-  const links = new Links(nodes);
+  const links = new PairTraffic(nodes);
   let wholeBins = 0;
   const series = new BinnedSums<keyof Sums>(bin, {
     infos: 0,
@@ -124,8 +123,8 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
-        perLink: summarize(links.bytes()),
-        perSitePair: summarize(links.bySites(places)),
+        perLink: summarize(links.sums().bytes.values()),
+        perSitePair: summarize(bySites(links.sums(), places)),
         rate: rates(...components),
         wireRate: rates("wire"),
         perSecond: {
@@ -226,35 +225,15 @@ class BinnedSums<Name extends string> {
   }
 }
 
-/** Bytes from each node to each other that it ever sent to. */
-class Links {
-  readonly #pairs: PairIndex;
-  readonly #bytes = new NumberLog();
-
-  constructor(nodes: number) {
-    this.#pairs = new PairIndex(nodes);
+/** From each site to each other, or itself, that anything was sent to. */
+function bySites({ pairs, bytes: byPair }: PairSums, places: readonly NodePlace[]): Iterable<number> {
+  const siteOf = (node: number) => present(places[node - 1]).site;
+  const sums = new Map<number, number>();
+  for (const [pair, bytes] of byPair.values().entries()) {
+    const sites = siteOf(pairs.from.at(pair)) * places.length + siteOf(pairs.to.at(pair));
+    sums.set(sites, (sums.get(sites) ?? 0) + bytes);
   }
-
-  add(from: number, to: number, bytes: number): void {
-    const pair = this.#pairs.of(from, to);
-    if (pair === this.#bytes.length) this.#bytes.push(bytes);
-    else this.#bytes.set(pair, this.#bytes.at(pair) + bytes);
-  }
-
-  bytes(): Float64Array {
-    return this.#bytes.values();
-  }
-
-  /** From each site to each other, or itself, that anything was sent to. */
-  bySites(places: readonly NodePlace[]): Iterable<number> {
-    const siteOf = (node: number) => present(places[node - 1]).site;
-    const sums = new Map<number, number>();
-    for (const [pair, bytes] of this.#bytes.values().entries()) {
-      const sites = siteOf(this.#pairs.from.at(pair)) * places.length + siteOf(this.#pairs.to.at(pair));
-      sums.set(sites, (sums.get(sites) ?? 0) + bytes);
-    }
-    return sums.values();
-  }
+  return sums.values();
 }
 
 /** Nothing yet, component by component. */

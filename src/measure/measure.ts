@@ -3,6 +3,7 @@ import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe, type MeanAge } from "./age.ts";
+import { batched } from "./batched.ts";
 import { pathBounds } from "./bound.ts";
 import { type BytesSoFar, bytesProbe } from "./bytes.ts";
 import { callbackQueuesProbe } from "./callback-queues.ts";
@@ -92,8 +93,8 @@ export function measure(scenario: Scenario): {
       bytes,
       membership,
       settled,
-      dissemination,
-      age,
+      // Before `faults`, which has to hear of spreads and faults in their order.
+      batched([dissemination, age]),
       counts,
       callbackQueues,
       connectivity,

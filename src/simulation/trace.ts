@@ -98,7 +98,7 @@ type Wanting<K extends keyof Probe> = readonly (Probe & Required<Pick<Probe, K>>
 
 /**
  * One probe that stands for all. V8 inlines a call only where it always meets the same function. So there is a method for each event, and those that run for each
- * message have a call of their own for each probe of an ordinary run, which takes 6 % off a small cluster.
+ * message have a call of their own for each probe of an ordinary run, which takes 5 % off a small cluster.
  */
 export class Trace implements Required<Probe> {
   /** Whether anybody wants `messageReached`. */
@@ -145,8 +145,7 @@ export class Trace implements Required<Probe> {
     probes[3]?.stored(time, node, info);
     probes[4]?.stored(time, node, info);
     probes[5]?.stored(time, node, info);
-    probes[6]?.stored(time, node, info);
-    for (let at = 7; at < probes.length; at++) probes[at]?.stored(time, node, info);
+    for (let at = 6; at < probes.length; at++) probes[at]?.stored(time, node, info);
   }
 
   calledBack(time: Time, node: number, count: number): void {

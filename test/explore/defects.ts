@@ -8,22 +8,17 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "infostore",
     "an info replaces one that is as fresh",
-    "time === old.value.time && hops < old.hops",
-    "time === old.value.time",
+    "time === old.record.time && hops < old.hops",
+    "time === old.record.time",
   ],
   ["infostore", "the same info replaces itself", "return hops < old.hops;", "return hops <= old.hops;"],
   [
     "infostore",
     "an older value replaces a newer one",
-    "return time > old.value.time ||",
-    "return time !== old.value.time ||",
+    "return time > old.record.time ||",
+    "return time !== old.record.time ||",
   ],
-  [
-    "infostore",
-    "hops are compared before the last one",
-    "replaces(record, info.hops + 1,",
-    "replaces(record, info.hops - 1,",
-  ],
+  ["infostore", "hops are compared before the last one", "replaces(record, hops + 1,", "replaces(record, hops - 1,"],
   ["infostore", "relayed infos count no hop", "this.#store(info.relayed(peerId));", "this.#store(info);"],
   ["info", "each relay counts two hops", "? this.hops + 1 :", "? this.hops + 2 :"],
   // What the store remembers and forgets.
@@ -37,27 +32,27 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "infostore",
     "renewed infos are not sent on",
-    "this.#arrivals.append(info);",
-    "if (old === null) this.#arrivals.append(info);",
+    "this.arrivals.append(info);",
+    "if (old === null) this.arrivals.append(info);",
   ],
   ["infostore", "the last hop is forgotten", "this.#nodes.set(key, info.hops);", "this.#nodes.set(key, 0);"],
   [
     "infostore",
     "what is in the store already is sent once more",
-    "record.originStamp > remote.get(record.nodeId)",
-    "record.originStamp >= remote.get(record.nodeId)",
+    "remote.lacks(info.nodeId, info.originStamp)",
+    "remote.get(info.nodeId) <= info.originStamp",
   ],
   [
     "infostore",
     "the first delta has what the peer knows",
-    "info.originStamp > remote.get(info.nodeId)",
-    "info.originStamp >= remote.get(info.nodeId)",
+    "isNews(info, remote) ||",
+    "info.originStamp >= remote.get(info.nodeId) ||",
   ],
   [
     "infostore",
     "a delta lacks its last info",
-    "const delta = found.slice(0, count);",
-    "const delta = found.slice(0, count - 1);",
+    "if (count === infos.length) return infos;",
+    "if (count === infos.length) return infos.slice(0, -1);",
   ],
   [
     "infostore",
@@ -89,22 +84,22 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "peer-view",
     "stamps of a peer are ignored",
-    "this.#read = stamps.mergeInto(this.#remote, this.#read);",
-    "this.#read ??= stamps.mergeInto(this.#remote, this.#read);",
+    "stamps.mergeInto(this.#remote);",
+    "if (!this.#infoReader.isOpen) stamps.mergeInto(this.#remote);",
   ],
   // The server.
   ["server", "infos of clients are ignored", "if (request.delta.length > 0)", "if (request.delta.length > 1)"],
   [
     "server",
     "Requests without infos are not answered",
-    'this.#send("response-ack", nothing);',
-    'if (request.delta.length > 0) this.#send("response-ack", nothing);',
+    'this.#send("response-ack", noInfos);',
+    'if (request.delta.length > 0) this.#send("response-ack", noInfos);',
   ],
   [
     "server",
     "Requests with many infos are answered twice",
-    'this.#send("response-ack", nothing);',
-    'this.#send("response-ack", nothing); if (request.delta.length > 3) this.#send("response-ack", nothing);',
+    'this.#send("response-ack", noInfos);',
+    'this.#send("response-ack", noInfos); if (request.delta.length > 3) this.#send("response-ack", noInfos);',
   ],
   ["server", "a full server accepts clients", "if (incoming.hasSpace) {", "if (true) {"],
   [
@@ -137,8 +132,8 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "server",
     "long answers lack their first info",
-    "const stamps = this.#view.stampsToSend(store.highWater);",
-    "const stamps = this.#view.stampsToSend(store.highWater); if (delta.length > 4) delta = delta.slice(1);",
+    "const stamps = this.#view.stampsToSend();",
+    "const stamps = this.#view.stampsToSend(); if (delta.length > 4) delta = delta.slice(1);",
   ],
   // The client.
   ["client", "Requests without infos are sent", "if (delta.length > 0) this.#send", "this.#send"],
@@ -221,8 +216,8 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "high-water",
     "changes of stamps are lost",
-    "this.#changes.append(stamped);",
-    "if (old !== unset) this.#changes.append(stamped);",
+    "this.changes.append(stamped);",
+    "if (old !== unset) this.changes.append(stamped);",
   ],
   ["clock", "two infos have one stamp", "if (time > this.#last)", "if (time >= this.#last)"],
 ];

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { encodeStamps } from "../../src/gossip/encoded-stamps.ts";
 import { HighWater, StampList, type Stamps } from "../../src/gossip/high-water.ts";
+import type { LogReader } from "../../src/gossip/log.ts";
 import { type Stamp, stampEntryLength, unset } from "../../src/gossip/stamp.ts";
 import { StampMap } from "../../src/gossip/stamp-map.ts";
 import fc, { cases } from "../property.ts";
@@ -30,7 +31,7 @@ const received = (stamps: Stamps) => new StampList([...stamps.entries()]);
 
 /** Returns a function that gives the stamps for the next message of a new stream. */
 function streamOf(highWater: HighWater, isFull: boolean): () => Stamps {
-  let reader: number | null = null;
+  let reader: LogReader | null = null;
   return () => {
     if (reader !== null) return highWater.next(reader, isFull);
     reader = highWater.changes.open();

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Callbacks } from "../../src/gossip/callbacks.ts";
 import { MonotonicClock } from "../../src/gossip/clock.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import { nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
+import { keyOf, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
 import { NodeSet } from "../../src/gossip/node-set.ts";
 import { never, unset } from "../../src/gossip/stamp.ts";
 import { StampMap } from "../../src/gossip/stamp-map.ts";
@@ -201,6 +201,15 @@ describe("S5: combining", () => {
     const { store, clock } = makeStore({ version: "2.0" });
     store.combine([info({ key: "a", originStamp: 5000 })], 2);
     expect(clock.last).toBe(unset);
+  });
+
+  test("draws as many random numbers for duplicates as for fresh infos", () => {
+    const made = makeStore();
+    let draws = 0;
+    made.uniform = () => 0 * draws++;
+    const delta = ["a", "b", "c"].map((key) => info({ key, nodeId: 2 }));
+    expect([made.store.combine(delta, 2), draws]).toEqual([3, 2]);
+    expect([made.store.combine(delta, 2), draws]).toEqual([0, 4]);
   });
 
   test("is idempotent: a second time, nothing is fresh and nothing changes", () => {
@@ -443,6 +452,17 @@ describe("keys", () => {
     "store:1",
     "replica-dead:1",
   ];
+
+  test("each has an index of its own, mostly next to that of the last key with its prefix", () => {
+    const pairs = Array.from(
+      { length: 200 },
+      (_, id) => [keyOf(`left:${id}`).index, keyOf(`right:${id}`).index] as const,
+    );
+    const all = pairs.flat();
+    expect(new Set(all).size).toBe(400);
+    expect(Math.max(...all) - Math.min(...all)).toBeLessThan(400 + 2 * 16);
+    expect(pairs.filter(([left], id) => left - 1 === pairs[id - 1]?.[0]).length).toBeGreaterThan(180);
+  });
 
   test("D.1 16: node ids", () => {
     for (const [key, id] of Object.entries(ids)) expect(nodeIdOfKey(key)).toBe(id);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type KeyPattern, matcherOf } from "../../src/gossip/key-matcher.ts";
+import { type KeyPattern, matchClassOf, matcherOf } from "../../src/gossip/key-matcher.ts";
 import { keyOf } from "../../src/gossip/keys.ts";
 
 describe("K1: matches keys by pattern", () => {
@@ -18,7 +18,16 @@ describe("K1: matches keys by pattern", () => {
     [/store/y, ["store:1"]],
   ])("%s", (pattern, expected) => {
     expect(matched(pattern)).toEqual(expected);
-    // What was remembered is what was found.
+    // No match depends on the one before.
     expect(matched(pattern)).toEqual(expected);
   });
+});
+
+test("K1: keys share a match class until a pattern tells them apart", () => {
+  const [first, second] = [keyOf("QQ-7"), keyOf("QQ-8")];
+  const shared = matchClassOf(first);
+  expect(matchClassOf(second)).toBe(shared);
+  matcherOf(/QQ-8/);
+  expect(matchClassOf(first)).toBe(shared);
+  expect(matchClassOf(second)).not.toBe(shared);
 });

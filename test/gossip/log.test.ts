@@ -39,7 +39,7 @@ test("each reader gets what was appended since it last read, whatever the others
   );
 });
 
-test("a closed reader cannot read, and its place is used again", () => {
+test("a closed reader cannot read", () => {
   const log = new ChangeLog<number>();
   const [first, second] = [log.open(), log.open()];
   log.close(first);
@@ -48,5 +48,4 @@ test("a closed reader cannot read, and its place is used again", () => {
     log.catchUp(second);
   }
   expect(() => log.catchUp(first)).toThrow("after it was closed");
-  expect(log.open()).toBe(first);
 });

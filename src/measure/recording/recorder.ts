@@ -3,6 +3,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { MeanAge } from "../age.ts";
+import { batched } from "../batched.ts";
 import { faultWords } from "../fault-words.ts";
 import { NumberLog } from "../number-log.ts";
 import { ArrivalLog } from "./arrival-log.ts";
@@ -40,6 +41,7 @@ export function recorder(
   const knowledge = hasMembership ? new KnowledgeLog(nodes, maxKnowledgeChanges) : null;
   const traffic = new TrafficLog(nodes);
   const arrivals = new ArrivalLog(maxArrivals);
+  const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
   const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };
   const faults = new Map<FaultEffect, { readonly from: Time; to: Time | null }>();
@@ -68,7 +70,7 @@ export function recorder(
     stored(time, node, info) {
       const subject = info.record.key.nodeId;
       if (subject !== null) knowledge?.stored(time, node, info, subject);
-      arrivals.stored(time, node, info);
+      arriving.stored(time, node, info);
       if (info.hops > 0) traffic.arrived(time, info.hops);
     },
     messageSent: (time, node, message, to) => traffic.sent(time, node, to, message),
@@ -81,6 +83,7 @@ export function recorder(
     },
     ended(time) {
       endTime = time;
+      arriving.ended(time);
       traffic.advance(time);
       knowledge?.advance(time);
     },

@@ -2,7 +2,7 @@ import type { Request, Response } from "../../gossip/messages.ts";
 import { type Duration, microsecond, millisecond, type Time } from "../../kernel/time.ts";
 import type { ProcessorLoad } from "../../simulation/processor.ts";
 import { NumberLog } from "../number-log.ts";
-import { PairIndex } from "../pair-index.ts";
+import { PairTraffic } from "../pair-traffic.ts";
 import { messageKinds } from "./recording.ts";
 
 /** More rows than this are too many for a page: then pairs of nodes are summed up over frames twice as wide. */
@@ -33,12 +33,8 @@ export class TrafficLog {
   /** By node id: its processor, and what that had worked at the end of the last frame. */
   readonly #processors: (ProcessorLoad | undefined)[] = [];
   readonly #busyBefore: Float64Array;
-  readonly #pairs: PairIndex;
-  /** By pair: messages in the whole run, and bytes in the current frame of pairs. */
-  readonly #pairMessages = new NumberLog();
-  readonly #pairNow = new NumberLog();
-  /** Pairs with bytes in the current frame. */
-  readonly #activePairs = new NumberLog();
+  /** Messages in the whole run, and bytes in the current frame of pairs. */
+  readonly #pairs: PairTraffic;
   #pairFrame: Duration = 8 * millisecond;
   #pairFrameEnd: Time = 8 * millisecond;
   #pairFrames = 0;
@@ -46,7 +42,7 @@ export class TrafficLog {
 
   constructor(nodes: number) {
     this.#nodes = nodes;
-    this.#pairs = new PairIndex(nodes);
+    this.#pairs = new PairTraffic(nodes);
     this.#maxFrames = Math.min(1024, Math.max(64, 2 * Math.floor(50_000 / nodes)));
     this.#sent = new Float64Array(this.#maxFrames * nodes);
     this.#kinds = new Float64Array(this.#maxFrames * kindColumns);
@@ -73,15 +69,7 @@ export class TrafficLog {
     const column = this.#frames * kindColumns + kindIndex[kind];
     this.#kinds[column] = (this.#kinds[column] ?? 0) + length;
     this.#kinds[column + kindCount] = (this.#kinds[column + kindCount] ?? 0) + 1;
-    const pair = this.#pairs.of(from, to);
-    if (pair === this.#pairNow.length) {
-      this.#pairNow.push(0);
-      this.#pairMessages.push(0);
-    }
-    this.#pairMessages.set(pair, this.#pairMessages.at(pair) + 1);
-    const now = this.#pairNow.at(pair);
-    if (now === 0) this.#activePairs.push(pair);
-    this.#pairNow.set(pair, now + length);
+    this.#pairs.add(from, to, length);
   }
 
   /** A fresh info arrived after this many hops. */
@@ -110,6 +98,7 @@ export class TrafficLog {
   columns() {
     this.#endPairFrame();
     this.#lookAtProcessors();
+    const { pairs, messages } = this.#pairs.sums();
     const frames = this.#frames + 1;
     const kinds = Array.from(
       { length: frames * kindCount },
@@ -125,9 +114,9 @@ export class TrafficLog {
       hopCount: this.#hopCount.subarray(0, frames),
       hopSum: this.#hopSum.subarray(0, frames),
       hopMax: this.#hopMax.subarray(0, frames),
-      pairFrom: this.#pairs.from.values(),
-      pairTo: this.#pairs.to.values(),
-      pairMessages: this.#pairMessages.values(),
+      pairFrom: pairs.from.values(),
+      pairTo: pairs.to.values(),
+      pairMessages: messages.values(),
       loadPair: this.#loads.pair.values(),
       loadFrame: this.#loads.frame.values(),
       loadBytes: this.#loads.bytes.values(),
@@ -159,14 +148,14 @@ export class TrafficLog {
 
   #endPairFrame(): void {
     const { pair, frame, bytes } = this.#loads;
+    const sums = this.#pairs.sums();
     // In order they compress better.
-    for (const active of this.#activePairs.values().sort()) {
+    for (const active of sums.active.values().sort()) {
       pair.push(active);
       frame.push(this.#pairFrames);
-      bytes.push(this.#pairNow.at(active));
-      this.#pairNow.set(active, 0);
+      bytes.push(sums.bytes.at(active));
     }
-    this.#activePairs.length = 0;
+    this.#pairs.clearBytes();
     this.#pairFrames++;
     this.#pairFrameEnd += this.#pairFrame;
     while (this.#loads.pair.length > maxLoads) if (!this.#widenPairs()) return;
@@ -177,7 +166,7 @@ export class TrafficLog {
     const { pair, frame, bytes } = this.#loads;
     const before = pair.length;
     /** By pair: its latest row. */
-    const rows = new Int32Array(this.#pairNow.length);
+    const rows = new Int32Array(this.#pairs.sums().bytes.length);
     let length = 0;
     for (let i = 0; i < before; i++) {
       const which = pair.at(i);
