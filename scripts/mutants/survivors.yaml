@@ -11,29 +11,16 @@
   line: "if (value < 0) this.#int64(BigInt(value));"
   why: Writes the same bytes for all numbers, but slowly.
 - file: src/gossip/infostore.ts
-  line: "if (known?.from.equals(position)) {"
+  line: "if (arrivals === this.#newsArrivals) return this.#news;"
   why: The last answer is kept to save time; without it, the same is found again.
-- file: src/gossip/key-matcher.ts
-  line: let answer = answers[key.index] ?? null;
-  why: The answer is kept to save time; without it, the same is found again.
 - file: src/gossip/shuffle.ts
   code: items.length < 2
   to: "false"
   why: There is only one order of a single item, or of none.
-- file: src/gossip/stamp.ts
-  code: this.#count === 0
+- file: src/gossip/stamp-map.ts
+  code: this.#size === 0
   to: "false"
   why: A short way for the first stamps; the other one leads to the same.
-- file: src/gossip/stamp.ts
-  code: nodeId < dense.length
-  to: nodeId <= dense.length
-  why: Beyond the end there is nothing to raise.
-- file: src/gossip/stamp.ts
-  line: if (typeof stamp === "number" && nodeId > 0 && nodeId < this.#dense.length && typeof old === "number") {
-  why: The short way for nearly all stamps; the other one leads to the same.
-- file: src/gossip/stamp.ts
-  line: "if (this.#dense.length <= nodeId) this.#extend(nodeId + 1);"
-  why: Extending an array that is long enough changes nothing.
 - file: src/kernel/distributions.ts
   code: 1 + deviation * normal(random)
   to: 1 - deviation * normal(random)
@@ -86,12 +73,12 @@
   line: "#isFastRecovery = false;"
   why: Before the first loss there is nothing to recover from, whatever it says.
 - file: src/network/tcp/congestion.ts
-  code: packet.bytes <= this.#room
-  to: packet.bytes < this.#room
+  code: packet.bytes <= this.#room()
+  to: packet.bytes < this.#room()
   why: A packet that just fits leaves by the longer way, at the same moment.
 - file: src/network/tcp/congestion.ts
-  code: "this.#inFlight <= this.#peak"
-  to: "this.#inFlight < this.#peak"
+  code: "this.#inFlight() <= this.#peak"
+  to: "this.#inFlight() < this.#peak"
   why: A peak that is reached again counts for less than a round trip longer.
 - file: src/network/tcp/congestion.ts
   line: "if (this.#size <= initialWindow) return;"
@@ -135,10 +122,6 @@
   to: packet.hop <= path.length
   why: After the last queue, both ways post the packet at its arrival.
 - file: src/network/tcp/half-connection.ts
-  code: this.side === 0
-  to: this.side !== 0
-  why: Either end of a stream will do, as long as it is the same for both directions.
-- file: src/network/tcp/half-connection.ts
   line: "if (this.#network.overhead.acknowledgement === 0) return;"
   why: It saves time where acknowledgements are not counted.
 - file: src/network/tcp/packet.ts
@@ -158,34 +141,15 @@
 - file: src/network/tcp/stream.ts
   line: "if (this.handler === null) return false;"
   why: Only the compiler needs the check, since a host that is down has no connections.
-- file: src/network/tcp/stream.ts
-  line: "if (this.#laterDepartures?.length === 0) this.#laterDepartures = null;"
-  why: An empty list only takes memory.
 - file: src/network/tcp/recovery.ts
   line: "if (place < 0) return;"
   why: A packet without a place is from a sender that is gone, and hardly anything is kept behind it.
 - file: src/gossip/infostore.ts
   line: "let dropped = false;"
   why: Where nothing was dropped, there is nothing to forget.
-- file: src/gossip/log.ts
-  code: last === this.#first
-  to: "true"
-  why: The two ways to append differ in the memory that they take.
-- file: src/gossip/log.ts
-  code: last === this.#first
-  to: "false"
-  why: The two ways to append differ in the memory that they take.
-- file: src/gossip/log.ts
-  code: last === this.#first
-  to: last !== this.#first
-  why: The two ways to append differ in the memory that they take.
 - file: src/gossip/manage-loop.ts
   line: "if (!this.#awaitsDisconnect) this.#loop.signal();"
   why: A loop that is woken too early finds nothing to do.
-- file: src/gossip/manage-loop.ts
-  code: ready === 1
-  to: "false"
-  why: The short way where only one waits; the other one leads to the same.
 - file: src/kernel/distributions.ts
   code: present(quantiles[middle]).share <= share
   to: present(quantiles[middle]).share < share
