@@ -35,7 +35,7 @@ function table() {
     );
   }
   console.log(
-    "\nnodes processors   virtual s / wall s (lowest to highest)      messages   us / message   us / info received   peak MiB",
+    "\nnodes processors    virtual s / cpu s (lowest to highest)      messages   us / message   us / info received   peak MiB",
   );
   for (const nodes of sizes) {
     for (const processors of kinds)
@@ -47,16 +47,16 @@ function printRow(nodes, processors, runOnce, rounds) {
   // What takes longer than any disturbance is not repeated.
   const first = runOnce();
   const runs = first.wall > 30 ? [first] : [first, ...repeat(rounds - 1, runOnce)];
-  const speeds = runs.map(({ virtual, wall }) => ({ speed: virtual / wall }));
+  const speeds = runs.map(({ virtual, cpu }) => ({ speed: virtual / cpu }));
   const [{ messages, received }] = runs;
-  const wall = median(runs, "wall");
+  const cpu = median(runs, "cpu");
   const columns = [
     String(nodes).padStart(5),
     processors.padStart(10),
     `${digits(median(speeds, "speed"))} (${range(speeds, "speed")})`.padStart(40),
     messages.toLocaleString("en").padStart(13),
-    digits((wall * 1e6) / messages).padStart(14),
-    digits((wall * 1e6) / received).padStart(20),
+    digits((cpu * 1e6) / messages).padStart(14),
+    digits((cpu * 1e6) / received).padStart(20),
     median(runs, "mebibytes").toFixed(0).padStart(10),
   ];
   console.log(columns.join(" "));
