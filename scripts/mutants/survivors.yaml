@@ -164,3 +164,7 @@
   code: prefix !== undefined
   to: "true"
   why: Only the compiler needs the check, since there are no bits without a prefix, if an empty one.
+- file: src/gossip/callbacks.ts
+  code: pattern === ".*"
+  to: "false"
+  why: Saves looking at each key; the matcher of this pattern accepts them all.
