@@ -8,13 +8,13 @@ const heapGrowingPercent = 100;
  * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a sixth of this, a short run spends a fifth of its time on
  * optimizing functions that are hardly used any more. Later versions have another compiler before that, and no such setting.
  */
-const patientBudget = 400_000;
+const initialBudget = 400_000;
 const laterBudget = 135_000;
 
 /** A run that lasts longer than this many milliseconds gains more from early optimization than that costs. */
 const shortRun = 700;
 
-/** Sets V8's options once the first thread is ready. With other options Node.js cannot use its precompiled modules, and a thread takes 50 ms longer to start. */
+/** Sets V8's options once the first thread is ready. Once an option has changed, Node.js cannot use its precompiled modules, and a thread takes 50 ms longer to start. */
 export function tuneV8(): void {
   process.once("worker", (worker) => worker.once("message", setOptions));
 }
@@ -23,6 +23,6 @@ async function setOptions(): Promise<void> {
   const { setFlagsFromString } = await import("node:v8");
   setFlagsFromString(`--heap-growing-percent=${heapGrowingPercent}`);
   if (!process.versions.node.startsWith("20.")) return;
-  setFlagsFromString(`--interrupt-budget=${patientBudget}`);
+  setFlagsFromString(`--interrupt-budget=${initialBudget}`);
   setTimeout(() => setFlagsFromString(`--interrupt-budget=${laterBudget}`), shortRun).unref();
 }

@@ -89,7 +89,7 @@ export class Callbacks {
     for (const { queue, listener } of apart) queue.add(info, [listener]);
   }
 
-  /** Whether it matters for the calls of this key that its value has changed. */
+  /** Whether some callback for this key runs only when the value has changed. */
   mindsChanges(key: Key): boolean {
     return !this.#all && this.#callsFor(key, false).omitsSome;
   }

@@ -1,6 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { Key } from "./keys.ts";
-import { grownLength } from "./short-list.ts";
 import { later, lengthenedStamps, never, type Stamp, unset } from "./stamp.ts";
 
 /** How far ahead, in nanoseconds, it looks. */
@@ -20,15 +19,14 @@ export class ExpiryQueue {
   #ends: Stamp[] = [];
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
-  /** Nothing expires earlier, and the horizon is not earlier either. */
+  /** Until then nothing expires, and the heap needs no refill. */
   #quietUntil: Stamp = unset;
   readonly #heapEnds: Stamp[] = [];
   readonly #heapIndices: number[] = [];
 
   /** The key has an info that ends at `end`, and no other. */
   watch({ index }: Key, end: Stamp): void {
-    if (this.#ends.length <= index)
-      this.#ends = lengthenedStamps(this.#ends, grownLength(this.#ends.length, index + 1), never);
+    if (this.#ends.length <= index) this.#ends = lengthenedStamps(this.#ends, index + 1, never);
     this.#ends[index] = end;
     if (end < this.#horizon) this.#push(end, index);
     if (end < this.#quietUntil) this.#quietUntil = end;

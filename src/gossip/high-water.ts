@@ -117,7 +117,7 @@ const noPairs = collected.slice(0, 0);
 /** High-water stamps as a message carries them (A.1); their length is exact (A.4). */
 export interface Stamps {
   readonly count: number;
-  /** How many of them are not known to be the same as earlier on the stream. */
+  /** How many have changed since the previous message of the stream; all of them if that is unknown. */
   readonly changed: number;
   /** Encoded bytes of all entries. */
   readonly length: number;
@@ -187,7 +187,7 @@ class StampCopy implements Stamps {
   }
 }
 
-/** The stamps of a later message. It holds those that have changed; where it stands for all, it asks its source for the others. */
+/** The stamps of a later message. It holds only those that have changed; a full update reads the others from the sender's `HighWater`. */
 export class StampUpdate implements Stamps {
   readonly count: number;
   readonly changed: number;
@@ -196,6 +196,8 @@ export class StampUpdate implements Stamps {
   readonly #pairs: readonly Stamp[];
   readonly #source: HighWater | null;
   readonly #version: number;
+  /** The encoded changes, by field number: several messages carry the same. */
+  #encoded: Uint8Array[] | null = null;
 
   constructor(
     pairs: readonly Stamp[],
@@ -227,7 +229,10 @@ export class StampUpdate implements Stamps {
   }
 
   encoded(field: number): Uint8Array {
-    return this.#source?.encoded(field, this.#version) ?? encodeStamps(field, this.entries(), this.length);
+    if (this.#source !== null) return this.#source.encoded(field, this.#version);
+    this.#encoded ??= [];
+    this.#encoded[field] ??= encodeStamps(field, this.entries(), this.length);
+    return this.#encoded[field];
   }
 
   mergeInto(target: StampMap): void {

@@ -184,8 +184,7 @@ export class InfoStore {
   }
 
   /**
-   * S6 for a peer that was sent everything it lacked of what `reader` has passed of the arrivals, and has not confirmed `unconfirmed`. In key order. Moves the
-   * reader to the end.
+   * S6 over the infos that `reader` has not read, and those that were sent but are `unconfirmed`. In key order. Moves the reader to the end of `arrivals`.
    */
   deltaSince(reader: LogReader, remote: StampMap, unconfirmed: readonly Info[]): readonly Info[] {
     this.#visit();

@@ -14,9 +14,9 @@ export class PeerView {
   readonly #options: GossipOptions;
   readonly #store: InfoStore;
   readonly #remote = new StampMap();
-  /** Of the changes of the node's stamps; closed before the first message. */
+  /** Reads the changes of the node's stamps; closed before the first message. */
   readonly #stampReader = new LogReader();
-  /** Of the node's arrivals: what it has passed was sent, or was known to the peer. Closed before the first delta. */
+  /** Reads the node's arrivals: what it has read was sent, or was known to the peer. Closed before the first delta. */
   readonly #infoReader = new LogReader();
   #isEnded = false;
   /** What was sent last and is sent again until the peer's stamps cover it (V6, `resend: replace`). */

@@ -1,5 +1,4 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import { grownLength } from "./short-list.ts";
 import { lengthenedStamps, type Stamp, unset } from "./stamp.ts";
 
 const noCells: Stamp[] = [];
@@ -82,7 +81,7 @@ export class StampMap {
     if (nodeId === 0 || (old !== undefined && stamp <= old)) return false;
     if (old === undefined) this.#size++;
     if (nodeId >= this.#cells.length && nodeId < Math.min(sparseFrom * this.#size, denseLimit)) {
-      this.#cells = lengthenedStamps(this.#cells, grownLength(this.#cells.length, nodeId + 1), unset);
+      this.#cells = lengthenedStamps(this.#cells, nodeId + 1, unset);
     }
     if (nodeId > 0 && nodeId < this.#cells.length) {
       this.#cells[nodeId] = stamp;

@@ -1,3 +1,4 @@
+import { grownLength } from "./short-list.ts";
 import { int64VarintLength, varintLength } from "./varint.ts";
 
 /**
@@ -61,10 +62,9 @@ export function stampEntryLength(nodeId: number, stamp: Stamp): number {
 }
 
 /**
- * The list with `stamp` added until it is `length` long. Not `lengthened`: V8 keeps numbers unboxed only in arrays from a place in the code that has never
- * made arrays of objects.
+ * `lengthened` for stamps. It is a separate function because V8 boxes the numbers of an array whose allocation site has also made arrays of objects.
  */
 export function lengthenedStamps(list: Stamp[], length: number, stamp: Stamp): Stamp[] {
-  const more = new Array<Stamp>(length - list.length).fill(stamp);
+  const more = new Array<Stamp>(grownLength(list.length, length) - list.length).fill(stamp);
   return list.length === 0 ? more : list.concat(more);
 }

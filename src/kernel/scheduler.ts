@@ -65,7 +65,7 @@ export class Scheduler {
 
   /** Fires `event` at `time`. It must not be posted already; once it has fired it can be posted again. */
   post(time: Time, event: Event): void {
-    // Without a function for the message, whose variables V8 would allocate for each event.
+    // Not `assert`: a closure for its message would cost an allocation for each event.
     if (!(Number.isSafeInteger(time) && time >= this.#now)) this.#refuse(time);
     assert(!event.isPosted, "an event that waits for its time is posted again");
     this.#queue.push(time, event);

@@ -6,8 +6,8 @@ import { NumberLog } from "./number-log.ts";
 const batchSize = 8192;
 
 /**
- * Passes stored infos on in batches, to probes that want no other events than these four. They see the same events in the same order, and are up to date
- * after each of the other three and when a fault begins or ends. Between two single infos, the simulation would push their tables out of the cache.
+ * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`, `nodeUp`, `nodeDown` and `ended`, in their
+ * original order. A fault also flushes the batch.
  */
 export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "ended">[]) {
   const times = new NumberLog();

@@ -56,7 +56,7 @@ export function bytesProbe(options: {
 
   return {
     messageSent(time, node, { kind, lengths, length, delta }, to) {
-      const counter = present(byKind[kindIndexOf(kind)]);
+      const counter = present(byKind[kinds.indexOf(kind)]);
       counter.messages++;
       counter.bytes += length;
       counter.infos += delta.length;
@@ -84,7 +84,7 @@ export function bytesProbe(options: {
       series.at(time - start).wire += messageBytes + compression + framing + tls + headers;
     },
     wireControl(time, _, component, bytes) {
-      // By name for those that are as many as messages.
+      // Acknowledgements are as frequent as messages, and a fixed property is faster than a computed one.
       if (component === "acknowledgements") wire.acknowledgements += bytes;
       else wire[component] += bytes;
       series.at(time - start).wire += bytes;
@@ -166,12 +166,6 @@ const kinds: readonly MessageKind[] = [
   "response-ack",
   "response-forward",
 ];
-
-function kindIndexOf(kind: MessageKind): number {
-  let index = 0;
-  while (kinds[index] !== kind) index++;
-  return index;
-}
 
 type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "wire" | "messages", number>;
 

@@ -43,6 +43,7 @@ export function fingerprintEvents(hash: Hash) {
     },
     wireControl: (time, node, component, bytes) => {
       hash.add(8, time, node);
+      // A fixed property is faster than a computed one.
       hash.number(component === "acknowledgements" ? components.acknowledgements : components[component]);
       hash.number(bytes);
     },

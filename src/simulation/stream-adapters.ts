@@ -35,7 +35,7 @@ type Message = Request | Response;
 class MessageJob extends MessagePacket implements Job {
   next: Job | null = null;
   cost: Duration = 0;
-  /** How many the message has, so that its arrival need not look at it. */
+  /** The number of infos in the message, kept here to save a cache miss on arrival. */
   infos = 0;
   /** At whose end it is; on its way, that of the sender. Null while it is free, so that using it then throws. */
   #adapter: StreamAdapter | null = null;

@@ -85,7 +85,7 @@ export class MessagePacket extends Packet implements MessageParts {
     this.compressedBytes = compressedBytes;
   }
 
-  /** Lets go of the message and its stream. If it arrives after this, that throws. */
+  /** Lets go of the message and its stream. Delivering the packet after this throws. */
   unload(): void {
     this.message = null;
     this.#carrier = null;
