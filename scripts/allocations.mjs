@@ -16,6 +16,7 @@ const scenario = { ...readScenarioFile(file, values.set, { cwd: process.cwd() })
 const measured = measure(scenario);
 let messages = 0;
 const counter = {
+  borrowsMessages: true,
   messageSent() {
     messages++;
   },

@@ -40,6 +40,7 @@ ${parts[kind].replace("NODES", nodes)}
 const seen = { messages: 0, bytes: 0, received: 0, fresh: 0 };
 const holders = new Set();
 const counter = {
+  borrowsMessages: true,
   messageSent(_time, _node, { length }) {
     seen.messages++;
     seen.bytes += length;

@@ -4,17 +4,31 @@ import type { Info } from "./info.ts";
 
 export type InfoCallback = (key: string, rawBytes: Uint8Array) => void;
 
-/** What is called for infos. An object instead of a function, since each stream is called for each info and does not look at it. */
-export interface Listener {
-  /** Returns for how many nanoseconds the call keeps the worker busy; null if its calls never take time. */
-  called(info: Info): number | null;
+/** A callback that only wakes the senders of streams. Calls after the second change nothing until a sender has run, so that they can be left out. */
+export interface Sleeper {
+  wake(): void;
 }
 
-/** An info that waits for its listeners. */
+/** A callback that gets the info. */
+export class InfoReader {
+  readonly callback: InfoCallback;
+  /** For how many nanoseconds a call keeps the worker busy; null if its calls never take time. */
+  readonly duration: ((info: Info) => number) | null;
+
+  constructor(callback: InfoCallback, duration: InfoReader["duration"]) {
+    this.callback = callback;
+    this.duration = duration;
+  }
+}
+
+export type Listener = InfoReader | Sleeper;
+
+/** An info that waits for its listeners, or several in a row that wait for the same sleepers. */
 interface Entry {
-  readonly info: Info;
+  /** Null if there are only sleepers. */
+  readonly read: { readonly info: Info; readonly queuedAt: number } | null;
   readonly listeners: readonly Listener[];
-  readonly queuedAt: number;
+  infos: number;
   next: Entry | null;
 }
 
@@ -47,10 +61,24 @@ export class CallbackQueue implements Loops {
   }
 
   add(info: Info, listeners: readonly Listener[]): void {
-    const entry = { info, listeners, queuedAt: this.#environment.elapsed(), next: null };
+    this.#append({ read: { info, queuedAt: this.#environment.elapsed() }, listeners, infos: 1, next: null });
+    this.#count();
+  }
+
+  /** For an info whose listeners are all sleepers. */
+  addUnread(listeners: readonly Listener[]): void {
+    if (this.#last?.listeners === listeners) this.#last.infos++;
+    else this.#append({ read: null, listeners, infos: 1, next: null });
+    this.#count();
+  }
+
+  #append(entry: Entry): void {
     if (this.#last === null) this.#first = entry;
     else this.#last.next = entry;
     this.#last = entry;
+  }
+
+  #count(): void {
     this.#size++;
     if (this.#isBusy()) this.#observer?.callbacksWait(this.#size);
   }
@@ -69,9 +97,13 @@ export class CallbackQueue implements Loops {
     if (this.#isBusy()) return;
     let count = 0;
     let duration = 0;
-    while (this.#first !== null && duration === 0) {
-      duration = this.#callNext(this.#first);
-      count++;
+    for (let entry = this.#first; entry !== null && duration === 0; entry = this.#first) {
+      if (entry.read === null) {
+        count += this.#wakeAll(entry);
+      } else {
+        duration = this.#callNext(entry, entry.read);
+        count++;
+      }
     }
     if (count > 0) this.#observer?.calledBack(count);
     if (duration === 0) return;
@@ -79,19 +111,32 @@ export class CallbackQueue implements Loops {
     this.#worker.signalAfter(duration);
   }
 
+  /** How many calls this stands for. */
+  #wakeAll(entry: Entry): number {
+    const sleepers = entry.listeners as readonly Sleeper[];
+    this.#remove(entry);
+    for (let rounds = Math.min(entry.infos, 2); rounds > 0; rounds--) for (const sleeper of sleepers) sleeper.wake();
+    return entry.infos * sleepers.length;
+  }
+
   /** How long the call takes. */
-  #callNext(entry: Entry): number {
-    const { info, listeners, next } = entry;
-    const listener = listeners[this.#atListener++]!;
-    if (this.#atListener === listeners.length) {
-      this.#atListener = 0;
-      this.#size--;
-      this.#first = next;
-      if (next === null) this.#last = null;
+  #callNext(entry: Entry, { info, queuedAt }: NonNullable<Entry["read"]>): number {
+    const listener = entry.listeners[this.#atListener++]!;
+    if (this.#atListener === entry.listeners.length) this.#remove(entry);
+    if (!(listener instanceof InfoReader)) {
+      listener.wake();
+      return 0;
     }
-    const duration = listener.called(info);
-    if (duration === null) return 0;
-    this.#observer?.callbackStarted(this.#environment.elapsed() - entry.queuedAt);
-    return duration;
+    listener.callback(info.key, info.value.bytes);
+    if (listener.duration === null) return 0;
+    this.#observer?.callbackStarted(this.#environment.elapsed() - queuedAt);
+    return listener.duration(info);
+  }
+
+  #remove({ infos, next }: Entry): void {
+    this.#atListener = 0;
+    this.#size -= infos;
+    this.#first = next;
+    if (next === null) this.#last = null;
   }
 }

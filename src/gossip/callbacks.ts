@@ -1,4 +1,4 @@
-import { CallbackQueue, type InfoCallback, type Listener } from "./callback-queue.ts";
+import { CallbackQueue, type InfoCallback, InfoReader, type Listener, type Sleeper } from "./callback-queue.ts";
 import type { Environment, Observer } from "./environment.ts";
 import type { Info } from "./info.ts";
 import { type KeyPattern, matchClassOf, matcherOf } from "./key-matcher.ts";
@@ -22,6 +22,8 @@ interface Registration {
 /** The callbacks for a key: those that share a worker, and those that have their own. */
 interface Calls {
   readonly together: readonly Listener[];
+  /** Not all of `together` are sleepers. */
+  readonly isRead: boolean;
   readonly apart: readonly Registration[];
   /** Others match the key too, and are called only for changes. */
   readonly omitsSome: boolean;
@@ -59,18 +61,28 @@ export class Callbacks {
   /** K2: also queues a call for each of `present` that matches, in their order. Returns a function that unregisters. */
   register(
     pattern: KeyPattern,
-    callback: InfoCallback | Listener,
-    { redundant = false, duration = null, present }: ListenerOptions & { readonly present: readonly Info[] },
+    callback: InfoCallback,
+    { redundant = false, duration = null }: ListenerOptions,
+    present: readonly Info[],
   ): () => void {
     const matches = matcherOf(pattern);
-    const listener = typeof callback === "function" ? new FunctionListener(callback, duration) : callback;
-    const registration = { matches, redundant, listener, queue: this.#queueFor(duration !== null) };
+    const listener = new InfoReader(callback, duration);
+    const queue = this.#queueFor(duration !== null);
+    const only = [listener];
+    for (const info of present) if (matches(info.record.key)) queue.add(info, only);
+    return this.#add({ matches, redundant, listener, queue });
+  }
+
+  /** The same for a sleeper, which is called for all infos, changed or not. `present`: how many are in the store. */
+  registerSleeper(listener: Sleeper, present: number): () => void {
+    const only = [listener];
+    for (let left = present; left > 0; left--) this.#shared.addUnread(only);
+    return this.#add({ matches: matcherOf(".*"), redundant: true, listener, queue: this.#shared });
+  }
+
+  #add(registration: Registration): () => void {
     this.#registrations = this.#registrations.concat(registration);
     this.#byMatch = [];
-    const only = [listener];
-    for (const info of present) {
-      if (pattern === ".*" || matches(info.record.key)) registration.queue.add(info, only);
-    }
     return () => this.#unregister(registration);
   }
 
@@ -84,8 +96,9 @@ export class Callbacks {
 
   /** K3. */
   queue(info: Info, changed: boolean): void {
-    const { together, apart } = this.#callsFor(info.record.key, changed || this.#all);
-    if (together.length > 0) this.#shared.add(info, together);
+    const { together, isRead, apart } = this.#callsFor(info.record.key, changed || this.#all);
+    if (isRead) this.#shared.add(info, together);
+    else if (together.length > 0) this.#shared.addUnread(together);
     for (const { queue, listener } of apart) queue.add(info, [listener]);
   }
 
@@ -109,8 +122,10 @@ export class Callbacks {
     const matching = this.#registrations.filter(({ matches }) => matches(key));
     const found = matching.filter(({ redundant }) => all || redundant);
     const apart = found.filter(({ queue }) => queue !== this.#shared);
+    const together = found.filter(({ queue }) => queue === this.#shared).map(({ listener }) => listener);
     return {
-      together: found.filter(({ queue }) => queue === this.#shared).map(({ listener }) => listener),
+      together,
+      isRead: together.some((listener) => listener instanceof InfoReader),
       apart: apart.length === 0 ? none : apart,
       omitsSome: found.length < matching.length,
     };
@@ -140,18 +155,3 @@ export class Callbacks {
 }
 
 const none: readonly never[] = [];
-
-class FunctionListener implements Listener {
-  readonly #callback: InfoCallback;
-  readonly #duration: ListenerOptions["duration"];
-
-  constructor(callback: InfoCallback, duration: ListenerOptions["duration"]) {
-    this.#callback = callback;
-    this.#duration = duration;
-  }
-
-  called(info: Info): number | null {
-    this.#callback(info.key, info.value.bytes);
-    return this.#duration?.(info) ?? null;
-  }
-}

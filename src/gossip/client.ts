@@ -1,15 +1,15 @@
 import type { Breakers } from "./breaker.ts";
-import type { Listener } from "./callback-queue.ts";
+import type { Sleeper } from "./callback-queue.ts";
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "./environment.ts";
-import { type Info, noInfos } from "./info.ts";
-import { type Identity, makeRequest, type RequestKind, type Response } from "./messages.ts";
+import type { Request, RequestKind, Response } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
-import { PeerView } from "./peer-view.ts";
+import type { PeerView } from "./peer-view.ts";
+import { type Delta, emptyDelta } from "./records/info-table.ts";
+import type { MessageId } from "./records/message-records.ts";
 
 /** What a client needs of its node. */
 export interface ClientNode extends NodeView {
-  readonly identity: Identity;
   readonly breakers: Breakers;
   /** The client has learned the id of its peer. */
   peerKnown(client: Client): void;
@@ -35,7 +35,7 @@ export const loopback = "loopback";
  *
  * Rules: L1 to L7.
  */
-export class Client implements ClientStreamHandler, Listener, Loops {
+export class Client implements ClientStreamHandler, Sleeper, Loops {
   readonly address: string;
   /** As `Environment.elapsed`. */
   readonly since: number;
@@ -49,7 +49,6 @@ export class Client implements ClientStreamHandler, Listener, Loops {
   #stream: ClientStream | null = null;
   #sender: Activity | null = null;
   #unregister: (() => void) | null = null;
-  #identified = false;
   #cameUp = false;
   #ended = false;
   #isSignalledAgain = false;
@@ -62,7 +61,7 @@ export class Client implements ClientStreamHandler, Listener, Loops {
     this.#node = node;
     this.address = address;
     this.since = node.environment.elapsed();
-    this.#view = new PeerView(node);
+    this.#view = node.views.open();
   }
 
   /** L1. */
@@ -75,10 +74,14 @@ export class Client implements ClientStreamHandler, Listener, Loops {
   }
 
   opened(): void {
-    const { breakers, options } = this.#node;
+    const { breakers, options, views } = this.#node;
     this.#cameUp = true;
     breakers.succeeded(this.address);
-    this.#send("request-first", noInfos);
+    // A client that was closed while it dialled may still get to send this.
+    const isLate = this.#ended;
+    const view = isLate ? views.open() : this.#view;
+    this.#send(view, "request-first", emptyDelta);
+    if (isLate) views.close(view);
     if (options.firstSend === "at-once") this.#startSending();
     else this.#sender?.setTimer(firstSendAtLatest);
   }
@@ -87,23 +90,36 @@ export class Client implements ClientStreamHandler, Listener, Loops {
     this.#end(reason ?? "closed by the server");
   }
 
-  /** L2. */
   received(response: Response): void {
     if (this.#ended) return;
     this.metrics.received(response);
-    const { store } = this.#node;
-    if (response.delta.length > 0) {
-      store.combine(response.delta, response.nodeId);
+    const { records } = this.#node;
+    const message = records.keep(response);
+    try {
+      this.#handle(message);
+    } finally {
+      records.messages.release(message);
+    }
+  }
+
+  /** L2. */
+  #handle(response: MessageId): void {
+    const { store, views, records } = this.#node;
+    const { messages } = records;
+    const hasInfos = messages.infoCountOf(response) > 0;
+    views.learn(this.#view, response);
+    if (hasInfos) {
+      store.combine(response);
       this.#node.signalTighten();
     }
-    this.#view.learn(response.stamps);
-    if (this.peerId === 0 && response.nodeId !== 0) {
-      this.peerId = response.nodeId;
+    if (this.peerId === 0 && messages.nodeIdOf(response) !== 0) {
+      this.peerId = messages.nodeIdOf(response);
       this.#node.peerKnown(this);
     }
-    if (response.alternate !== null) {
+    const { alternate } = messages.addressesOf(response);
+    if (alternate !== null) {
       if (this.#sendsAhead === true && !this.#hasSent) this.#sendDelta();
-      const { nodeId, address } = response.alternate;
+      const { nodeId, address } = alternate;
       if (this.#node.isPeer(nodeId)) {
         this.close("forwarded to a peer it has already");
       } else if (!this.#node.environment.resolves(address)) {
@@ -118,12 +134,12 @@ export class Client implements ClientStreamHandler, Listener, Loops {
     // One of two mutual connections survives: the one from the lower id to the higher.
     if (this.peerId === this.#node.nodeId) this.close(loopback);
     else if (this.#node.nodeId > this.peerId && this.#node.isIncoming(this.peerId)) this.close("redundant");
-    else if (this.#unregister === null && this.#maySend(response)) this.#sender?.signal();
+    else if (this.#unregister === null && this.#maySend(hasInfos)) this.#sender?.signal();
   }
 
   /** A Response without infos acknowledges the Request. Before that, the client may send without knowing that it is refused. */
-  #maySend({ delta }: Response): boolean {
-    if (this.#sendsAhead !== undefined || delta.length === 0) return true;
+  #maySend(hasInfos: boolean): boolean {
+    if (this.#sendsAhead !== undefined || !hasInfos) return true;
     this.#sendsAhead = this.#node.environment.sendsAhead();
     return this.#sendsAhead !== false;
   }
@@ -148,48 +164,46 @@ export class Client implements ClientStreamHandler, Listener, Loops {
     if (this.#unregister !== null) return;
     const { store } = this.#node;
     this.#sender?.clearTimer();
-    this.#unregister = store.register(".*", this, { redundant: true });
+    this.#unregister = store.registerSleeper(this);
   }
 
   /** An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
-  called(): null {
+  wake(): void {
     const { batchDelay, resend } = this.#node.options;
     if (batchDelay > 0) this.#sender?.signalAfter(batchDelay);
     else if (this.#sender?.signal() === false && resend === "replace") this.#isSignalledAgain = true;
-    return null;
   }
 
   #sendDelta(): void {
     this.#hasSent = true;
-    const delta = this.#view.nextDelta();
-    if (delta.length > 0) this.#send("request-delta", delta);
+    const delta = this.#node.views.nextDelta(this.#view);
+    if (delta.length > 0) this.#send(this.#view, "request-delta", delta);
   }
 
-  #send(kind: RequestKind, delta: readonly Info[]): void {
-    const { nodeId, options } = this.#node;
-    const named = !this.#identified || options.identity === "every-request";
-    this.#identified = true;
-    const request = makeRequest({
-      kind,
-      nodeId,
-      identity: named ? this.#node.identity : null,
-      stamps: this.#view.stampsToSend(),
-      delta,
-    });
+  #send(view: PeerView, kind: RequestKind, delta: Delta): void {
+    const { views, records } = this.#node;
+    const message = views.compose(view, kind, delta);
+    const request = records.view<Request>(message, views);
     this.metrics.sent(request);
     this.#stream?.send(request);
+    records.messages.release(message);
+  }
+
+  /** Frees its records, once. */
+  dispose(): void {
+    if (!this.#ended) this.#node.views.close(this.#view);
+    this.#ended = true;
   }
 
   /** L6. */
   #end(reason: string): void {
     if (this.#ended) return;
-    this.#ended = true;
+    this.dispose();
     const { breakers, environment, observer } = this.#node;
     if (!this.#cameUp && this.#stream !== null)
       breakers.failed(this.address, environment.elapsed(), environment.uniform());
     this.#sender?.stop();
     this.#unregister?.();
-    this.#view.end();
     observer?.connection({ type: "hung-up", address: this.address, peerId: this.peerId, reason });
     this.#node.disconnected(this);
   }

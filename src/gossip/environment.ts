@@ -31,6 +31,7 @@ export interface Environment {
 }
 
 export interface ClientStream {
+  /** The message can be read until this returns; `copyMessage` makes one to keep. */
   send(message: Request): void;
   close(): void;
 }
@@ -42,6 +43,7 @@ export interface ClientStreamHandler {
 }
 
 export interface ServerStream {
+  /** As `ClientStream.send`. */
   send(message: Response): void;
   close(reason: string | null): void;
 }

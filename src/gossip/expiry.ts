@@ -1,6 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import type { Key } from "./keys.ts";
-import { later, lengthenedStamps, never, type Stamp, unset } from "./stamp.ts";
+import type { InfoTable } from "./records/info-table.ts";
+import { type Infos, noInfo } from "./records/infos.ts";
+import { later, type Stamp, unset } from "./stamp.ts";
 
 /** How far ahead, in nanoseconds, it looks. */
 const foresight = 1_000_000_000;
@@ -8,15 +9,15 @@ const foresight = 1_000_000_000;
 /**
  * The expiry times of a store's infos. Finds expired ones without a scan of all keys at each visit.
  *
- * Nearly every info is renewed long before it expires. So expiry times are in an array by the index of the key, and only those within the next second
- * are also in a binary heap; when that second is over, the heap is refilled by one pass over the array. Heap entries of infos that were renewed or
+ * Nearly every info is renewed long before it expires. So only those that expire within the next second
+ * are in a binary heap; when that second is over, the heap is refilled by one pass over the store. Heap entries of infos that were renewed or
  * removed in the meantime are recognized by their outdated expiry time, and skipped.
  *
  * Rules: S2, S11.
  */
 export class ExpiryQueue {
-  /** By the index of the key; `never` where there is none. */
-  #ends: Stamp[] = [];
+  readonly #infos: Infos;
+  readonly #held: InfoTable;
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
   /** Until then nothing expires, and the heap needs no refill. */
@@ -24,20 +25,19 @@ export class ExpiryQueue {
   readonly #heapEnds: Stamp[] = [];
   readonly #heapIndices: number[] = [];
 
-  /** The key has an info that ends at `end`, and no other. */
-  watch({ index }: Key, end: Stamp): void {
-    if (this.#ends.length <= index) this.#ends = lengthenedStamps(this.#ends, index + 1, never);
-    this.#ends[index] = end;
+  /** `held`: the infos of the store, by the index of their key. */
+  constructor(infos: Infos, held: InfoTable) {
+    this.#infos = infos;
+    this.#held = held;
+  }
+
+  /** The key with this index has got an info that ends at `end`. */
+  watch(index: number, end: Stamp): void {
     if (end < this.#horizon) this.#push(end, index);
     if (end < this.#quietUntil) this.#quietUntil = end;
   }
 
-  forget({ index }: Key): void {
-    // A key that was never added has no entry to clear.
-    if (index < this.#ends.length) this.#ends[index] = never;
-  }
-
-  /** Forgets a key whose info has ended by `now`, and returns the key's index; -1 when there is none. `now` does not go back. */
+  /** The index of a key whose info has ended by `now`, which the caller has to drop; -1 when there is none. `now` does not go back. */
   popEnded(now: Stamp): number {
     return now < this.#quietUntil ? -1 : this.#popHeap(now);
   }
@@ -47,9 +47,7 @@ export class ExpiryQueue {
     while (this.#heapEnds.length > 0 && this.#heapEnds[0]! <= now) {
       const index = this.#heapIndices[0]!;
       this.#removeTop();
-      if (this.#ends[index]! > now) continue;
-      this.#ends[index] = never;
-      return index;
+      if (this.#held.infoAt(index) !== noInfo && this.#endOf(index) <= now) return index;
     }
     this.#quietUntil = this.#heapEnds[0] ?? this.#horizon;
     return -1;
@@ -59,10 +57,14 @@ export class ExpiryQueue {
     this.#horizon = later(now, foresight);
     this.#heapEnds.length = 0;
     this.#heapIndices.length = 0;
-    const ends = this.#ends;
-    for (let index = 0; index < ends.length; index++) {
-      if (ends[index]! < this.#horizon) this.#push(ends[index]!, index);
+    for (let index = 0; index < this.#held.length; index++) {
+      if (this.#held.infoAt(index) !== noInfo && this.#endOf(index) < this.#horizon)
+        this.#push(this.#endOf(index), index);
     }
+  }
+
+  #endOf(index: number): Stamp {
+    return this.#infos.ttlStampOf(this.#held.infoAt(index));
   }
 
   #push(end: Stamp, index: number): void {

@@ -54,7 +54,7 @@ export class Gossip {
     node.store.register(patterns.systemConfig, mustBeSystemConfig);
     node.store.register(patterns.nodes, (key, rawBytes) => node.addressBook.update(key, rawBytes));
     node.store.register(patterns.stores, (_, rawBytes) => this.#storeMap.update(rawBytes));
-    node.store.register(".*", node.server, { redundant: true });
+    node.store.registerSleeper(node.server);
   }
 
   /** Starts to look for peers at these addresses. */
@@ -89,6 +89,11 @@ export class Gossip {
     this.#node.stop();
   }
 
+  /** Frees what the node holds in records that it shares with others. Nothing of the node may run or be read afterwards. */
+  dispose(): void {
+    this.#node.dispose();
+  }
+
   /** Publishes a value under a key for `ttl` nanoseconds (0: no expiry). False when the store holds something fresher. */
   addInfo(key: string, data: Uint8Array, ttl: number): boolean {
     return this.#node.publish([{ key, data, ttl }]);
@@ -105,7 +110,7 @@ export class Gossip {
     const time = environment.wallTime();
     const value = { bytes: encodeValue(key, data), time };
     const info = { key, value, originStamp: later(time, 1), ttlStamp: never, nodeId: origin, hops: 0, peerId: 0 };
-    this.store.combine([Info.of(info, options.dialect)], 0);
+    this.store.combineList([Info.of(info, options.dialect)], 0);
   }
 
   /** The value of a key; undefined when there is none or it has expired. Throws when its checksum is wrong. */

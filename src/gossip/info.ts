@@ -1,5 +1,4 @@
-// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import { compareKeys, type Key, keyOf, rankKeys, unranked } from "./keys.ts";
+import { compareKeys, type Key, keyOf, rankKeys } from "./keys.ts";
 import { later, never, type Stamp, stampLength, unset } from "./stamp.ts";
 import { fieldLength, varintLength } from "./varint.ts";
 
@@ -59,28 +58,16 @@ export class InfoRecord {
   }
 }
 
-/** An info as one node holds it (A.1). Immutable; knows its encoded length (A.4). */
+/** An info as users of a node see it (A.1). Immutable; knows its encoded length (A.4). Stores and messages hold it as an integer (records/infos.ts). */
 export class Info implements InfoFields {
   readonly record: InfoRecord;
-  // Repeated from the record, since each info of each message is asked for them.
-  readonly keyIndex: number;
-  readonly originStamp: Stamp;
-  readonly nodeId: number;
   readonly hops: number;
   readonly peerId: number;
-  /** Bytes as an entry of a delta: tag, length, key and info. */
-  readonly entryLength: number;
-  /** The last copy made of it: all nodes that took it from the same node share one. */
-  #copy: Info | null = null;
 
   constructor(record: InfoRecord, hops: number, peerId: number) {
     this.record = record;
-    this.keyIndex = record.key.index;
-    this.originStamp = record.originStamp;
-    this.nodeId = record.nodeId;
     this.hops = hops;
     this.peerId = peerId;
-    this.entryLength = fieldLength(fieldLength(record.key.length) + fieldLength(this.length));
   }
 
   static of(fields: InfoFields, dialect: Dialect): Info {
@@ -89,6 +76,18 @@ export class Info implements InfoFields {
 
   get key(): string {
     return this.record.key.text;
+  }
+
+  get keyIndex(): number {
+    return this.record.key.index;
+  }
+
+  get nodeId(): number {
+    return this.record.nodeId;
+  }
+
+  get originStamp(): Stamp {
+    return this.record.originStamp;
   }
 
   get value(): Value {
@@ -101,12 +100,12 @@ export class Info implements InfoFields {
 
   /** The copy that a node makes of an info that peer `peerId` sent (S5). */
   relayed(peerId: number): Info {
-    let copy = this.#copy;
-    if (copy === null || copy.peerId !== peerId) {
-      copy = new Info(this.record, this.hops < maxHops ? this.hops + 1 : maxHops, peerId);
-      this.#copy = copy;
-    }
-    return copy;
+    return new Info(this.record, Math.min(this.hops + 1, hopsLimit), peerId);
+  }
+
+  /** Bytes as an entry of a delta. */
+  get entryLength(): number {
+    return entryLengthOf(this.record.key.length, this.record.length, this.hops, this.peerId);
   }
 
   /** Bytes of the encoded Info. */
@@ -123,44 +122,22 @@ export class Info implements InfoFields {
 export const noInfos: readonly Info[] = [];
 
 /** The largest uint32 (A.1). */
-const maxHops = 0xffffffff;
+export const hopsLimit = 0xffffffff;
 
 /** The order of infos in a delta: that of their keys' bytes. */
 export function byKey(a: Info, b: Info): number {
-  return compareKeys(a.record.key, b.record.key);
+  return compareKeys(a.keyIndex, b.keyIndex);
 }
 
 /** Puts infos in the order of a delta, in place. */
 export function sortByKey(infos: Info[]): Info[] {
   rankKeys();
-  if (infos.length <= fewInfos) return sortFew(infos);
-  const ranks = new Float64Array(infos.length);
-  for (let at = 0; at < infos.length; at++) {
-    const { rank } = infos[at]!.record.key;
-    if (rank === unranked) return infos.sort(byKey);
-    // Rank and place in one number: numbers are sorted several times as fast as objects with a function.
-    ranks[at] = rank * places + at;
-  }
-  ranks.sort();
-  const unsorted = infos.slice();
-  for (let at = 0; at < infos.length; at++) infos[at] = unsorted[ranks[at]! % places]!;
-  return infos;
+  return infos.sort(byKey);
 }
 
-/** More than there are infos in any message. */
-const places = 0x1000000;
-
-/** Up to this length insertion sort is faster than the engine's sort, which copies the elements twice. */
-const fewInfos = 16;
-
-function sortFew(infos: Info[]): Info[] {
-  for (let next = 1; next < infos.length; next++) {
-    const info = infos[next]!;
-    let at = next;
-    for (; at > 0 && byKey(infos[at - 1]!, info) > 0; at--) infos[at] = infos[at - 1]!;
-    infos[at] = info;
-  }
-  return infos;
+/** Bytes of an entry of a delta: tag, length, key and info. `recordLength` is `InfoRecord.length`. */
+export function entryLengthOf(keyLength: number, recordLength: number, hops: number, peerId: number): number {
+  return fieldLength(fieldLength(keyLength) + fieldLength(recordLength + optional(hops) + optional(peerId)));
 }
 
 /** Bytes of an integer field that is omitted when it is 0. */

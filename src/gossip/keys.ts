@@ -1,3 +1,5 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
+import type { IntList } from "./records/int-list.ts";
 import { compareUtf8, utf8Length } from "./varint.ts";
 
 /**
@@ -16,8 +18,6 @@ export class Key {
   readonly nodeId: number | null;
   /** Counts the `node:` keys of the process from 0; -1 for any other key. */
   readonly nodeIndex: number;
-  /** Its place in the order of the keys that were there when they were ranked last; `unranked` if it came later. */
-  rank = unranked;
 
   constructor(text: string, index: number) {
     this.text = text;
@@ -29,10 +29,14 @@ export class Key {
 }
 
 /** The rank of a key that has none yet. */
-export const unranked = -1;
+const unranked = -1;
 const keys = new Map<string, Key>();
 let nodeKeys = 0;
-let ranked = 0;
+const byIndex: (Key | null)[] = [];
+/** By index: the place in the order of the keys that were there when they were ranked last; `unranked` for one that came later. */
+const ranks: number[] = [];
+/** The indices of the keys that have a rank, in order. */
+let ranked: number[] = [];
 /** Keys that were compared by their texts since the last ranking. */
 let compared = 0;
 
@@ -42,6 +46,9 @@ export function keyOf(text: string): Key {
   if (key === undefined) {
     key = new Key(text, nextIndex(text));
     keys.set(text, key);
+    while (byIndex.length < indices) byIndex.push(null);
+    while (ranks.length < indices) ranks.push(unranked);
+    byIndex[key.index] = key;
   }
   return key;
 }
@@ -72,11 +79,47 @@ export function knownKey(text: string): Key | undefined {
   return keys.get(text);
 }
 
-/** The order of keys: that of their bytes. */
-export function compareKeys(a: Key, b: Key): number {
-  if (a.rank !== unranked && b.rank !== unranked) return a.rank - b.rank;
+/** The key with this index. */
+export function keyAt(index: number): Key {
+  return byIndex[index]!;
+}
+
+/** The order of the keys with these indices: that of their bytes. */
+export function compareKeys(a: number, b: number): number {
+  if (ranks[a] !== unranked && ranks[b] !== unranked) return ranks[a]! - ranks[b]!;
   compared++;
-  return compareUtf8(a.text, b.text);
+  return compareUtf8(keyAt(a).text, keyAt(b).text);
+}
+
+/** Puts indices in the order of their keys. */
+export function sortKeys(list: IntList): void {
+  if (list.length < 2) return;
+  rankKeys();
+  if (list.length <= fewKeys) sortFew(list);
+  else sortMany(list.values());
+}
+
+/** Up to this length insertion sort is faster than the engine's sort. */
+const fewKeys = 24;
+
+function sortFew(list: IntList): void {
+  for (let next = 1; next < list.length; next++) {
+    const index = list.at(next);
+    let at = next;
+    for (; at > 0 && compareKeys(list.at(at - 1), index) > 0; at--) list.set(at, list.at(at - 1));
+    list.set(at, index);
+  }
+}
+
+function sortMany(list: Int32Array): void {
+  if (list.some((index) => ranks[index] === unranked)) {
+    list.sort(compareKeys);
+    return;
+  }
+  // Numbers are sorted several times as fast without a function.
+  for (let at = 0; at < list.length; at++) list[at] = ranks[list[at]!]!;
+  list.sort();
+  for (let at = 0; at < list.length; at++) list[at] = ranked[list[at]!]!;
 }
 
 /**
@@ -84,10 +127,9 @@ export function compareKeys(a: Key, b: Key): number {
  * pays.
  */
 export function rankKeys(): void {
-  if (keys.size - ranked <= keys.size >> 2 && compared <= 16 * keys.size) return;
-  const sorted = [...keys.values()].sort(compareKeys);
-  for (const [rank, key] of sorted.entries()) key.rank = rank;
-  ranked = sorted.length;
+  if (keys.size - ranked.length <= keys.size >> 2 && compared <= 16 * keys.size) return;
+  ranked = Array.from(keys.values(), ({ index }) => index).sort(compareKeys);
+  for (const [rank, index] of ranked.entries()) ranks[index] = rank;
   compared = 0;
 }
 

@@ -158,21 +158,23 @@ export class ManageLoop implements Loops {
 
   /** M3. */
   #tighten(): void {
-    const { options, environment, outgoing, store, clients } = this.#node;
+    const { options, environment, outgoing, store } = this.#node;
     const { maxHops, tightenInterval } = options;
     const now = environment.elapsed();
     if (now < this.#tightenNotBefore) return;
     this.#tightenNotBefore = now + tightenInterval;
     if (!outgoing.hasSpace || store.mostHops <= maxHops) return;
-    const { nodeId, hops } = store.mostDistant((id) => {
-      const address = this.#node.addressOf(id);
-      return address !== null && clients.some((client) => client.address === address);
-    });
+    const { nodeId, hops } = store.mostDistant(this.#isDialled.bind(this));
     if (hops <= maxHops) return;
     // The next search need not wait, even when the node's address is unknown.
     this.#tightenNotBefore = Number.NEGATIVE_INFINITY;
     const address = this.#node.addressOf(nodeId);
     if (address !== null) this.#node.dial(address, "tighten");
+  }
+
+  #isDialled(nodeId: number): boolean {
+    const address = this.#node.addressOf(nodeId);
+    return address !== null && this.#node.clients.some((client) => client.address === address);
   }
 
   /** M4. */

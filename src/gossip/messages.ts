@@ -1,5 +1,5 @@
-import { noStamps, type Stamps } from "./high-water.ts";
 import { type Info, noInfos } from "./info.ts";
+import { noStamps, type Stamps } from "./message-stamps.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
 /**
@@ -18,7 +18,7 @@ export interface Identity {
 }
 
 /** Encoded bytes by part (A.4); they add up to the `length` of the message. */
-interface Lengths {
+export interface Lengths {
   readonly infos: number;
   readonly stamps: number;
   /** Address and cluster id. */
@@ -27,110 +27,119 @@ interface Lengths {
   readonly envelope: number;
 }
 
-interface RequestParts {
-  readonly kind: RequestKind;
+/** The node to which a refused client is forwarded. */
+export interface Alternate {
+  readonly address: string;
   readonly nodeId: number;
+}
+
+/** What is sent. */
+export interface MessageContent<Kind = RequestKind | ResponseKind> {
+  readonly kind: Kind;
+  readonly nodeId: number;
+  /** Null in a Response. */
   readonly identity: Identity | null;
+  /** Null in a Request. */
+  readonly alternate: Alternate | null;
   readonly stamps: Stamps;
   /** Ascending by key. */
   readonly delta: readonly Info[];
 }
 
-export interface Request extends RequestParts {
-  readonly lengths: Lengths;
+/** A message with its sizes. Where it is the view of a record, these cost far less than `stamps` and `delta`. */
+export interface GossipMessage<Kind = RequestKind | ResponseKind> extends MessageContent<Kind> {
   readonly length: number;
-}
-
-interface ResponseParts {
-  readonly kind: ResponseKind;
-  readonly nodeId: number;
-  /** The node to which a refused client is forwarded. */
-  readonly alternate: { readonly address: string; readonly nodeId: number } | null;
-  readonly stamps: Stamps;
-  /** Ascending by key. */
-  readonly delta: readonly Info[];
-}
-
-export interface Response extends ResponseParts {
   readonly lengths: Lengths;
-  readonly length: number;
+  readonly stampCount: number;
+  /** How many stamps are in `stamps.changes`. */
+  readonly changeCount: number;
+  readonly infoCount: number;
+  /** Of the info at that place in the delta. */
+  keyIndexAt(place: number): number;
+  entryLengthAt(place: number): number;
 }
 
-export function makeRequest(parts: RequestParts): Request {
-  return new RequestMessage(parts);
+export type Request = GossipMessage<RequestKind>;
+export type Response = GossipMessage<ResponseKind>;
+
+export function makeRequest(parts: Omit<MessageContent<RequestKind>, "alternate">): Request {
+  const { kind, nodeId, identity, stamps, delta } = parts;
+  return new PlainMessage({ kind, nodeId, identity, alternate: null, stamps, delta });
 }
 
-export function makeResponse(parts: Pick<Response, "kind" | "nodeId"> & Partial<ResponseParts>): Response {
+export function makeResponse(
+  parts: Pick<Response, "kind" | "nodeId"> & Partial<Omit<MessageContent, "identity">>,
+): Response {
   const { kind, nodeId, alternate = null, stamps = noStamps, delta = noInfos } = parts;
-  return new ResponseMessage({ kind, nodeId, alternate, stamps, delta });
+  return new PlainMessage({ kind, nodeId, identity: null, alternate, stamps, delta });
 }
 
-// Messages are immutable. Their lengths by part are computed on demand, since few users need them.
+/** A copy that can be kept, unlike the message that the core hands to a stream. */
+export function copyMessage<Kind extends RequestKind | ResponseKind>(
+  message: MessageContent<Kind>,
+): GossipMessage<Kind> {
+  return new PlainMessage(message);
+}
 
-class RequestMessage implements Request {
-  readonly kind: RequestKind;
+export function isRequestKind(kind: RequestKind | ResponseKind): kind is RequestKind {
+  return kind === "request-delta" || kind === "request-first";
+}
+
+/** Immutable. */
+class PlainMessage<Kind extends RequestKind | ResponseKind> implements GossipMessage<Kind> {
+  readonly kind: Kind;
   readonly nodeId: number;
   readonly identity: Identity | null;
+  readonly alternate: Alternate | null;
   readonly stamps: Stamps;
   readonly delta: readonly Info[];
   readonly length: number;
-  readonly #infos: number;
+  readonly lengths: Lengths;
 
-  constructor({ kind, nodeId, identity, stamps, delta }: RequestParts) {
+  constructor({ kind, nodeId, identity, alternate, stamps, delta }: MessageContent<Kind>) {
     this.kind = kind;
     this.nodeId = nodeId;
     this.identity = identity;
-    this.stamps = stamps;
-    this.delta = delta;
-    this.#infos = deltaLength(delta);
-    this.length = this.#infos + stamps.length + identityLength(identity) + nodeIdField(nodeId);
-  }
-
-  get lengths(): Lengths {
-    const infos = this.#infos;
-    const stamps = this.stamps.length;
-    const envelope = nodeIdField(this.nodeId);
-    return { infos, stamps, identity: this.length - infos - stamps - envelope, envelope };
-  }
-}
-
-class ResponseMessage implements Response {
-  readonly kind: ResponseKind;
-  readonly nodeId: number;
-  readonly alternate: { readonly address: string; readonly nodeId: number } | null;
-  readonly stamps: Stamps;
-  readonly delta: readonly Info[];
-  readonly length: number;
-  readonly #infos: number;
-
-  constructor({ kind, nodeId, alternate, stamps, delta }: ResponseParts) {
-    this.kind = kind;
-    this.nodeId = nodeId;
     this.alternate = alternate;
     this.stamps = stamps;
     this.delta = delta;
-    this.#infos = deltaLength(delta);
-    this.length = this.#infos + stamps.length + emptyAddressField + this.#envelope();
-  }
-
-  get lengths(): Lengths {
-    // The server never fills its identity in, but it is always written (A.1).
-    return {
-      infos: this.#infos,
-      stamps: this.stamps.length,
-      identity: emptyAddressField,
-      envelope: this.#envelope(),
+    const lengths = {
+      infos: deltaLength(delta),
+      stamps: stamps.length,
+      identity: isRequestKind(kind) ? identityLength(identity) : serverIdentityLength,
+      envelope: envelopeLength(nodeId, alternate),
     };
+    this.lengths = lengths;
+    this.length = lengths.infos + lengths.stamps + lengths.identity + lengths.envelope;
   }
 
-  #envelope(): number {
-    const { nodeId, alternate } = this;
-    const own = nodeIdField(nodeId);
-    return alternate === null ? own : own + addressField(alternate.address) + nodeIdField(alternate.nodeId);
+  get stampCount(): number {
+    return this.stamps.count;
+  }
+
+  get changeCount(): number {
+    return this.stamps.changes.length;
+  }
+
+  get infoCount(): number {
+    return this.delta.length;
+  }
+
+  keyIndexAt(place: number): number {
+    return (this.delta[place] as Info).keyIndex;
+  }
+
+  entryLengthAt(place: number): number {
+    return (this.delta[place] as Info).entryLength;
   }
 }
 
-function identityLength(identity: Identity | null): number {
+export function envelopeLength(nodeId: number, alternate: Alternate | null): number {
+  const own = nodeIdField(nodeId);
+  return alternate === null ? own : own + addressField(alternate.address) + nodeIdField(alternate.nodeId);
+}
+
+export function identityLength(identity: Identity | null): number {
   return identity === null ? 0 : addressField(identity.address) + fieldLength(identity.clusterId.length);
 }
 
@@ -151,4 +160,5 @@ function addressField(address: string): number {
   return fieldLength(fieldLength(networkName(address).length) + fieldLength(utf8Length(address)));
 }
 
-const emptyAddressField = addressField("");
+/** The server never fills its identity in, but it is always written (A.1). */
+export const serverIdentityLength = addressField("");

@@ -12,8 +12,8 @@ export class Metrics {
   bytesReceived = 0;
   connectionsRefused = 0;
 
-  sent({ delta, length }: Request | Response): void {
-    this.infosSent += delta.length;
+  sent({ infoCount, length }: Request | Response): void {
+    this.infosSent += infoCount;
     this.bytesSent += length;
   }
 
@@ -26,8 +26,8 @@ export class Metrics {
     this.connectionsRefused += other.connectionsRefused;
   }
 
-  received({ delta, length }: Request | Response): void {
-    this.infosReceived += delta.length;
+  received({ infoCount, length }: Request | Response): void {
+    this.infosReceived += infoCount;
     this.bytesReceived += length;
   }
 }

@@ -28,6 +28,11 @@ export class NodeDistances {
     return this.#most;
   }
 
+  /** In no particular order. */
+  forEach(visit: (key: Key) => void): void {
+    for (const { keys } of this.#levels) for (const key of keys) visit(key);
+  }
+
   set(key: Key, hops: number): void {
     const { nodeIndex } = key;
     if (this.#places.length <= nodeIndex) this.#extend(nodeIndex + 1);

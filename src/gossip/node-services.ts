@@ -14,6 +14,8 @@ import type { Identity } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import { maxPeers, NodeSet } from "./node-set.ts";
 import type { GossipOptions } from "./options.ts";
+import { PeerViews } from "./peer-view.ts";
+import { Records } from "./records/records.ts";
 import { Server } from "./server.ts";
 import type { GossipSettings } from "./settings.ts";
 import { shuffled } from "./shuffle.ts";
@@ -38,7 +40,9 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly observer: Observer | null;
+  readonly records: Records;
   readonly store: InfoStore;
+  readonly views: PeerViews;
   readonly outgoing: NodeSet;
   readonly breakers = new Breakers();
   readonly server: Server;
@@ -69,8 +73,10 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       environment,
       observer,
     });
+    this.records = settings.records ?? new Records();
     this.store = new InfoStore({
       nodeId,
+      records: this.records,
       clock: new MonotonicClock(environment),
       callbacks: this.#callbacks,
       dialect: options.dialect,
@@ -80,6 +86,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       dice: environment,
       observer,
     });
+    this.views = new PeerViews(this);
     this.outgoing = new NodeSet(options.minPeers);
     this.server = new Server(this);
     this.bootstrapAddresses = new BootstrapAddresses(address);
@@ -100,6 +107,12 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.bootstrap.stop();
     this.server.stop();
     for (const client of this.clients) client.close("stopped");
+  }
+
+  dispose(): void {
+    for (const client of this.clients) client.dispose();
+    this.server.dispose();
+    this.store.dispose();
   }
 
   /** Publishes several infos in one go: they leave together. False when the store holds something fresher for one of them. */

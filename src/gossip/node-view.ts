@@ -1,6 +1,8 @@
 import type { Environment, Observer } from "./environment.ts";
 import type { InfoStore } from "./infostore.ts";
 import type { GossipOptions } from "./options.ts";
+import type { PeerViews } from "./peer-view.ts";
+import type { Records } from "./records/records.ts";
 
 /**
  * A node as its streams see it.
@@ -11,7 +13,9 @@ export interface NodeView {
   readonly nodeId: number;
   readonly environment: Environment;
   readonly options: GossipOptions;
+  readonly records: Records;
   readonly store: InfoStore;
+  readonly views: PeerViews;
   readonly observer: Observer | null;
   clusterId(): Uint8Array;
   signalTighten(): void;

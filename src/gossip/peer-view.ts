@@ -1,67 +1,159 @@
-import type { Stamps } from "./high-water.ts";
-import { type Info, noInfos } from "./info.ts";
+import type { HighWater } from "./high-water.ts";
 import type { InfoStore } from "./infostore.ts";
-import { LogReader } from "./log.ts";
+import { beforeAll } from "./log.ts";
+import {
+  envelopeLength,
+  type Identity,
+  identityLength,
+  type RequestKind,
+  type ResponseKind,
+  serverIdentityLength,
+} from "./messages.ts";
 import type { GossipOptions } from "./options.ts";
-import { StampMap } from "./stamp-map.ts";
+import type { Delta } from "./records/info-table.ts";
+import { IntList } from "./records/int-list.ts";
+import type { MessageId } from "./records/message-records.ts";
+import type { MessageSender } from "./records/message-view.ts";
+import type { Records } from "./records/records.ts";
+import type { StampMapId } from "./records/stamp-maps.ts";
+import { stampEntryLength } from "./stamp.ts";
+
+export type PeerView = StampMapId;
+
+const infoPositionAt = 4;
+const stampVersionAt = 6;
 
 /**
- * What one end of a stream knows about the other: which infos it has (the "remote stamps" of V2 and L2) and which stamps it was sent.
+ * What a node knows about the other end of each of its streams, and the messages that follow from that. A view is a map of the peer's stamps (the "remote stamps" of
+ * V2 and L2), with two more fields in its head. Both are `beforeAll` until their first use.
  *
- * Rules: V2, V3, V4.6, V6, L2, L4, L7, S7.
+ *     | offset | type | meaning                                                      | unit    |
+ *     | 4      | f64  | the store's arrivals that were sent, or known to the peer    | infos   |
+ *     | 6      | f64  | the version of the node's stamps that the peer was sent last | changes |
+ *
+ * Rules: V2, V3, V4.6, V6, L2, L4, L7, S7, A.4.
  */
-export class PeerView {
+export class PeerViews implements MessageSender {
+  readonly highWater: HighWater;
+  readonly identity: Identity;
+  readonly #identityLength: number;
   readonly #options: GossipOptions;
   readonly #store: InfoStore;
-  readonly #remote = new StampMap();
-  /** Reads the changes of the node's stamps; closed before the first message. */
-  readonly #stampReader = new LogReader();
-  /** Reads the node's arrivals: what it has read was sent, or was known to the peer. Closed before the first delta. */
-  readonly #infoReader = new LogReader();
-  #isEnded = false;
-  /** What was sent last and is sent again until the peer's stamps cover it (V6, `resend: replace`). */
-  #unconfirmed: readonly Info[] = noInfos;
+  readonly #records: Records;
+  /** With `resend: replace`: the keys that were sent last, and are sent again until the peer's stamps cover them (V6). */
+  readonly #unconfirmed: Map<PeerView, IntList> | null;
 
-  constructor({ options, store }: { readonly options: GossipOptions; readonly store: InfoStore }) {
-    this.#options = options;
-    this.#store = store;
+  constructor(node: { options: GossipOptions; store: InfoStore; records: Records; identity: Identity }) {
+    this.highWater = node.store.highWater;
+    this.identity = node.identity;
+    this.#identityLength = identityLength(node.identity);
+    this.#options = node.options;
+    this.#store = node.store;
+    this.#records = node.records;
+    this.#unconfirmed = node.options.resend === "replace" ? new Map() : null;
   }
 
-  /** To be called when the stream has ended: until then, the node keeps all that the stream has not sent. */
-  end(): void {
-    const { highWater, arrivals } = this.#store;
-    highWater.changes.close(this.#stampReader);
-    arrivals.close(this.#infoReader);
-    this.#unconfirmed = noInfos;
-    this.#isEnded = true;
+  /** The view of a new stream, which has to close it. */
+  open(): PeerView {
+    const { stampMaps } = this.#records;
+    const view = stampMaps.create();
+    stampMaps.heads.setDouble(view, infoPositionAt, beforeAll);
+    stampMaps.heads.setDouble(view, stampVersionAt, beforeAll);
+    this.#unconfirmed?.set(view, new IntList());
+    return view;
+  }
+
+  close(view: PeerView): void {
+    this.#unconfirmed?.delete(view);
+    this.#records.stampMaps.free(view);
   }
 
   /**
    * Learns from the stamps of a message. Since a peer's stamps only grow while a stream lasts, merging them is the same as replacing those of its last
    * message; the versions differ in whether stamps of sent infos are added (`resend`).
    */
-  learn(stamps: Stamps): void {
-    stamps.mergeInto(this.#remote);
+  learn(view: PeerView, message: MessageId): void {
+    const { messages, stampMaps } = this.#records;
+    const count = messages.changeCountOf(message);
+    for (let place = 0; place < count; place++)
+      stampMaps.ratchet(view, messages.changedNodeAt(message, place), messages.changedStampAt(message, place));
   }
 
   /** The infos that the peer lacks; the first delta of a stream also carries the markers (V3, L4). */
-  nextDelta(): readonly Info[] {
+  nextDelta(view: PeerView): Delta {
     const store = this.#store;
-    const reader = this.#infoReader;
-    const delta = reader.isOpen
-      ? store.deltaSince(reader, this.#remote, this.#unconfirmed)
-      : store.delta(this.#remote, this.#options.startMarkers);
-    if (!reader.isOpen && !this.#isEnded) store.arrivals.open(reader);
-    if (this.#options.resend === "replace") this.#unconfirmed = delta;
-    else for (const info of delta) this.#remote.ratchet(info.nodeId, info.originStamp);
+    const { heads } = this.#records.stampMaps;
+    const position = heads.double(view, infoPositionAt);
+    const unconfirmed = this.#unconfirmed?.get(view);
+    const delta =
+      position === beforeAll
+        ? store.delta(view, this.#options.startMarkers)
+        : store.deltaSince(position, view, unconfirmed);
+    heads.setDouble(view, infoPositionAt, store.arrivals.end);
+    if (unconfirmed === undefined) this.#countAsKnown(view, delta);
+    else this.#awaitConfirmation(unconfirmed, delta);
     return delta;
   }
 
-  /** The stamps for the next message to the peer. */
-  stampsToSend(): Stamps {
-    const { highWater } = this.#store;
-    if (this.#stampReader.isOpen) return highWater.next(this.#stampReader, this.#options.highWaterStamps === "full");
-    if (!this.#isEnded) highWater.changes.open(this.#stampReader);
-    return highWater.all();
+  #countAsKnown(view: PeerView, delta: Delta): void {
+    const { infos, stampMaps } = this.#records;
+    for (let row = 0; row < delta.length; row++) {
+      const info = delta.infoAt(row);
+      stampMaps.ratchet(view, infos.originOf(info), infos.originStampOf(info));
+    }
+  }
+
+  #awaitConfirmation(keys: IntList, delta: Delta): void {
+    keys.length = 0;
+    for (let row = 0; row < delta.length; row++) keys.push(this.#records.infos.keyOf(delta.infoAt(row)));
+  }
+
+  /** The next message to the peer, with these infos and the node's stamps. The caller has to release it. */
+  compose(view: PeerView, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
+    const { messages, stampMaps } = this.#records;
+    const { nodeId } = this.#store;
+    const changed = this.highWater.changedSince(stampMaps.heads.double(view, stampVersionAt));
+    stampMaps.heads.setDouble(view, stampVersionAt, this.highWater.version);
+    const message = messages.create(kind, nodeId, delta.length, changed.length);
+    const infos = this.#writeInfos(message, delta);
+    const stamps = this.#writeStamps(message, changed);
+    messages.setLengths(message, infos + stamps + this.#identityIn(kind) + envelopeLength(nodeId, null), infos);
+    if (kind === "request-first") messages.setAddresses(message, { identity: this.identity, alternate: null });
+    return message;
+  }
+
+  // These return the encoded length of their part.
+
+  #writeInfos(message: MessageId, delta: Delta): number {
+    const { messages, infos } = this.#records;
+    let length = 0;
+    for (let row = 0; row < delta.length; row++) {
+      const info = delta.infoAt(row);
+      const peerId = delta.peerAt(row);
+      infos.retain(info);
+      messages.setInfo(message, row, info, peerId);
+      length += infos.entryLengthOf(info, peerId);
+    }
+    return length;
+  }
+
+  #writeStamps(message: MessageId, changed: IntList): number {
+    const { messages } = this.#records;
+    const { highWater } = this;
+    const isFull = this.#options.highWaterStamps === "full";
+    let length = isFull ? highWater.length : 0;
+    for (let place = 0; place < changed.length; place++) {
+      const nodeId = changed.at(place);
+      const stamp = highWater.get(nodeId);
+      messages.setChange(message, place, nodeId, stamp);
+      if (!isFull) length += stampEntryLength(nodeId, stamp);
+    }
+    messages.setStampSizes(message, isFull ? highWater.count : changed.length, length);
+    return length;
+  }
+
+  #identityIn(kind: RequestKind | ResponseKind): number {
+    if (kind === "request-delta") return this.#options.identity === "every-request" ? this.#identityLength : 0;
+    return kind === "request-first" ? this.#identityLength : serverIdentityLength;
   }
 }

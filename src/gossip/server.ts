@@ -1,12 +1,13 @@
-import type { Listener } from "./callback-queue.ts";
+import type { Sleeper } from "./callback-queue.ts";
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "./environment.ts";
-import { type Info, noInfos } from "./info.ts";
-import { makeResponse, type Request, type Response, type ResponseKind } from "./messages.ts";
+import { type Identity, makeResponse, type Request, type Response, type ResponseKind } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import { NodeSet } from "./node-set.ts";
 import type { NodeView } from "./node-view.ts";
 import type { GossipOptions } from "./options.ts";
-import { PeerView } from "./peer-view.ts";
+import type { PeerView } from "./peer-view.ts";
+import { type Delta, emptyDelta } from "./records/info-table.ts";
+import type { MessageId } from "./records/message-records.ts";
 import { sameBytes } from "./same-bytes.ts";
 
 interface ConnectedNode {
@@ -21,7 +22,7 @@ interface ConnectedNode {
  *
  * Rules: V1 to V7, N1; what a stream still has to tell is in peer-view.ts.
  */
-export class Server implements Listener {
+export class Server implements Sleeper {
   readonly incoming: NodeSet;
   readonly node: NodeView;
   /** The metrics that the original exports for a node: those of these streams alone (B.13). */
@@ -42,9 +43,8 @@ export class Server implements Listener {
   }
 
   /** An info entered the store: wakes every sender (the "ready" broadcast of K6). */
-  called(): null {
+  wake(): void {
     for (const stream of this.#streams) stream.wakeSender();
-    return null;
   }
 
   connectedNodes(): readonly ConnectedNode[] {
@@ -73,6 +73,10 @@ export class Server implements Listener {
   stop(): void {
     for (const stream of this.#streams) stream.stop();
   }
+
+  dispose(): void {
+    for (const stream of this.#streams) stream.dispose();
+  }
 }
 
 /** The two loops of a stream: a sender of new infos, and a receiver that handles and acknowledges Requests. */
@@ -84,7 +88,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
   readonly #sender: Activity;
   readonly #receiver: Activity;
   /** Requests that came before the receiver's first pass; null once it has run. */
-  #inbox: Request[] | null = [];
+  #inbox: MessageId[] | null = [];
   #address: string | null = null;
   #admitted: ConnectedNode | null = null;
   #decided = false;
@@ -96,27 +100,40 @@ class IncomingStream implements ServerStreamHandler, Loops {
     this.#server = server;
     this.#options = options;
     this.#stream = stream;
-    this.#view = new PeerView(server.node);
+    this.#view = server.node.views.open();
     this.#sender = environment.activity(this, stream);
     this.#receiver = environment.activity(this, stream);
   }
 
   received(request: Request): void {
     this.#server.metrics.received(request);
-    if (this.#address === null) this.#begin(request);
-    else if (this.#inbox !== null) this.#inbox.push(request);
-    else this.#handle(request);
+    if (this.#ended) return;
+    const message = this.#server.node.records.keep(request);
+    if (this.#inbox === null) {
+      this.#consume(message);
+    } else {
+      this.#inbox.push(message);
+      if (this.#address === null) this.#begin(message, request.identity);
+    }
   }
 
   closed(): void {
-    this.#ended = true;
+    this.dispose();
     this.stop();
-    this.#view.end();
     this.#server.ended(this);
     if (this.#admitted !== null) {
       this.#server.release(this.#admitted);
       this.#server.node.observer?.connection({ type: "left", peerId: this.#admitted.peerId });
     }
+  }
+
+  /** Frees its records, once. */
+  dispose(): void {
+    if (this.#ended) return;
+    this.#ended = true;
+    const { views, records } = this.#server.node;
+    views.close(this.#view);
+    for (const request of this.#inbox?.splice(0) ?? []) records.messages.release(request);
   }
 
   wakeSender(): void {
@@ -135,15 +152,14 @@ class IncomingStream implements ServerStreamHandler, Loops {
   }
 
   /** V1, then both loops start; which runs first is open (V2). */
-  #begin(request: Request): void {
-    const theirs = request.identity?.clusterId ?? new Uint8Array(16);
+  #begin(request: MessageId, identity: Identity | null): void {
+    const theirs = identity?.clusterId ?? new Uint8Array(16);
     if (!isZero(theirs) && !sameBytes(theirs, this.#server.node.clusterId())) {
       this.#end("cluster id mismatch");
       return;
     }
-    this.#address = request.identity?.address ?? "";
-    this.#view.learn(request.stamps);
-    this.#inbox?.push(request);
+    this.#address = identity?.address ?? "";
+    this.#server.node.views.learn(this.#view, request);
     this.#sender.claim();
     this.#receiver.claim();
     this.#server.node.environment.race(this.#sender, this.#receiver);
@@ -152,12 +168,20 @@ class IncomingStream implements ServerStreamHandler, Loops {
   #receiveFirst(): void {
     const requests = this.#inbox ?? [];
     this.#inbox = null;
-    for (const request of requests) this.#handle(request);
+    for (const request of requests) this.#consume(request);
+  }
+
+  #consume(request: MessageId): void {
+    try {
+      if (!this.#ended) this.#handle(request);
+    } finally {
+      this.#server.node.records.messages.release(request);
+    }
   }
 
   /** V3. */
   #sendDelta(): void {
-    const delta = this.#view.nextDelta();
+    const delta = this.#server.node.views.nextDelta(this.#view);
     const isFirst = !this.#sentFirst;
     this.#sentFirst = true;
     if (delta.length === 0 && !(isFirst && this.#options.emptyFirstReply)) return;
@@ -165,14 +189,15 @@ class IncomingStream implements ServerStreamHandler, Loops {
   }
 
   /** V4. */
-  #handle(request: Request): void {
-    if (this.#ended) return;
+  #handle(request: MessageId): void {
     const { node } = this.#server;
-    if (request.nodeId !== 0 && !this.#decided && !this.#decide(request.nodeId)) return;
-    if (request.delta.length > 0) node.store.combine(request.delta, request.nodeId);
-    this.#view.learn(request.stamps);
+    const { messages } = node.records;
+    const peerId = messages.nodeIdOf(request);
+    if (peerId !== 0 && !this.#decided && !this.#decide(peerId)) return;
+    if (messages.infoCountOf(request) > 0) node.store.combine(request);
+    node.views.learn(this.#view, request);
     node.signalTighten();
-    this.#send("response-ack", noInfos);
+    this.#send("response-ack", emptyDelta);
   }
 
   /** V4.1: loopback, duplicate, accepted or refused. False when the stream ended. */
@@ -206,13 +231,14 @@ class IncomingStream implements ServerStreamHandler, Loops {
         alternate: { address: alternate.address, nodeId: alternate.peerId },
       }),
     );
-    return true;
+    return !this.#ended;
   }
 
-  #send(kind: ResponseKind, delta: readonly Info[]): void {
-    const { nodeId } = this.#server.node;
-    const stamps = this.#view.stampsToSend();
-    this.#transmit(makeResponse({ kind, nodeId, delta, stamps }));
+  #send(kind: ResponseKind, delta: Delta): void {
+    const { views, records } = this.#server.node;
+    const response = views.compose(this.#view, kind, delta);
+    this.#transmit(records.view(response, views));
+    records.messages.release(response);
   }
 
   #transmit(response: Response): void {

@@ -1,6 +1,7 @@
 import type { Tier } from "./descriptors.ts";
 import type { Environment, Observer } from "./environment.ts";
 import type { GossipOptions } from "./options.ts";
+import type { Records } from "./records/records.ts";
 
 /**
  * The settings of a node.
@@ -17,6 +18,8 @@ export interface GossipSettings {
   readonly clusterId: Uint8Array;
   readonly options: GossipOptions;
   readonly environment: Environment;
+  /** Shared by the nodes of a simulation. By default the node has its own. */
+  readonly records?: Records;
   readonly observer: Observer | null;
   /** Called once, when the node first knows that it belongs to a cluster (Q3). */
   readonly onConnected?: () => void;

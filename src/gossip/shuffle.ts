@@ -1,5 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
+
 import type { Environment } from "./environment.ts";
+import { IntList } from "./records/int-list.ts";
 
 /** A source of random numbers. An object, since V8 does not inline a function of which each node has its own. */
 export type Dice = Pick<Environment, "uniform">;
@@ -12,14 +14,20 @@ export type Dice = Pick<Environment, "uniform">;
  */
 export function shuffled<T>(items: readonly T[], dice: Dice): readonly T[] {
   if (items.length < 2) return items;
-  const result = items.slice();
-  for (let rest = result.length; rest > 1; rest--) {
+  return Array.from(drawOrder(items.length, dice, new IntList()).values(), (place) => items[place]!);
+}
+
+/** Fills `order` with the numbers below `count`, in the order in which `shuffled` would put them. */
+export function drawOrder(count: number, dice: Dice, order: IntList): IntList {
+  order.length = 0;
+  for (let place = 0; place < count; place++) order.push(place);
+  for (let rest = count; rest > 1; rest--) {
     const chosen = Math.floor(dice.uniform() * rest);
-    const last = result[rest - 1]!;
-    result[rest - 1] = result[chosen]!;
-    result[chosen] = last;
+    const last = order.at(rest - 1);
+    order.set(rest - 1, order.at(chosen));
+    order.set(chosen, last);
   }
-  return result;
+  return order;
 }
 
 /** Draws as many numbers as `shuffled` would for so many items, where their order does not matter. */

@@ -1,4 +1,3 @@
-import { grownLength } from "./short-list.ts";
 import { int64VarintLength, varintLength } from "./varint.ts";
 
 /**
@@ -59,12 +58,4 @@ export function stampLength(stamp: Stamp): number {
 /** Encoded length of one high-water stamp: tag, length, node id and stamp, the last two even when they are 0 (A.1). */
 export function stampEntryLength(nodeId: number, stamp: Stamp): number {
   return 2 + 1 + varintLength(nodeId) + 1 + stampLength(stamp);
-}
-
-/**
- * `lengthened` for stamps. It is a separate function because V8 boxes the numbers of an array whose allocation site has also made arrays of objects.
- */
-export function lengthenedStamps(list: Stamp[], length: number, stamp: Stamp): Stamp[] {
-  const more = new Array<Stamp>(grownLength(list.length, length) - list.length).fill(stamp);
-  return list.length === 0 ? more : list.concat(more);
 }

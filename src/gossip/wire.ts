@@ -1,6 +1,6 @@
 import { FieldWriter } from "./field-writer.ts";
-import { StampList, type Stamps } from "./high-water.ts";
 import { type Dialect, Info, type InfoFields, type InfoRecord, sortByKey } from "./info.ts";
+import { StampList, type Stamps } from "./message-stamps.ts";
 import {
   type Identity,
   makeRequest,
@@ -31,7 +31,7 @@ export class Codec {
   }
 
   /** `into`: where to write it, of the same length as the message. */
-  encodeRequest(request: Omit<Request, "kind" | "lengths">, into = new Uint8Array(request.length)): Uint8Array {
+  encodeRequest(request: Pick<Request, Written | "identity">, into = new Uint8Array(request.length)): Uint8Array {
     const { nodeId, identity, stamps, delta } = request;
     const writer = new FieldWriter(into);
     writer.integer(1, nodeId);
@@ -43,7 +43,7 @@ export class Codec {
   }
 
   /** As `encodeRequest`. */
-  encodeResponse(response: Omit<Response, "kind" | "lengths">, into = new Uint8Array(response.length)): Uint8Array {
+  encodeResponse(response: Pick<Response, Written | "alternate">, into = new Uint8Array(response.length)): Uint8Array {
     const { nodeId, alternate, stamps, delta } = response;
     const writer = new FieldWriter(into);
     writer.integer(1, nodeId);
@@ -154,6 +154,8 @@ export class Codec {
     return Info.of(fields, this.#dialect);
   }
 }
+
+type Written = "nodeId" | "stamps" | "delta" | "length";
 
 interface RawAddress {
   readonly address_field: string;

@@ -1,8 +1,8 @@
-import { StampList } from "../gossip/high-water.ts";
+import { HighWater } from "../gossip/high-water.ts";
 import type { Info } from "../gossip/info.ts";
+import { StampList } from "../gossip/message-stamps.ts";
 import { makeRequest, type Response } from "../gossip/messages.ts";
 import { never } from "../gossip/stamp.ts";
-import { StampMap } from "../gossip/stamp-map.ts";
 import { Codec } from "../gossip/wire.ts";
 import type { Credentials } from "./credentials.ts";
 import { defaultIntakeLimits, Intake } from "./intake.ts";
@@ -35,7 +35,7 @@ export class Tap {
     wallTime: () => never,
     log: () => {},
   });
-  readonly #stamps = new StampMap();
+  readonly #stamps = new HighWater();
   #connection: RpcClient | null = null;
   #timer: NodeJS.Timeout | null = null;
   #problem: string | null = "not connected yet";

@@ -217,10 +217,11 @@ export class StreamChecks {
     const where = () => `${message.kind} over ${stream} at ${seconds(time)}`;
     const ratchet = node.state.options.resend === "ratchet";
     direction.deltas++;
-    const sent = new Set(message.delta);
+    const sent = new Set(message.delta.map(({ record }) => record));
     for (const info of message.delta) {
       const held = node.infos.get(info.key);
-      must(held === info, "sends what it holds", () => `${info.key} in a ${where()}`);
+      const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
+      must(isHeld, "sends what it holds", () => `${info.key} in a ${where()}`);
       must(info.ttlStamp > time - node.skew, "sends nothing expired", () => `${info.key} in a ${where()} (S6)`);
       const name = nameOf(info);
       must(!ratchet || !direction.infos.has(name), "ratchet", () => `${info.key} twice in a ${where()} (V3, L4)`);
@@ -229,8 +230,12 @@ export class StreamChecks {
     for (const info of node.infos.values()) {
       if (info.ttlStamp <= time + node.lead) continue;
       const due = info.originStamp > (direction.view.get(info.nodeId) ?? never) || (marks && isMarker(info));
-      must(!due || sent.has(info), "deltas lack nothing", () => `${info.key} is missing in a ${where()} (S6, S7)`);
-      must(due || !sent.has(info), "deltas have nothing extra", () => `${info.key} in a ${where()} (L7)`);
+      must(
+        !due || sent.has(info.record),
+        "deltas lack nothing",
+        () => `${info.key} is missing in a ${where()} (S6, S7)`,
+      );
+      must(due || !sent.has(info.record), "deltas have nothing extra", () => `${info.key} in a ${where()} (L7)`);
     }
     if (ratchet) raise(direction.view, stampsOf(message.delta));
   }

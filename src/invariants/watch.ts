@@ -1,3 +1,4 @@
+import type { Response } from "../gossip/messages.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { Ledger, NodeRecord } from "./ledger.ts";
 import { PeerChecks } from "./peer-checks.ts";
@@ -45,7 +46,7 @@ export function watch(ledger: Ledger): Probe {
       const node = running(time, id);
       finished(time, node);
       streams.received(time, node, message, end);
-      if ("alternate" in message) peers.responded(node, message);
+      if (message.kind.startsWith("response")) peers.responded(node, message as Response);
     },
     connection: (time, id, event) => peers.happened(time, running(time, id), event),
     ended(time) {

@@ -55,20 +55,22 @@ export function bytesProbe(options: {
   const wireTotal = () => Object.values(wire).reduce((sum, bytes) => sum + bytes, 0);
 
   return {
-    messageSent(time, node, { kind, lengths, length, delta }, to) {
+    borrowsMessages: true,
+    messageSent(time, node, message, to) {
+      const { kind, lengths, length, infoCount } = message;
       const counter = present(byKind[kinds.indexOf(kind)]);
       counter.messages++;
       counter.bytes += length;
-      counter.infos += delta.length;
+      counter.infos += infoCount;
       const sums = series.at(time - start);
       addTo(component, lengths);
       addTo(sums, lengths);
       sums.messages++;
       sentPerNode[node - 1] = (sentPerNode[node - 1] ?? 0) + length;
       links.add(node, to, length);
-      for (const info of delta) {
-        const group = groups.of(info);
-        group.bytes += info.entryLength;
+      for (let place = 0; place < infoCount; place++) {
+        const group = groups.known(message.keyIndexAt(place)) ?? groups.of(present(message.delta[place]));
+        group.bytes += message.entryLengthAt(place);
         group.infos++;
       }
     },

@@ -52,7 +52,7 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
   const digests = new Digests();
   const lines: string[] = [];
   const times: Time[] = [];
-  const nodes = new Map<number, TracedNode>();
+  const nodes = new Map<number, TracedNode | null>();
   let known: string | null = null;
 
   const record = (name: EventName) => {
@@ -60,6 +60,7 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
     const describe = descriptions[name] as (...event: readonly unknown[]) => Description;
     return (time: Time, ...event: readonly unknown[]) => {
       if (name === "nodeUp") nodes.set(event[0] as number, event[1] as TracedNode);
+      if (name === "nodeDown") nodes.set(event[0] as number, null);
       hash.restart();
       add(time, ...event);
       const number = hash.events;
@@ -86,9 +87,10 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
 }
 
 /** By the stamps that it would send, and its connections. */
-function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode>): string | null {
+function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode | null>): string | null {
   const state = nodes.get(node);
   if (state === undefined) return null;
+  if (state === null) return `node ${node} is down`;
   const { outgoing, server, store } = state;
   // No node has the id 0.
   const none = store.highWater.get(0);
@@ -150,7 +152,7 @@ function messageInWords(message: Request | Response): string {
   const counts = { infos: delta.length, stamps: stamps.count };
   const bytes = partsInWords({ infos, stamps: lengths.stamps, identity, envelope }, counts);
   const details: string[] = [];
-  if ("alternate" in message && message.alternate !== null) details.push(`to node ${message.alternate.nodeId}`);
+  if (message.alternate !== null) details.push(`to node ${message.alternate.nodeId}`);
   if (delta.length > 0) details.push(keysInWords(delta));
   return [`${withBytes(kind, length)}: ${bytes}`, ...details].join("; ");
 }

@@ -6,7 +6,7 @@ import { type DigestTrail, nextMark } from "./digest-trail.ts";
 /** A digest of all events: two runs with the same digest are the same, event by event. */
 export function fingerprint(): Probe & { digest(): string; trail(): DigestTrail } {
   const hash = new Hash();
-  return { ...fingerprintEvents(hash), digest: () => hash.digest(), trail: () => hash.trail() };
+  return { ...fingerprintEvents(hash), borrowsMessages: true, digest: () => hash.digest(), trail: () => hash.trail() };
 }
 
 /**
@@ -27,7 +27,7 @@ export function fingerprintEvents(hash: Hash) {
     messageSent: (time, node, message) => {
       hash.add(4, time, node);
       hash.number(message.length);
-      hash.number(message.stamps.count);
+      hash.number(message.stampCount);
     },
     messageReceived: (time, node, message) => {
       hash.add(5, time, node);

@@ -9,6 +9,7 @@ export function infosProbe(options: { hasKey: (key: string) => boolean }): Probe
   let sent = 0;
   let fresh = 0;
   return {
+    borrowsMessages: true,
     messageSent(_, __, { delta }) {
       for (const info of delta) {
         if (!hasKey(info.key)) continue;

@@ -23,6 +23,11 @@ export class KeyGroups<T> {
     return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
   }
 
+  /** Undefined for a key that `of` has not seen. */
+  known(keyIndex: number): T | undefined {
+    return this.#byKey.get(keyIndex);
+  }
+
   /** All groups, in the order in which they came. */
   all(): T[] {
     return [...this.#groups.values()];

@@ -25,7 +25,7 @@ export function partOf({ keys, nodes, from, to }: Scope): Part {
 /** Passes to a probe only the events at the nodes and times of the part, and all starts, stops and the end of the run. */
 export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
   const has = (time: Time, node: number) => time >= from && time < to && hasNode(node);
-  const shown: Probe = {};
+  const shown: Probe = probe.borrowsMessages ? { borrowsMessages: true } : {};
   const show = <Name extends Happening>(name: Name) => {
     const tell = probe[name] as ((time: Time, node: number, ...rest: unknown[]) => void) | undefined;
     if (tell === undefined) return;

@@ -12,10 +12,11 @@ export function stampsProbe(options: { nodes: number }): Probe & { changedShare(
   let all = 0;
   let changed = 0;
   return {
-    messageSent(_, node, { stamps }) {
+    borrowsMessages: true,
+    messageSent(_, node, message) {
       if (node % step !== 0) return;
-      all += stamps.count;
-      changed += stamps.changed;
+      all += message.stampCount;
+      changed += message.changeCount;
     },
     changedShare: () => (all === 0 ? null : changed / all),
   };

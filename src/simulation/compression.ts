@@ -1,5 +1,5 @@
 import { framedSnappyLength } from "../compression/framed-length.ts";
-import type { Request, Response } from "../gossip/messages.ts";
+import { isRequestKind, type Request, type Response } from "../gossip/messages.ts";
 import type { Codec } from "../gossip/wire.ts";
 
 /** Gives the length after compression of what travels on a stream: a message that is counted only is encoded for it, and for nothing else. */
@@ -11,5 +11,5 @@ export function snappyLengths(codec: Codec): (payload: unknown) => number {
 }
 
 function encoded(codec: Codec, message: Request | Response): Uint8Array {
-  return "alternate" in message ? codec.encodeResponse(message) : codec.encodeRequest(message);
+  return isRequestKind(message.kind) ? codec.encodeRequest(message) : codec.encodeResponse(message);
 }

@@ -13,6 +13,7 @@ import type {
 import { Gossip } from "../gossip/gossip.ts";
 import type { Info } from "../gossip/info.ts";
 import type { GossipOptions } from "../gossip/options.ts";
+import type { Records } from "../gossip/records/records.ts";
 import { later, type Stamp } from "../gossip/stamp.ts";
 import type { Codec } from "../gossip/wire.ts";
 import { exponential, jitterFactor } from "../kernel/distributions.ts";
@@ -28,7 +29,7 @@ import type { Processor } from "./processor.ts";
 import { ClientStreamAdapter, ServerStreamAdapter, type StreamHost } from "./stream-adapters.ts";
 import type { Trace } from "./trace.ts";
 
-export interface HostOptions extends Pick<StreamHost, "codec" | "compressedLength"> {
+export interface HostOptions extends Pick<StreamHost, "codec" | "compressedLength" | "records"> {
   readonly id: number;
   /** Its id as a node of the cluster; 0 while it has none. */
   readonly nodeId: number;
@@ -62,6 +63,7 @@ export class Host implements Environment, Observer, StreamHost {
   readonly options: HostOptions;
   readonly scheduler: Scheduler;
   readonly trace: Trace;
+  readonly records: Records;
   readonly codec: Codec | null;
   readonly compressedLength: ((payload: unknown) => number) | null;
   readonly processing: HostSettings["processing"];
@@ -84,6 +86,7 @@ export class Host implements Environment, Observer, StreamHost {
     this.processor = options.processor;
     this.scheduler = options.scheduler;
     this.trace = options.trace;
+    this.records = options.records;
     this.codec = options.codec;
     this.compressedLength = options.compressedLength;
     this.processing = options.settings.processing;
@@ -93,6 +96,7 @@ export class Host implements Environment, Observer, StreamHost {
       clusterId: options.clusterId,
       options: options.gossip,
       environment: this,
+      records: options.records,
       observer: this,
       onConnected: options.onConnected,
     });
@@ -136,6 +140,7 @@ export class Host implements Environment, Observer, StreamHost {
 
   #die(): void {
     this.isSuspended = true;
+    for (const job of this.#deferred ?? []) job.discard?.();
     this.#deferred = null;
   }
 
@@ -213,7 +218,8 @@ export class Host implements Environment, Observer, StreamHost {
   }
 
   defer(job: Job): void {
-    this.#deferred?.push(job);
+    if (this.#deferred === null) job.discard?.();
+    else this.#deferred.push(job);
   }
 
   // The core's environment

@@ -13,6 +13,8 @@ export interface Job {
   /** What follows it in the queue; for the queue's use. */
   next: Job | null;
   run(): void;
+  /** Called instead of `run` when its host has died. */
+  discard?(): void;
 }
 
 /** A host as its processor sees it. */

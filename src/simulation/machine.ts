@@ -201,5 +201,6 @@ export class Machine {
     this.#unpublished = null;
     this.silentSince ??= scheduler.now;
     trace.nodeDown(scheduler.now, this.id);
+    host.gossip.dispose();
   }
 }

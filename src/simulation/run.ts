@@ -1,3 +1,4 @@
+import type { Records } from "../gossip/records/records.ts";
 import { present } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
@@ -12,7 +13,7 @@ import { type Outside, World } from "./world.ts";
 export interface RunOptions {
   readonly seed: number;
   readonly probes: readonly Probe[];
-  /** `counted`: messages travel as objects that know their encoded length. `encoded`: as bytes, encoded and decoded each time. */
+  /** `counted`: messages travel as records that know their encoded length. `encoded`: as bytes, encoded and decoded each time. */
   readonly wire?: "counted" | "encoded";
   /** Called every few thousand events with the virtual time and the share of membership known; it cannot change the run. */
   readonly onProgress?: (time: Time, membership: number) => void;
@@ -35,6 +36,7 @@ export function run(scenario: Scenario, options: RunOptions): RunResult {
 /** A run before its first event. */
 export interface BegunRun {
   readonly scheduler: Scheduler;
+  readonly records: Records;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
   /** To be called at the end. */
@@ -57,6 +59,7 @@ export function begin(scenario: Scenario, options: RunOptions, outside: Outside 
   const isOver = scenario.stop === null ? () => false : stopCondition(world, membership, faults, scenario.stop);
   return {
     scheduler,
+    records: world.records,
     isOver: onProgress === undefined ? isOver : reporting(onProgress, world, membership, isOver),
     finish() {
       finishInspection();

@@ -1,6 +1,8 @@
 import type { ClientStream, ClientStreamHandler, ServerStream, ServerStreamHandler } from "../gossip/environment.ts";
 import type { Gossip } from "../gossip/gossip.ts";
-import type { Request, RequestKind, Response, ResponseKind } from "../gossip/messages.ts";
+import { copyMessage, type Request, type RequestKind, type Response, type ResponseKind } from "../gossip/messages.ts";
+import { type MessageId, noMessage } from "../gossip/records/message-records.ts";
+import type { Records } from "../gossip/records/records.ts";
 import type { Codec } from "../gossip/wire.ts";
 import { assert, notNull, present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
@@ -19,7 +21,8 @@ export interface StreamHost extends ActivityHost {
   readonly id: number;
   readonly gossip: Pick<Gossip, "accept">;
   readonly trace: Trace;
-  /** Encodes and decodes every message; null: messages travel as objects that know their length. */
+  readonly records: Records;
+  /** Encodes and decodes every message; null: messages travel as records that know their length. */
   readonly codec: Codec | null;
   /** How many bytes a message travels as after compression; null: as many as it has. */
   readonly compressedLength: ((payload: unknown) => number) | null;
@@ -31,54 +34,63 @@ export interface StreamHost extends ActivityHost {
 
 type Message = Request | Response;
 
-/** A message all its way: a job for the processor that sends it, a packet, and a job for the processor that receives it; never two of them at once. */
+/**
+ * Carries a message all its way: it is a job for the processor that sends it, a packet, and a job for the processor that receives it; never two of them at once.
+ * Its `message` is null, unless the message travels encoded or a probe keeps it.
+ */
 class MessageJob extends MessagePacket implements Job {
   next: Job | null = null;
-  cost: Duration = 0;
+  /** The job has a reference to it. `noMessage` while it travels encoded. */
+  record: MessageId = noMessage;
   /** The number of infos in the message, kept here to save a cache miss on arrival. */
   infos = 0;
   /** At whose end it is; on its way, that of the sender. Null while it is free, so that using it then throws. */
   #adapter: StreamAdapter | null = null;
   #host: StreamHost | null = null;
-  #hasArrived = false;
 
   get host(): StreamHost {
     return notNull(this.#host);
   }
 
+  get cost(): Duration {
+    const { message, info } = this.host.processing;
+    return message + info * this.infos;
+  }
+
   /** The reader of its end, or the writer. */
   get strand(): object | null {
-    return this.#hasArrived ? this.#adapter : notNull(this.#adapter).stream;
+    return this.wasSent ? this.#adapter : notNull(this.#adapter).stream;
   }
 
   /** Becomes a job of the host at that end. */
-  moveTo(adapter: StreamAdapter, hasArrived: boolean): void {
-    const { host } = adapter;
+  moveTo(adapter: StreamAdapter): void {
     this.#adapter = adapter;
-    this.#host = host;
-    this.#hasArrived = hasArrived;
-    this.cost = host.processing.message + host.processing.info * this.infos;
+    this.#host = adapter.host;
   }
 
   run(): void {
     const adapter = notNull(this.#adapter);
-    const message = this.message as Message;
+    const { record } = this;
+    const kept = this.message as Message | null;
     const { trace, scheduler, slowness } = this.host;
-    if (trace.followsMessages) trace.messageReached(scheduler.now - Math.round(this.cost * slowness), message, "begun");
-    if (this.#hasArrived) {
-      this.#free();
-      adapter.processed(message);
-    } else {
+    if (trace.followsMessages)
+      trace.messageReached(scheduler.now - Math.round(this.cost * slowness), notNull(kept), "begun");
+    if (!this.wasSent) {
       adapter.leave(this);
+      return;
     }
-  }
-
-  #free(): void {
     this.unload();
+    this.record = noMessage;
     this.#adapter = null;
     this.#host = null;
     this.next = freeJobs;
     freeJobs = this;
+    adapter.processed(record, kept);
+  }
+
+  override discard(): void {
+    if (this.record !== noMessage) this.host.records.messages.release(this.record);
+    this.record = noMessage;
   }
 }
 
@@ -129,14 +141,16 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     const { codec, compressedLength } = host;
     const stream = notNull(this.stream);
     const { length } = message;
-    const payload = codec === null ? message : encoded(message, this.encode(codec, message));
-    host.trace.messageSent(host.scheduler.now, host.id, message, stream.peerHost, stream);
+    const shown = host.trace.keepsMessages ? (copyMessage(message) as Message) : message;
+    const payload = codec === null ? shown : encoded(message, this.encode(codec, shown));
+    host.trace.messageSent(host.scheduler.now, host.id, shown, stream.peerHost, stream);
     // Compressed now, since high-water stamps can be read only until the next one changes.
     const compressed = compressedLength === null ? length : compressedLength(payload);
     const job = takeJob();
-    job.load(payload, length, compressed);
-    job.infos = message.delta.length;
-    job.moveTo(this, false);
+    if (codec === null) job.record = host.records.keep(message);
+    job.load(payload === message ? null : payload, length, compressed);
+    job.infos = message.infoCount;
+    job.moveTo(this);
     host.processor.submitNext(job);
   }
 
@@ -144,8 +158,9 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   leave(job: MessageJob): void {
     const { host, stream } = this;
     if (host.trace.followsMessages) host.trace.messageReached(host.scheduler.now, job.message as Message, "processed");
-    if (stream === null || !stream.isOpen) return;
-    if (this.#held !== null) {
+    if (stream === null || !stream.isOpen) {
+      job.discard();
+    } else if (this.#held !== null) {
       this.#held.push(job);
     } else if (stream.writable) {
       stream.sendPacket(job);
@@ -178,22 +193,34 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
 
   /** Has the processor work on a message that has arrived. */
   protected takeIn(job: MessageJob): void {
-    const { trace, scheduler } = this.host;
+    const { trace, scheduler, codec, records } = this.host;
+    if (codec !== null) job.record = records.keep(job.message as Message);
     if (trace.followsMessages) trace.messageReached(scheduler.now, job.message as Message, "read");
-    job.moveTo(this, true);
+    job.moveTo(this);
     this.host.processor.submitMessage(job, this);
   }
 
   /** The processor is done with a message that has arrived. */
-  processed(message: Message): void {
-    const { host } = this;
+  processed(record: MessageId, kept: Message | null): void {
+    const { trace, scheduler, id, records } = this.host;
     const stream = notNull(this.stream);
-    host.trace.messageReceived(host.scheduler.now, host.id, message, stream.peerHost, stream);
+    const message = records.view<Message>(record, null);
+    trace.messageReceived(scheduler.now, id, kept ?? message, stream.peerHost, stream);
     this.deliver(message);
+    records.messages.release(record);
   }
 
   protected hangUp(reason: string | null): void {
-    this.host.processor.submitNext(new CallbackJob(this.host, 0, () => this.stream?.close(reason), this.stream));
+    const close = () => {
+      this.stream?.close(reason);
+      this.discardWaiting();
+    };
+    this.host.processor.submitNext(new CallbackJob(this.host, 0, close, this.stream));
+  }
+
+  /** The stream has ended, and will never take messages again. */
+  protected discardWaiting(): void {
+    for (const job of this.#held ?? []) job.discard();
   }
 }
 
@@ -229,6 +256,7 @@ export class ClientStreamAdapter extends StreamAdapter implements ClientStream {
   }
 
   override closed(reason: string | null): void {
+    this.discardWaiting();
     this.host.perform(() => this.#core.closed(reason), this);
   }
 
@@ -268,7 +296,13 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
   }
 
   override closed(reason: string | null): void {
+    this.discardWaiting();
     this.host.perform(() => this.#core.closed(reason), this);
+  }
+
+  protected override discardWaiting(): void {
+    super.discardWaiting();
+    for (const job of this.#inbox ?? []) job.discard();
   }
 
   protected override unblocked(): void {

@@ -13,6 +13,11 @@ import type { ProcessorLoad } from "./processor.ts";
  * methods that it needs.
  */
 export interface Probe {
+  /**
+   * Set by a probe that keeps no message beyond the call, and reads neither `stamps` nor `identity` of one that is received. If all probes say so, they get views of
+   * the records; otherwise each message is copied to an object, which is the same on its whole way.
+   */
+  readonly borrowsMessages?: true;
   /** A node has started, with empty memory; `load` is that of the processor it runs on. */
   nodeUp?(time: Time, node: number, state: TracedNode, load: ProcessorLoad): void;
   nodeDown?(time: Time, node: number): void;
@@ -59,7 +64,7 @@ export interface Probe {
  */
 export type MessageWaypoint = Waypoint | "begun" | "processed" | "read";
 
-/** A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
+/** A live view of a node's connections, until `nodeDown` returns. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
 export interface TracedNode {
   /** Its id as a node of the cluster; 0 while it has none. */
   readonly nodeId: number;
@@ -100,7 +105,9 @@ type Wanting<K extends keyof Probe> = readonly (Probe & Required<Pick<Probe, K>>
  * One probe that stands for all. V8 inlines a call only where it always meets the same function. So there is a method for each event, and those that run for each
  * message have a call of their own for each probe of an ordinary run, which takes 5 % off a small cluster.
  */
-export class Trace implements Required<Probe> {
+export class Trace implements Required<Omit<Probe, "borrowsMessages">> {
+  /** Whether anybody needs messages as objects. */
+  readonly keepsMessages: boolean;
   /** Whether anybody wants `messageReached`. */
   readonly followsMessages: boolean;
   readonly #probes: readonly Probe[];
@@ -130,6 +137,10 @@ export class Trace implements Required<Probe> {
     this.#wireControl = wanting("wireControl");
     this.#packetSent = wanting("packetSent");
     this.#packetReceived = wanting("packetReceived");
+    this.keepsMessages =
+      this.followsMessages ||
+      this.seesPackets ||
+      [...this.#messageSent, ...this.#messageReceived].some(({ borrowsMessages }) => !borrowsMessages);
   }
 
   /** Whether anybody wants packets. */

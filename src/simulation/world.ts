@@ -1,5 +1,6 @@
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/descriptors.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
+import { Records } from "../gossip/records/records.ts";
 import { Codec } from "../gossip/wire.ts";
 import { present } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
@@ -46,6 +47,7 @@ export interface WorldOptions {
 /** Everything that exists in one run: the network, a machine for each node, and the workloads that make nodes publish. */
 export class World implements Publishers, MachineOwner {
   readonly scheduler = new Scheduler();
+  readonly records: Records;
   readonly random: Random;
   readonly trace: Trace;
   readonly network: Network;
@@ -61,7 +63,7 @@ export class World implements Publishers, MachineOwner {
   /** By cluster: the node that makes it, or has made it. */
   readonly #founders: ReadonlyMap<number, number>;
   /** By cluster: the addresses of its nodes. */
-  readonly #records = new Map<number, BootstrapRecord>();
+  readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
   /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
   readonly #publishesClusterId: boolean;
   readonly #workloads: readonly Workload[];
@@ -83,6 +85,7 @@ export class World implements Publishers, MachineOwner {
     const { cluster, network, protocol, host } = scenario;
     this.#scenario = scenario;
     this.random = new Random(`seed ${seed}`);
+    this.records = new Records({ isChecked: scenario.invariants !== null });
     this.trace = trace;
     this.descriptors = cluster.descriptors;
     this.#release = clusterRelease(protocol, scenario.workload);
@@ -199,6 +202,7 @@ export class World implements Publishers, MachineOwner {
       gossip: software.protocol,
       settings: this.#hostSettings(place),
       processor: this.#sharedProcessor ?? this.#newProcessor(),
+      records: this.records,
       codec: this.#codec,
       compressedLength: this.#compressedLength,
       trace: this.trace,
@@ -315,13 +319,13 @@ export class World implements Publishers, MachineOwner {
   /** What a node that restarts with its cluster has on its disk. */
   #knownBefore(cluster: number): BootstrapRecord | null {
     if (this.#scenario.cluster.start.as === "new") return null;
-    let record = this.#records.get(cluster);
+    let record = this.#bootstrapRecords.get(cluster);
     if (record === undefined) {
       const members = this.#scenario.cluster.nodes.flatMap((place, index) =>
         place.cluster === cluster ? [index + 1] : [],
       );
       record = { addresses: members.map(addressOf), time: 0 };
-      this.#records.set(cluster, record);
+      this.#bootstrapRecords.set(cluster, record);
     }
     return record;
   }

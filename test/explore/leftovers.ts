@@ -10,7 +10,7 @@ import type { Probe } from "../../src/simulation/trace.ts";
 /** Begins the world anew, to go on for longer than it was made for. */
 function begun({ text, wire }: RandomWorld, probes: readonly Probe[] = []) {
   const source = { file: "world", text: text.replace(/^duration: .*/m, "duration: 2 h"), read: String };
-  return begin(parseScenario(source), { seed: 1, wire, probes }).scheduler;
+  return begin(parseScenario(source), { seed: 1, wire, probes });
 }
 
 function endOf({ text }: RandomWorld): Time {
@@ -38,10 +38,11 @@ const started: Time = 5e9;
 export function expectNothingGoesOn(world: RandomWorld): void {
   const end = endOf(world);
   const eventsAfter = (dead: RandomWorld) => {
-    const scheduler = begun(dead);
+    const { scheduler, records } = begun(dead);
     scheduler.run(end + 10 * minute);
     const before = scheduler.executed;
     scheduler.run(end + 20 * minute);
+    expect(records.sizes, "records after the end of all processes").toEqual({ facts: 0, messages: 0, stamps: 0 });
     return scheduler.executed - before;
   };
   expect(eventsAfter(crashed(world, end)), "events after the end of all processes").toBe(
@@ -51,7 +52,7 @@ export function expectNothingGoesOn(world: RandomWorld): void {
 
 /** Bytes that a world holds in addition after some thousands of messages more, in the steady state after its faults. */
 export async function growthOf(world: RandomWorld, probes: readonly Probe[] = []): Promise<number> {
-  const scheduler = begun(world, probes);
+  const { scheduler } = begun(world, probes);
   const end = endOf(world);
   scheduler.run(end + 5 * minute);
   const before = await usedHeap();

@@ -15,7 +15,7 @@ test("a bug injected into the store is found, and reproduced with a few nodes", 
   // It forgets the last of what it has to say when that is much.
   vi.spyOn(InfoStore.prototype, "deltaSince").mockImplementation(function (this: InfoStore, ...parameters) {
     const delta = original.apply(this, parameters);
-    return delta.length > 2 ? delta.slice(0, -1) : delta;
+    return delta.length > 2 ? Object.assign(delta, { length: delta.length - 1 }) : delta;
   });
   let found: { text: string; name: string } | null = null;
   for (let seed = 1; found === null && seed <= 50; seed++) {

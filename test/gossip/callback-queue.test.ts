@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CallbackQueue } from "../../src/gossip/callback-queue.ts";
+import { CallbackQueue, InfoReader } from "../../src/gossip/callback-queue.ts";
 import type { Observer } from "../../src/gossip/environment.ts";
 import { FakeEnvironment, info, second } from "./support.ts";
 
@@ -15,7 +15,12 @@ function waiting(seconds: readonly number[], isObserved: boolean): number[] {
   const queue = new CallbackQueue(environment, isObserved ? observer : null);
   for (const time of seconds) {
     environment.advance(time * second - environment.time);
-    queue.add(info({ key: "a" }), [{ called: () => 2 * second }]);
+    queue.add(info({ key: "a" }), [
+      new InfoReader(
+        () => {},
+        () => 2 * second,
+      ),
+    ]);
     queue.wake();
     environment.settle();
   }
@@ -26,4 +31,19 @@ test("reports how many infos wait, but not for one that is called back at once",
   expect(waiting([1, 10, 20], true)).toEqual([]);
   expect(waiting([1, 2, 2.5, 10], true)).toEqual([1, 2]);
   expect(waiting([1, 2, 2.5, 10], false)).toEqual([]);
+});
+
+test("K4: a sleeper is woken twice for a row of infos, and all calls are counted", () => {
+  const counts: number[] = [];
+  const observer = { calledBack: (count: number) => counts.push(count) } as Partial<Observer> as Observer;
+  const environment = new FakeEnvironment();
+  const queue = new CallbackQueue(environment, observer);
+  const woken: string[] = [];
+  const [both, third] = [["a", "b"], ["c"]].map((names) => names.map((name) => ({ wake: () => woken.push(name) })));
+  for (const sleepers of [both, both, both, third, both]) queue.addUnread(sleepers!);
+  queue.wake();
+  environment.settle();
+  expect([woken.join(""), counts]).toEqual(["ababcab", [9]]);
+  queue.wake();
+  expect(environment.ready).toEqual([]);
 });

@@ -87,7 +87,7 @@ describe("adding an info, step by step", () => {
       ["y", 3],
       ["x", 4],
     ] as const)
-      store.combine([info({ key: "a", nodeId: 2, value: madeAt("a", text, time) })], 2);
+      store.combineList([info({ key: "a", nodeId: 2, value: madeAt("a", text, time) })], 2);
     expect(heard).toEqual(["x", "y", "x"]);
   });
 

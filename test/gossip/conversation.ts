@@ -1,6 +1,6 @@
 import { encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { noStamps, StampList } from "../../src/gossip/high-water.ts";
 import type { Info } from "../../src/gossip/info.ts";
+import { noStamps, StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
 import { type Accepted, addressOf, type Dialled, descriptor, info, madeAt, TestNode } from "./support.ts";
 

@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
 import { ExpiryQueue } from "../../src/gossip/expiry.ts";
-import { keyOf } from "../../src/gossip/keys.ts";
+import { type Key, keyOf } from "../../src/gossip/keys.ts";
+import { InfoTable } from "../../src/gossip/records/info-table.ts";
+import { noInfo } from "../../src/gossip/records/infos.ts";
+import { Records } from "../../src/gossip/records/records.ts";
 import { later, never, type Stamp } from "../../src/gossip/stamp.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
+import { info } from "./support.ts";
 
 const keys = Array.from({ length: 6 }, (_, index) => keyOf(`expiry ${index}`));
 const key = fc.constantFrom(...keys);
@@ -16,10 +20,29 @@ const step = fc.oneof(
   { weight: 3, arbitrary: fc.record({ passes: span }) },
 );
 
+/** A queue, and what a store does around it. */
+function queueWithStore() {
+  const { infos } = new Records({ isChecked: true });
+  const held = new InfoTable();
+  const queue = new ExpiryQueue(infos, held);
+  return {
+    watch({ index, text }: Key, ttlStamp: Stamp) {
+      held.set(index, infos.create(info({ key: text, ttlStamp }).record, 0), 0);
+      queue.watch(index, ttlStamp);
+    },
+    forget: ({ index }: Key) => held.set(index, noInfo, 0),
+    popEnded(now: Stamp) {
+      const index = queue.popEnded(now);
+      if (index >= 0) held.set(index, noInfo, 0);
+      return index;
+    },
+  };
+}
+
 test("S11: returns each key once when its last known expiry time has passed", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
-      const queue = new ExpiryQueue();
+      const queue = queueWithStore();
       const model = new Map<number, Stamp>();
       let now: Stamp = 0;
       for (const step of steps) {
@@ -46,7 +69,7 @@ test("S11: returns each key once when its last known expiry time has passed", ()
 
 test("S11: finds each of many keys at its own time, in whatever order they came", () => {
   const many = Array.from({ length: 40 }, (_, index) => keyOf(`expiry ${index}`));
-  const queue = new ExpiryQueue();
+  const queue = queueWithStore();
   expect(queue.popEnded(0)).toBe(-1);
   // 7 and 41 have no common factor, so each time from 1 to 40 comes once.
   for (const [place, key] of many.entries()) queue.watch(key, (7 * (place + 1)) % 41);
@@ -55,13 +78,4 @@ test("S11: finds each of many keys at its own time, in whatever order they came"
     return many.findIndex(({ index }) => index === ended);
   });
   expect(found.map((place) => (7 * (place + 1)) % 41)).toEqual(many.map((_, time) => time + 1));
-});
-
-test("S11: forgetting an unknown key has no effect", () => {
-  const queue = new ExpiryQueue();
-  queue.forget(keys[2]!);
-  queue.watch(keys[0]!, 5);
-  queue.forget(keys[2]!);
-  expect(queue.popEnded(5)).toBe(keys[0]!.index);
-  expect(queue.popEnded(5)).toBe(-1);
 });

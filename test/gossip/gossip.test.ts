@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { HighWater, StampList } from "../../src/gossip/high-water.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse } from "../../src/gossip/messages.ts";
 import { never } from "../../src/gossip/stamp.ts";
 import {
@@ -102,14 +102,12 @@ describe("the server's responses", () => {
     const stream = node.accept(requestFrom(2));
     stream.sent.length = 0;
     const delta = [info({ key: "a", nodeId: 2 })];
-    const highWater = new HighWater();
-    highWater.ratchet({ nodeId: 2, originStamp: delta[0]!.originStamp });
     stream.handler.received(
       makeRequest({
         kind: "request-delta",
         nodeId: 2,
         identity: { address: addressOf(2), clusterId: zero },
-        stamps: highWater.all(),
+        stamps: new StampList([[2, delta[0]!.originStamp]]),
         delta,
       }),
     );

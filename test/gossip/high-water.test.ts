@@ -1,11 +1,18 @@
 import { describe, expect, test } from "vitest";
 import { encodeStamps } from "../../src/gossip/encoded-stamps.ts";
-import { HighWater, StampList, type Stamps } from "../../src/gossip/high-water.ts";
-import type { LogReader } from "../../src/gossip/log.ts";
+import { HighWater } from "../../src/gossip/high-water.ts";
+import { FullStamps, StampList } from "../../src/gossip/message-stamps.ts";
+import { makeResponse, type Response } from "../../src/gossip/messages.ts";
+import { PeerViews } from "../../src/gossip/peer-view.ts";
+import { CheckedArena } from "../../src/gossip/records/checked-arena.ts";
+import { emptyDelta } from "../../src/gossip/records/info-table.ts";
+import { IntList } from "../../src/gossip/records/int-list.ts";
+import type { MessageId } from "../../src/gossip/records/message-records.ts";
+import { type StampMapId, StampMaps } from "../../src/gossip/records/stamp-maps.ts";
 import { type Stamp, stampEntryLength, unset } from "../../src/gossip/stamp.ts";
-import { StampMap } from "../../src/gossip/stamp-map.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
+import { makeStore, v21 } from "./support.ts";
 
 type Model = Map<number, Stamp>;
 
@@ -26,53 +33,56 @@ const step = fc.oneof(
 );
 const steps = fc.array(step, { maxLength: 60 });
 
-/** Bytes as they would come: without a place in anybody's log. */
-const received = (stamps: Stamps) => new StampList([...stamps.entries()]);
+function entriesOf(maps: StampMaps, map: StampMapId) {
+  const nodeIds = new IntList();
+  maps.findAbove(map, unset, nodeIds);
+  expect(nodeIds.length).toBe(maps.sizeOf(map));
+  return Array.from(nodeIds.values().sort(), (id) => [id, maps.get(map, id)]);
+}
 
-/** Returns a function that gives the stamps for the next message of a new stream. */
-function streamOf(highWater: HighWater, isFull: boolean): () => Stamps {
-  let reader: LogReader | null = null;
-  return () => {
-    if (reader !== null) return highWater.next(reader, isFull);
-    reader = highWater.changes.open();
-    return highWater.all();
+/** A node's stamps, with both ends of its streams. */
+function sender(highWaterStamps: "full" | "delta") {
+  const { store, records } = makeStore();
+  const identity = { address: "", clusterId: new Uint8Array(16) };
+  const views = new PeerViews({ store, records, identity, options: { ...v21, highWaterStamps } });
+  const stampsOf = (message: MessageId) => records.view<Response>(message, views).stamps;
+  return {
+    highWater: store.highWater,
+    stampsOf,
+    /** As it would be decoded. */
+    messageWith: (entries: StampList["changes"]) =>
+      records.keep(makeResponse({ kind: "response-ack", nodeId: 1, stamps: new StampList(entries) })),
+    stream() {
+      const [near, far] = [views.open(), views.open()];
+      return {
+        next: () => views.compose(near, "response-ack", emptyDelta),
+        /** Returns what the receiver knows then. */
+        deliver(message: MessageId) {
+          views.learn(far, message);
+          return entriesOf(records.stampMaps, far);
+        },
+      };
+    },
   };
 }
 
-describe("StampMap", () => {
-  test("takes the later of two stamps for each node from another map", () => {
-    const mapOf = (model: Model) => {
-      const map = new StampMap();
-      for (const [nodeId, stamp] of model) map.ratchet(nodeId, stamp);
-      return map;
-    };
-    const raises = fc.array(fc.tuple(nodeId, stamp), { maxLength: 20 });
-    fc.assert(
-      fc.property(raises, raises, (ours, theirs) => {
-        const [mine, other]: [Model, Model] = [new Map(), new Map()];
-        for (const [id, stamp] of ours) raise(mine, id, stamp);
-        for (const [id, stamp] of theirs) raise(other, id, stamp);
-        const map = mapOf(mine);
-        map.ratchetAll(mapOf(other));
-        for (const [id, stamp] of other) raise(mine, id, stamp);
-        expect(map.entries()).toEqual(sorted(mine));
-      }),
-    );
-  });
-
+describe("a map of stamps", () => {
   test("is a map whose values only increase, and ignores node 0 (S8)", () => {
     fc.assert(
       fc.property(fc.array(fc.record({ nodeId, stamp })), (raises) => {
-        const map = new StampMap();
+        const maps = new StampMaps(CheckedArena);
+        const map = maps.create();
         const model: Model = new Map();
         for (const { nodeId, stamp } of raises) {
           const before = model.get(nodeId);
           raise(model, nodeId, stamp);
-          expect(map.lacks(nodeId, stamp)).toBe(stamp > (before ?? unset));
-          expect(map.ratchet(nodeId, stamp)).toBe(model.get(nodeId) !== before);
-          expect(map.get(nodeId)).toBe(model.get(nodeId) ?? unset);
+          expect(maps.lacks(map, nodeId, stamp)).toBe(stamp > (before ?? unset));
+          expect(maps.ratchet(map, nodeId, stamp)).toBe(model.get(nodeId) !== before);
+          expect(maps.get(map, nodeId)).toBe(model.get(nodeId) ?? unset);
         }
-        expect(map.entries()).toEqual(sorted(model));
+        expect(entriesOf(maps, map)).toEqual(sorted(model));
+        maps.free(map);
+        expect(maps.size).toBe(0);
       }),
     );
   });
@@ -81,61 +91,60 @@ describe("StampMap", () => {
     const ids = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 100, maxLength: 400 });
     fc.assert(
       fc.property(ids, fc.array(fc.nat(399)), (ids, again) => {
-        const map = new StampMap();
+        const maps = new StampMaps(CheckedArena);
+        const map = maps.create();
         const model: Model = new Map();
         for (const [time, id] of [...ids, ...again.map((at) => ids[at % ids.length]!)].entries()) {
           // A bigint now and then.
           const stamp = time % 7 === 0 ? 2n ** 60n + BigInt(time) : time;
           raise(model, id, stamp);
-          map.ratchet(id, stamp);
-          expect(map.get(id)).toBe(model.get(id));
+          maps.ratchet(map, id, stamp);
+          expect(maps.get(map, id)).toBe(model.get(id));
         }
-        expect(map.entries()).toEqual(sorted(model));
+        expect(entriesOf(maps, map)).toEqual(sorted(model));
+        maps.free(map);
+        expect(maps.size).toBe(0);
       }),
       { numRuns: cases(50) },
     );
   });
 });
 
-test("a single high node id does not allocate space for the others", () => {
-  const before = process.memoryUsage().heapUsed;
-  const maps = Array.from({ length: 200 }, () => new StampMap());
-  for (const map of maps) map.ratchet(60_000, 1);
-  // An array of 60,000 numbers in each would be 96 MB.
-  expect(process.memoryUsage().heapUsed - before).toBeLessThan(20e6);
-  expect(maps.every((map) => map.get(60_000) === 1)).toBe(true);
+test("a single high node id takes no row, and is gone with its map", () => {
+  const maps = new StampMaps();
+  const map = maps.create();
+  maps.ratchet(map, 60_000, 1);
+  expect([maps.get(map, 60_000), maps.size]).toEqual([1, 1]);
+  maps.free(map);
+  expect(maps.get(maps.create(), 60_000)).toBe(unset);
 });
 
 describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => {
   const full = kind === "full";
 
-  test.each([
-    ["as objects", (stamps: Stamps) => stamps],
-    ["as bytes", received],
-  ])("message by message, %s, tells the receiver all", (_, travel) => {
+  test.each(["records", "bytes"])("message by message, as %s, tells the receiver all", (form) => {
     fc.assert(
       fc.property(steps, (steps) => {
-        const highWater = new HighWater();
+        const { highWater, stream, stampsOf, messageWith } = sender(kind);
+        const { next, deliver } = stream();
         const model: Model = new Map();
-        const remote = new StampMap();
         let atLastMessage: Model = new Map();
-        const next = streamOf(highWater, full);
         for (const what of steps) {
           if (what !== "message") {
-            highWater.ratchet({ nodeId: what.nodeId, originStamp: what.stamp });
+            highWater.ratchet(what.nodeId, what.stamp);
             raise(model, what.nodeId, what.stamp);
             continue;
           }
-          const sent = next();
-          const carried = full ? sorted(model) : sorted(model).filter(([id, stamp]) => atLastMessage.get(id) !== stamp);
+          const message = next();
+          const sent = stampsOf(message);
+          const changed = sorted(model).filter(([id, stamp]) => atLastMessage.get(id) !== stamp);
+          const carried = full ? sorted(model) : changed;
           expect(sent.entries()).toEqual(carried);
           expect(sent.count).toBe(carried.length);
           expect(sent.length).toBe(carried.reduce((sum, [id, stamp]) => sum + stampEntryLength(id, stamp), 0));
-          expect(sent.changed).toBe([...model].filter(([id, stamp]) => atLastMessage.get(id) !== stamp).length);
+          expect(sent.changes.length).toBe(changed.length);
           atLastMessage = new Map(model);
-          const message: Stamps = travel(sent);
-          message.mergeInto(remote);
-          expect(remote.entries()).toEqual(sorted(model));
+          expect(deliver(form === "records" ? message : messageWith(sent.entries()))).toEqual(sorted(model));
         }
         for (const [id, stamp] of model) expect(highWater.get(id)).toBe(stamp);
       }),
@@ -143,60 +152,22 @@ describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => 
     );
   });
 
-  test("messages can be merged long after they were sent, in order", () => {
+  test("messages can be merged long after they were sent, and streams are independent of each other", () => {
     fc.assert(
-      fc.property(steps, (steps) => {
-        const highWater = new HighWater();
-        const next = streamOf(highWater, full);
-        const messages: { stamps: Stamps; model: Model }[] = [];
+      fc.property(steps, fc.infiniteStream(fc.nat(1)), (steps, choices) => {
+        const { highWater, stream } = sender(kind);
+        const streams = [stream(), stream()];
         const model: Model = new Map();
-        for (const what of steps) {
-          if (what === "message") {
-            const stamps = next();
-            messages.push({ stamps, model: new Map(model) });
-          } else {
-            highWater.ratchet({ nodeId: what.nodeId, originStamp: what.stamp });
-            raise(model, what.nodeId, what.stamp);
-          }
-        }
-        const remote = new StampMap();
-        for (const { stamps, model } of messages) {
-          stamps.mergeInto(remote);
-          expect(remote.entries()).toEqual(sorted(model));
-        }
+        const sent = steps.flatMap((what) => {
+          const { next, deliver } = streams[choices.next().value!]!;
+          if (what === "message") return [{ deliver, message: next(), expected: sorted(model) }];
+          highWater.ratchet(what.nodeId, what.stamp);
+          raise(model, what.nodeId, what.stamp);
+          return [];
+        });
+        for (const { deliver, message, expected } of sent) expect(deliver(message)).toEqual(expected);
       }),
     );
-  });
-
-  test("streams are independent of each other", () => {
-    const highWater = new HighWater();
-    highWater.ratchet({ nodeId: 1, originStamp: 10 });
-    const [nextA, nextB] = [streamOf(highWater, full), streamOf(highWater, full)];
-    nextA();
-    highWater.ratchet({ nodeId: 2, originStamp: 20 });
-    const b = nextB();
-    highWater.ratchet({ nodeId: 1, originStamp: 11 });
-    const a2 = nextA();
-    const b2 = nextB();
-    expect(a2.entries()).toEqual([
-      [1, 11],
-      [2, 20],
-    ]);
-    expect(b2.entries()).toEqual(
-      full
-        ? [
-            [1, 11],
-            [2, 20],
-          ]
-        : [[1, 11]],
-    );
-    const remote = new StampMap();
-    b.mergeInto(remote);
-    b2.mergeInto(remote);
-    expect(remote.entries()).toEqual([
-      [1, 11],
-      [2, 20],
-    ]);
   });
 });
 
@@ -204,53 +175,33 @@ test("merging is idempotent and commutative (S8)", () => {
   const list = fc.uniqueArray(fc.tuple(nodeId, stamp), { selector: ([id]) => id, maxLength: 10 });
   fc.assert(
     fc.property(list, list, (a, b) => {
-      const merged = (...lists: (typeof a)[]) => {
-        const map = new StampMap();
-        for (const entries of lists) new StampList(entries).mergeInto(map);
-        return map.entries();
-      };
+      const { stream, messageWith } = sender("full");
+      const merged = (...lists: (typeof a)[]) => lists.map(messageWith).map(stream().deliver).at(-1);
       expect(merged(a, b)).toEqual(merged(b, a));
       expect(merged(a, b, a, b)).toEqual(merged(a, b));
     }),
   );
 });
 
-test("D.1 19: finds the stamps that changed since the last message, and merges them in full", () => {
-  const highWater = new HighWater();
-  const next = streamOf(highWater, false);
-  for (const [node, stamp] of [
-    [1, 10],
-    [2, 20],
-    [3, 30],
-  ] as const)
-    highWater.ratchet({ nodeId: node, originStamp: stamp });
-  expect(next().entries()).toEqual([
-    [1, 10],
-    [2, 20],
-    [3, 30],
-  ]);
-  expect(next().entries()).toEqual([]);
-  for (const [node, stamp] of [
-    [2, 21],
-    [4, 40],
-    [2, 22],
-    [3, 30],
-  ] as const)
-    highWater.ratchet({ nodeId: node, originStamp: stamp });
-  const changed = [
-    [2, 22],
-    [4, 40],
-  ];
-  expect(next().entries()).toEqual(changed);
-  expect(next().entries()).toEqual([]);
+test("D.1 19: finds the stamps that changed since the last message", () => {
+  const { highWater, stream, stampsOf } = sender("delta");
+  const { next } = stream();
+  const sent = () => Object.fromEntries(stampsOf(next()).entries());
+  for (const node of [1, 2, 3]) highWater.ratchet(node, 10 * node);
+  expect([sent(), sent()]).toEqual([{ 1: 10, 2: 20, 3: 30 }, {}]);
+  for (const stamp of [21, 40, 22, 30]) highWater.ratchet(Math.floor(stamp / 10), stamp);
+  expect([sent(), sent()]).toEqual([{ 2: 22, 4: 40 }, {}]);
 });
 
-test("full stamps cannot be listed once they have changed", () => {
+test("full stamps cannot be listed once they have changed, or their node is gone", () => {
   const highWater = new HighWater();
-  const stamps = highWater.next(highWater.changes.open(), true);
-  highWater.ratchet({ nodeId: 1, originStamp: 10 });
+  const stamps = new FullStamps([], highWater);
+  highWater.ratchet(1, 10);
   expect(() => stamps.entries()).toThrow("before the next change");
   expect(() => stamps.encoded(3)).toThrow("before the next change");
+  const last = new FullStamps([], highWater);
+  highWater.dispose();
+  expect(() => last.entries()).toThrow("before the next change");
 });
 
 test("stamps that are written over those before are encoded as if they were new", () => {
@@ -259,12 +210,11 @@ test("stamps that are written over those before are encoded as if they were new"
       const highWater = new HighWater();
       for (const step of steps) {
         if (step !== "message") {
-          highWater.ratchet({ nodeId: step.nodeId, originStamp: step.stamp });
+          highWater.ratchet(step.nodeId, step.stamp);
           continue;
         }
-        const stamps = highWater.next(highWater.changes.open(), true);
+        const stamps = new FullStamps([], highWater);
         expect(stamps.encoded(field)).toEqual(encodeStamps(field, stamps.entries(), stamps.length));
-        expect(stamps.encoded(field)).toEqual(highWater.all().encoded(field));
       }
     }),
     { numRuns: cases(200) },

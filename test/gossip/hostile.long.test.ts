@@ -2,12 +2,12 @@ import protobuf from "protobufjs";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { encodeValue } from "../../src/gossip/checksum.ts";
 import { decodeNodeDescriptor, encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { StampList } from "../../src/gossip/high-water.ts";
+import { HighWater } from "../../src/gossip/high-water.ts";
 import { Info } from "../../src/gossip/info.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request } from "../../src/gossip/messages.ts";
 import { WireError } from "../../src/gossip/proto.ts";
 import { later, never, stampOf, unset } from "../../src/gossip/stamp.ts";
-import { StampMap } from "../../src/gossip/stamp-map.ts";
 import { Codec } from "../../src/gossip/wire.ts";
 import fc, { cases } from "../property.ts";
 import {
@@ -418,8 +418,8 @@ describe("a million entries", () => {
   });
 
   test("stamps can be merged and listed", () => {
-    const map = new StampMap();
-    decodeRequest(stampBytes(many, 2003)).stamps.mergeInto(map);
+    const map = new HighWater();
+    for (const entry of decodeRequest(stampBytes(many, 2003)).stamps.changes) map.ratchet(...entry);
     expect(map.entries().length).toBe(many);
   });
 });
@@ -438,25 +438,23 @@ describe("a well-formed message with false contents", () => {
     const { store } = makeStore();
     const far = (id: number, hops: number) => info({ key: `node:${id}`, nodeId: id, hops });
     const most = 2 ** 32 - 1;
-    expect(store.combine([far(2, most), far(3, most - 1), far(4, 2)], 9)).toBe(3);
+    expect(store.combineList([far(2, most), far(3, most - 1), far(4, 2)], 9)).toBe(3);
     expect(store.mostHops).toBeGreaterThanOrEqual(most);
     expect(store.mostDistant((id) => id === 2)).toEqual({ nodeId: 3, hops: most });
     // Others say how far it really is.
-    expect(store.combine([far(2, 0), far(3, 0)], 8)).toBe(2);
+    expect(store.combineList([far(2, 0), far(3, 0)], 8)).toBe(2);
     expect(store.mostHops).toBe(3);
   });
 
   test("can set the receiver's clock almost to its maximum, and new infos continue from there (C2, S5)", () => {
-    const { store } = makeStore();
+    const { store, deltaFor } = makeStore();
     const stamp = stampOf(2n ** 63n - 100n);
-    store.combine([info({ key: "a", nodeId: 1, originStamp: stamp })], 9);
+    store.combineList([info({ key: "a", nodeId: 1, originStamp: stamp })], 9);
     const next = store.newInfo("b", new Uint8Array(), 1_000_000_000);
     expect(next.value.time).toBe(later(stamp, 1));
     expect(next.ttlStamp).toBe(never);
     expect(store.add(next)).toBe(true);
-    const known = new StampMap();
-    known.ratchet(1, stamp);
-    const [sent] = store.delta(known);
+    const [sent] = deltaFor([[1, stamp]]);
     expect(sent!.key).toBe("b");
     const travelled = decodeResponse(
       codec.encodeResponse(makeResponse({ kind: "response-delta", nodeId: 1, delta: [sent!] })),
@@ -466,10 +464,10 @@ describe("a well-formed message with false contents", () => {
   });
 
   test("can have stamps before 1970: such infos are stored and never passed on (S2, S8)", () => {
-    const { store } = makeStore();
-    expect(store.combine([info({ key: "a", nodeId: 7, originStamp: stampOf(-5n) })], 9)).toBe(1);
+    const { store, deltaFor } = makeStore();
+    expect(store.combineList([info({ key: "a", nodeId: 7, originStamp: stampOf(-5n) })], 9)).toBe(1);
     expect(store.highWater.get(7)).toBe(unset);
-    expect(store.delta(new StampMap())).toEqual([]);
+    expect(deltaFor([])).toEqual([]);
   });
 });
 

@@ -3,13 +3,16 @@ import type { Callbacks } from "../../src/gossip/callbacks.ts";
 import { MonotonicClock } from "../../src/gossip/clock.ts";
 import type { Info } from "../../src/gossip/info.ts";
 import { keyOf, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
+import type { StampEntries } from "../../src/gossip/message-stamps.ts";
 import { NodeSet } from "../../src/gossip/node-set.ts";
-import { never, unset } from "../../src/gossip/stamp.ts";
-import { StampMap } from "../../src/gossip/stamp-map.ts";
+import { IntList } from "../../src/gossip/records/int-list.ts";
+import type { StampMapId } from "../../src/gossip/records/stamp-maps.ts";
+import { never, type Stamp, unset } from "../../src/gossip/stamp.ts";
 import { Random } from "../../src/kernel/random.ts";
 import fc, { cases } from "../property.ts";
-import { info, madeAt, makeStore, promptCallbacks, second } from "./support.ts";
+import { info, infosOf, madeAt, makeStore, promptCallbacks, second } from "./support.ts";
 
+const knownInFull = (origins: number[]): StampEntries => origins.map((id) => [id, Number.MAX_SAFE_INTEGER]);
 const nothing = new Uint8Array();
 const keys = (infos: readonly Info[]) => infos.map(({ key }) => key);
 
@@ -33,7 +36,7 @@ describe("clock", () => {
   });
 
   test("C3: creating, stamping, finding and iterating take one tick each", () => {
-    const { store, clock } = makeStore();
+    const { store, clock, deltaFor } = makeStore();
     const ticks = (action: () => void) => {
       const before = clock.last;
       action();
@@ -45,9 +48,9 @@ describe("clock", () => {
     expect(ticks(() => store.add(made))).toBe(1);
     expect(ticks(() => store.get("a"))).toBe(1);
     expect(ticks(() => store.get("b"))).toBe(0);
-    expect(ticks(() => store.delta(new StampMap()))).toBe(1);
-    expect(ticks(() => store.delta(new StampMap(), true))).toBe(2);
-    expect(ticks(() => store.combine([info({ key: "c", nodeId: 2 })], 2))).toBe(0);
+    expect(ticks(() => deltaFor([]))).toBe(1);
+    expect(ticks(() => deltaFor([], true))).toBe(2);
+    expect(ticks(() => store.combineList([info({ key: "c", nodeId: 2 })], 2))).toBe(0);
   });
 });
 
@@ -85,15 +88,11 @@ describe("S1, S2: new infos", () => {
   });
 
   test("D.1 14: an info is fresh for any earlier stamp, and without a stamp", () => {
-    const { store } = makeStore();
+    const { store, deltaFor } = makeStore();
     store.add(info({ key: "a", nodeId: 2, originStamp: 100 }));
-    const freshFor = (stamp: number) => {
-      const remote = new StampMap();
-      remote.ratchet(2, stamp);
-      return store.delta(remote).length === 1;
-    };
+    const freshFor = (stamp: number) => deltaFor([[2, stamp]]).length === 1;
     expect([freshFor(99), freshFor(100), freshFor(101)]).toEqual([true, false, false]);
-    expect(store.delta(new StampMap())).toHaveLength(1);
+    expect(deltaFor([])).toHaveLength(1);
   });
 });
 
@@ -125,7 +124,7 @@ describe("S4: adding", () => {
     expect(store.add(first)).toBe(true);
     expect(store.add(info({ key: "a", value: madeAt("a", "2", 10) }))).toBe(false);
     expect(store.add(info({ key: "a", value: madeAt("a", "2", 9) }))).toBe(false);
-    expect(store.get("a")).toBe(first);
+    expect(store.get("a")).toEqual(first);
   });
 
   test("D.1 6: a later one is accepted, even with an older origin stamp", () => {
@@ -141,10 +140,10 @@ describe("S4: adding", () => {
     expect(store.add(first)).toBe(true);
     expect(store.add(info({ key: "a", hops: 2, value: madeAt("a", "", 10) }))).toBe(false);
     expect(store.add(info({ key: "a", hops: 1, value: madeAt("a", "", 10) }))).toBe(false);
-    expect(store.get("a")).toBe(first);
+    expect(store.get("a")).toEqual(first);
     const closer = info({ key: "a", hops: 0, value: madeAt("a", "", 10) });
     expect(store.add(closer)).toBe(true);
-    expect(store.get("a")).toBe(closer);
+    expect(store.get("a")).toEqual(closer);
     expect(store.add(info({ key: "a", hops: 3, value: madeAt("a", "", 11) }))).toBe(true);
   });
 
@@ -158,7 +157,7 @@ describe("S4: adding", () => {
   test("S4.1, S5: an info without an origin or an origin stamp is rejected", () => {
     const { store } = makeStore();
     expect(() => store.add(info({ key: "a", nodeId: 0 }))).toThrow("S4");
-    expect(() => store.combine([info({ key: "a", originStamp: unset })], 2)).toThrow("S5");
+    expect(() => store.combineList([info({ key: "a", originStamp: unset })], 2)).toThrow("S5");
   });
 
   test("S4.3: an own stamp that is not above the high-water stamp is fatal", () => {
@@ -179,7 +178,7 @@ describe("S5: combining", () => {
     const { store } = makeStore();
     const sent = [info({ key: "a", nodeId: 2, hops: 3, peerId: 9 }), info({ key: "b", nodeId: 2 })];
     store.add(info({ key: "b", nodeId: 2, value: madeAt("b", "newer", 99) }));
-    expect(store.combine(sent, 4)).toBe(1);
+    expect(store.combineList(sent, 4)).toBe(1);
     expect(store.get("a")).toMatchObject({ hops: 4, peerId: 4, nodeId: 2 });
     expect(sent[0]).toMatchObject({ hops: 3, peerId: 9 });
   });
@@ -190,7 +189,7 @@ describe("S5: combining", () => {
   ])("D.1 8: an info from the future, from node %i, sets the clock of node 1 to %d", (nodeId, last) => {
     const { store, clock } = makeStore();
     const future = info({ key: "a", nodeId, value: madeAt("a", "", 1), originStamp: 3_600_000_000_000 });
-    expect(store.combine([future], 2)).toBe(1);
+    expect(store.combineList([future], 2)).toBe(1);
     expect(clock.last).toBe(last);
     const next = store.newInfo("b", nothing, 0);
     expect(next.value.time).toBe(nodeId === 1 ? Number(last) + 1 : 1000);
@@ -199,7 +198,7 @@ describe("S5: combining", () => {
 
   test("v2.0 does not adjust its clock to received infos", () => {
     const { store, clock } = makeStore({ version: "2.0" });
-    store.combine([info({ key: "a", originStamp: 5000 })], 2);
+    store.combineList([info({ key: "a", originStamp: 5000 })], 2);
     expect(clock.last).toBe(unset);
   });
 
@@ -208,17 +207,17 @@ describe("S5: combining", () => {
     let draws = 0;
     made.uniform = () => 0 * draws++;
     const delta = ["a", "b", "c"].map((key) => info({ key, nodeId: 2 }));
-    expect([made.store.combine(delta, 2), draws]).toEqual([3, 2]);
-    expect([made.store.combine(delta, 2), draws]).toEqual([0, 4]);
+    expect([made.store.combineList(delta, 2), draws]).toEqual([3, 2]);
+    expect([made.store.combineList(delta, 2), draws]).toEqual([0, 4]);
   });
 
   test("is idempotent: a second time, nothing is fresh and nothing changes", () => {
     fc.assert(
       fc.property(fc.array(arbitraryInfo, { maxLength: 20 }), (infos) => {
         const { store } = makeStore({ nodeId: 99 });
-        store.combine(infos, 2);
+        store.combineList(infos, 2);
         const before = store.infos();
-        expect(store.combine(infos, 2)).toBe(0);
+        expect(store.combineList(infos, 2)).toBe(0);
         expect(store.infos()).toEqual(before);
       }),
     );
@@ -231,7 +230,7 @@ describe("S5: combining", () => {
         for (const delta of deltas) {
           const times = new Map(store.infos().map(({ key, value }) => [key, value.time]));
           const stamps = new Map(store.highWater.entries());
-          store.combine(delta, 2);
+          store.combineList(delta, 2);
           for (const { key, value } of store.infos())
             expect(value.time).toBeGreaterThanOrEqual(times.get(key) ?? unset);
           for (const [id, stamp] of stamps) expect(store.highWater.get(id)).toBeGreaterThanOrEqual(stamp);
@@ -253,7 +252,7 @@ describe("S5: combining", () => {
         (infos, order) => {
           const values = (delta: readonly Info[]) => {
             const { store } = makeStore({ nodeId: 99 });
-            store.combine(delta, 2);
+            store.combineList(delta, 2);
             return store
               .infos()
               .map(({ key, value }) => `${key} ${value.time}`)
@@ -269,12 +268,10 @@ describe("S5: combining", () => {
 describe("S6, S7: deltas", () => {
   test("D.1 9: contain exactly the infos above the stamps", () => {
     const made = makeStore();
-    const stamps: StampMap[] = [];
+    const stamps: StampEntries[] = [];
     const infos: Info[][] = [];
     for (let i = 0; i < 10; i++) {
-      const remote = new StampMap();
-      for (const [id, stamp] of made.store.highWater.entries()) remote.ratchet(id, stamp);
-      stamps.push(remote);
+      stamps.push(made.store.highWater.entries());
       infos.push(
         ["a", "b", "c"].map((name, n) =>
           info({ key: `${name}.${i}`, nodeId: n + 1, hops: 1, originStamp: 100 * i + n + 1 }),
@@ -287,11 +284,10 @@ describe("S6, S7: deltas", () => {
         .slice(i)
         .flat()
         .map(({ key }) => key);
-      expect(keys(made.store.delta(remote))).toEqual(expected.sort());
+      expect(keys(made.deltaFor(remote))).toEqual(expected.sort());
     }
-    const all = new StampMap();
-    for (const id of [1, 2, 3]) all.ratchet(id, Number.MAX_SAFE_INTEGER);
-    expect(made.store.delta(all)).toEqual([]);
+    const all = knownInFull([1, 2, 3]);
+    expect(made.deltaFor(all)).toEqual([]);
   });
 
   test("S6, S11: omit expired infos, which are dropped", () => {
@@ -299,10 +295,10 @@ describe("S6, S7: deltas", () => {
     made.store.add(info({ key: "a", ttlStamp: 1500 }));
     made.store.add(info({ key: "b" }));
     made.time = 1499;
-    expect(keys(made.store.delta(new StampMap()))).toEqual(["a", "b"]);
+    expect(keys(made.deltaFor([]))).toEqual(["a", "b"]);
     made.time = 1501;
     expect(made.store.size).toBe(2);
-    expect(keys(made.store.delta(new StampMap()))).toEqual(["b"]);
+    expect(keys(made.deltaFor([]))).toEqual(["b"]);
     expect(made.store.size).toBe(1);
   });
 
@@ -311,8 +307,28 @@ describe("S6, S7: deltas", () => {
     made.store.add(info({ key: "a", ttlStamp: 1500 }));
     for (const key of ["b", "c", "d", "e", "f"]) made.store.add(info({ key }));
     made.time = 1501;
-    expect(made.store.delta(new StampMap())).toHaveLength(5);
+    expect(made.deltaFor([])).toHaveLength(5);
     expect(keys(made.store.held())).toEqual(["b", "c", "d", "e", "f"]);
+  });
+
+  test("S7, C3: news that expires with the look at the markers is still sent, a marker is not", () => {
+    const made = makeStore();
+    made.store.add(info({ key: "a", nodeId: 2, ttlStamp: 1501 }));
+    made.store.add(info({ key: "node:3", nodeId: 3, ttlStamp: 1501 }));
+    made.time = 1500;
+    expect(keys(made.deltaFor(knownInFull([3]), true))).toEqual(["a"]);
+    expect(made.store.size).toBe(0);
+    made.store.infos();
+    expect(made.records.sizes.facts).toBe(0);
+  });
+
+  test("are in the order of their keys, however many there are and however new", () => {
+    const made = makeStore();
+    const names = Array.from({ length: 200 }, (_, at) => `sorted ${(at * 77) % 200}`);
+    for (const [at, key] of names.entries()) {
+      made.store.add(info({ key }));
+      expect(keys(made.deltaFor([]))).toEqual(names.slice(0, at + 1).sort());
+    }
   });
 
   test("S7: with markers, contain all unexpired node infos, whatever the stamps", () => {
@@ -320,11 +336,10 @@ describe("S6, S7: deltas", () => {
     for (const key of ["node:1", "node:12", "store:1", "node:x", "xnode:1", "node:2"]) {
       made.store.add(info({ key, ttlStamp: key === "node:2" ? 1500 : never }));
     }
-    const all = new StampMap();
-    all.ratchet(1, Number.MAX_SAFE_INTEGER);
-    expect(keys(made.store.delta(all, true))).toEqual(["node:1", "node:12", "node:2"]);
+    const all = knownInFull([1]);
+    expect(keys(made.deltaFor(all, true))).toEqual(["node:1", "node:12", "node:2"]);
     made.time = 1500;
-    expect(keys(made.store.delta(all, true))).toEqual(["node:1", "node:12"]);
+    expect(keys(made.deltaFor(all, true))).toEqual(["node:1", "node:12"]);
   });
 });
 
@@ -524,9 +539,9 @@ class Twin {
     return this.infos.filter(({ key }) => key.startsWith("node:"));
   }
 
-  delta(remote: StampMap): Info[] {
+  delta(stampOf: (nodeId: number) => Stamp): Info[] {
     return this.infos
-      .filter(({ nodeId, originStamp }) => originStamp > remote.get(nodeId))
+      .filter(({ nodeId, originStamp }) => originStamp > stampOf(nodeId))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 }
@@ -549,42 +564,45 @@ describe("the store compared with a simple model", () => {
         const { store } = made;
         made.time = 1000;
         const twin = new Twin();
-        const remote = new StampMap();
-        const streams = [store.arrivals.open(), store.arrivals.open()];
+        const { stampMaps } = made.records;
+        const stampsIn = (map: StampMapId) => (nodeId: number) => stampMaps.get(map, nodeId);
+        const remote = stampMaps.create();
+        let position = 0;
         // What a stream sends again until it is confirmed (V6): remote stamps that only the peer raises.
-        const confirmed = new StampMap();
-        const resent = store.arrivals.open();
-        let unconfirmed: readonly Info[] = [];
+        const confirmed = stampMaps.create();
+        const unconfirmed = new IntList();
         for (const what of steps) {
           if ("add" in what) {
             expect(store.add(what.add)).toBe(twin.add(what.add));
           } else if ("wait" in what) {
             made.time += what.wait * 10;
           } else if ("learn" in what) {
-            remote.ratchet(...what.learn);
-            confirmed.ratchet(...what.learn);
+            stampMaps.ratchet(remote, ...what.learn);
+            stampMaps.ratchet(confirmed, ...what.learn);
           } else {
             // Each look at the store is a tick of its clock (C3), at which something may expire: the twin looks anew after each.
             const present = () => twin.visit(Number(made.clock.last));
             // A stream that has told all it found so far goes on from where it stood.
-            for (const stream of streams) {
-              const incremental = store.deltaSince(stream, remote, []);
-              expect(incremental).toEqual(present().delta(remote));
+            for (let stream = 0; stream < 2; stream++) {
+              const incremental = infosOf(store.deltaSince(position, remote, undefined), made.records);
+              expect(incremental).toEqual(present().delta(stampsIn(remote)));
             }
-            const whole = store.delta(remote);
-            expect(whole).toEqual(present().delta(remote));
-            unconfirmed = store.deltaSince(resent, confirmed, unconfirmed);
-            expect(unconfirmed).toEqual(present().delta(confirmed));
-            const all = new StampMap();
-            for (const id of [1, 2, 3, 4]) all.ratchet(id, Number.MAX_SAFE_INTEGER);
-            expect(keys(store.delta(all, true))).toEqual(keys(present().nodes()).sort());
+            const whole = infosOf(store.delta(remote), made.records);
+            expect(whole).toEqual(present().delta(stampsIn(remote)));
+            const resent = infosOf(store.deltaSince(position, confirmed, unconfirmed), made.records);
+            expect(resent).toEqual(present().delta(stampsIn(confirmed)));
+            unconfirmed.length = 0;
+            for (const { keyIndex } of resent) unconfirmed.push(keyIndex);
+            position = store.arrivals.end;
+            const all = knownInFull([1, 2, 3, 4]);
+            expect(keys(made.deltaFor(all, true))).toEqual(keys(present().nodes()).sort());
             const { hops: most } = store.mostDistant(() => false);
             const distances = present()
               .nodes()
               .map(({ hops }) => hops);
             expect(most).toBe(Math.max(0, ...distances));
             expect(store.size).toBe(twin.infos.length);
-            for (const { nodeId, originStamp } of whole) remote.ratchet(nodeId, originStamp);
+            for (const { nodeId, originStamp } of whole) stampMaps.ratchet(remote, nodeId, originStamp);
           }
         }
       }),
@@ -602,7 +620,7 @@ describe("callbacks", () => {
   const publish = (store: ReturnType<typeof makeStore>["store"], key: string, text = "") => {
     const added = store.add(store.newInfo(key, Buffer.from(text), second));
     // Own infos wait in the queue until somebody runs it, as Gossip.addInfos does.
-    store.combine([], 0);
+    store.combineList([], 0);
     return added;
   };
 
@@ -650,7 +668,7 @@ describe("callbacks", () => {
     log: string[],
     name: string,
     pattern: Parameters<Callbacks["register"]>[0] = ".*",
-  ) => callbacks.register(pattern, (key) => log.push(`${name} ${key}`), { redundant: false, present: [] });
+  ) => callbacks.register(pattern, (key) => log.push(`${name} ${key}`), {}, []);
 
   test("K1: a regular expression is not anchored; a prefix also matches in the middle and is taken literally", () => {
     const log: string[] = [];
@@ -690,7 +708,8 @@ describe("callbacks", () => {
         if (key === "a") callbacks.queue(info({ key: "c" }), true);
         callbacks.wake();
       },
-      { redundant: false, present: [] },
+      {},
+      [],
     );
     registered(callbacks, log, "second");
     callbacks.queue(info({ key: "a" }), true);

@@ -1,51 +1,35 @@
 import { expect, test } from "vitest";
-import { ChangeLog, type LogReader } from "../../src/gossip/log.ts";
+import { beforeAll, ChangeLog } from "../../src/gossip/log.ts";
 import fc from "../property.ts";
 
-/** Long enough for the log to drop items, grow and shrink. */
-const steps = fc.array(
-  fc.oneof(
-    {
-      weight: 3,
-      arbitrary: fc.record({ do: fc.constant("append" as const), count: fc.integer({ min: 1, max: 150 }) }),
-    },
-    { weight: 1, arbitrary: fc.record({ do: fc.constant("enter" as const), count: fc.constant(0) }) },
-    { weight: 3, arbitrary: fc.record({ do: fc.constant("read" as const), count: fc.constant(0) }) },
-    { weight: 1, arbitrary: fc.record({ do: fc.constant("close" as const), count: fc.constant(0) }) },
-  ),
-  { maxLength: 40 },
-);
-
-test("each reader gets what was appended since it last read, whatever the others do (S6, S8)", () => {
+test("a reader that the log reaches gets all that was appended since (S6, S8)", () => {
   fc.assert(
-    fc.property(steps, fc.infiniteStream(fc.nat()), (steps, choices) => {
-      const log = new ChangeLog<number>();
-      const all: number[] = [];
-      let readers: { reader: LogReader; at: number }[] = [];
-      for (const step of steps) {
-        if (step.do === "append") for (let i = 0; i < step.count; i++) log.append(all.push(all.length) - 1);
-        if (step.do === "enter") readers.push({ reader: log.open(), at: all.length });
-        const one = readers[choices.next().value! % readers.length];
-        if (one !== undefined && step.do === "close") {
-          log.close(one.reader);
-          readers = readers.filter((other) => other !== one);
-        } else if (one !== undefined && step.do === "read") {
-          const length = log.catchUp(one.reader);
-          expect(Array.from({ length }, (_, at) => log.recent(length - at))).toEqual(all.slice(one.at));
-          one.at = all.length;
-        }
+    fc.property(fc.array(fc.tuple(fc.nat(40), fc.nat(40)), { maxLength: 60, size: "max" }), (steps) => {
+      const log = new ChangeLog();
+      for (const [count, behind] of steps) {
+        for (let left = count; left > 0; left--) log.append(1000 + log.end);
+        const from = Math.max(0, log.end - behind);
+        if (!log.reaches(from, 100)) continue;
+        const positions = Array.from({ length: log.end - from }, (_, at) => from + at);
+        expect(positions.map((position) => log.at(position) - 1000)).toEqual(positions);
       }
     }),
   );
 });
 
-test("a closed reader cannot read", () => {
-  const log = new ChangeLog<number>();
-  const [first, second] = [log.open(), log.open()];
-  log.close(first);
-  for (let item = 0; item < 100; item++) {
+/** How many changes a log keeps in the end, if its reader is always at that position. */
+function kept(positionAt: (end: number) => number, rows: number): number {
+  const log = new ChangeLog();
+  for (let item = 0; item < 1000; item++) {
     log.append(item);
-    log.catchUp(second);
+    if (item > 100) log.reaches(positionAt(log.end), rows);
   }
-  expect(() => log.catchUp(first)).toThrow("after it was closed");
+  return Array.from({ length: 1000 }, (_, position) => log.reaches(position, 0)).filter(Boolean).length;
+}
+
+test("it keeps as much as its readers need, but hardly more than the table has rows", () => {
+  expect(kept((end) => end - 16, 100)).toBe(16);
+  expect(kept((end) => end - 17, 100)).toBe(32);
+  expect(kept(() => 0, 100)).toBe(128);
+  expect(kept(() => beforeAll, 100)).toBe(2);
 });

@@ -1,6 +1,6 @@
 import protobuf from "protobufjs";
-import { StampList, type Stamps } from "../../src/gossip/high-water.ts";
 import { byKey, type Dialect, Info } from "../../src/gossip/info.ts";
+import { StampList, type Stamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
 import { fromInt64 } from "../../src/gossip/proto.ts";
 import { type Stamp, stampOf } from "../../src/gossip/stamp.ts";

@@ -112,7 +112,7 @@ describe("B.15: map iteration order in the original is random here", () => {
     node.environment.uniformNumber = uniform;
     const heard: string[] = [];
     node.gossip.registerCallback(".*", (key) => heard.push(key));
-    node.gossip.store.combine(
+    node.gossip.store.combineList(
       delta.map((key) => info({ key, nodeId: 2, value: madeAt(key, "", 5) })),
       2,
     );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { noStamps } from "../../src/gossip/high-water.ts";
 import { infoStatus } from "../../src/gossip/info-status.ts";
+import { noStamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse } from "../../src/gossip/messages.ts";
 import { Metrics } from "../../src/gossip/metrics.ts";
 import { describeClient, describeConnectivity, describeServer, describeStatus } from "../../src/gossip/status.ts";

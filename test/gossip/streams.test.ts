@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { StampList } from "../../src/gossip/high-water.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse } from "../../src/gossip/messages.ts";
 import {
   connectedNode,
@@ -42,7 +42,7 @@ describe("a server", () => {
       ["new", 65],
       ["old", 55],
     ] as const) {
-      node.gossip.store.combine([info({ key, nodeId: 3, originStamp })], 4);
+      node.gossip.store.combineList([info({ key, nodeId: 3, originStamp })], 4);
       node.environment.settle();
     }
     expect(deltas(stream)).toEqual([[], [], ["new"]]);
@@ -60,8 +60,8 @@ describe("a server", () => {
     const knowing = (entries: [number, number][]) => makeRequest({ ...requestFrom(2), stamps: new StampList(entries) });
     const stream = node.accept(knowing([[3, 60]]));
     stream.handler.received(knowing([]));
-    node.gossip.store.combine([info({ key: "old", nodeId: 3, originStamp: 55 })], 4);
-    node.gossip.store.combine([info({ key: "new", nodeId: 3, originStamp: 65 })], 4);
+    node.gossip.store.combineList([info({ key: "old", nodeId: 3, originStamp: 55 })], 4);
+    node.gossip.store.combineList([info({ key: "new", nodeId: 3, originStamp: 65 })], 4);
     node.environment.settle();
     expect(deltas(stream)).toEqual([[], [], [], ["new"]]);
   });

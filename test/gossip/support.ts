@@ -14,8 +14,11 @@ import {
 import { Gossip } from "../../src/gossip/gossip.ts";
 import { type Dialect, Info, type InfoFields } from "../../src/gossip/info.ts";
 import { InfoStore } from "../../src/gossip/infostore.ts";
-import type { Request, Response } from "../../src/gossip/messages.ts";
+import type { StampEntries } from "../../src/gossip/message-stamps.ts";
+import { copyMessage, type Request, type Response } from "../../src/gossip/messages.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
+import type { Delta } from "../../src/gossip/records/info-table.ts";
+import { Records } from "../../src/gossip/records/records.ts";
 import { later, never } from "../../src/gossip/stamp.ts";
 import { releases } from "../../src/gossip/versions.ts";
 
@@ -57,7 +60,10 @@ export function promptCallbacks(policy: GossipOptions["callbacks"] = "changed-or
 }
 
 export interface TestStore {
+  readonly records: Records;
   readonly store: InfoStore;
+  /** The whole delta for a peer with these stamps. */
+  readonly deltaFor: (stamps: StampEntries, withMarkers?: boolean) => Info[];
   readonly clock: MonotonicClock;
   /** The wall clock. */
   time: number;
@@ -71,7 +77,15 @@ export function makeStore(
   const old = version === "2.0";
   const made = { time: 1000, uniform: () => 0 } as { -readonly [K in keyof TestStore]: TestStore[K] };
   made.clock = new MonotonicClock({ wallTime: () => made.time });
+  made.records = new Records({ isChecked: true });
+  made.deltaFor = (stamps, withMarkers) => {
+    const { stampMaps } = made.records;
+    const remote = stampMaps.create();
+    for (const [origin, stamp] of stamps) stampMaps.ratchet(remote, origin, stamp);
+    return infosOf(made.store.delta(remote, withMarkers), made.records);
+  };
   made.store = new InfoStore({
+    records: made.records,
     nodeId,
     clock: made.clock,
     callbacks: promptCallbacks(callbacks),
@@ -83,6 +97,10 @@ export function makeStore(
     observer: null,
   });
   return made;
+}
+
+export function infosOf(delta: Delta, { infos }: Records): Info[] {
+  return Array.from({ length: delta.length }, (_, row) => infos.read(delta.infoAt(row), delta.peerAt(row)));
 }
 
 /** A stream that a node has dialled, seen from the far end. */
@@ -98,7 +116,7 @@ export class Dialled implements ClientStream {
   }
 
   send(message: Request): void {
-    if (!this.isClosed) this.sent.push(message);
+    if (!this.isClosed) this.sent.push(copyMessage(message));
   }
 
   close(): void {
@@ -114,7 +132,7 @@ export class Accepted implements ServerStream {
   handler!: ServerStreamHandler;
 
   send(message: Response): void {
-    if (!this.isClosed) this.sent.push(message);
+    if (!this.isClosed) this.sent.push(copyMessage(message));
   }
 
   close(reason: string | null): void {
@@ -220,6 +238,7 @@ export const addressOf = (id: number) => `host${id}:26257`;
 
 export class TestNode {
   readonly environment = new FakeEnvironment();
+  readonly records = new Records({ isChecked: true });
   readonly gossip: Gossip;
   connected = 0;
 
@@ -233,6 +252,7 @@ export class TestNode {
       clusterId,
       options: protocol,
       environment: this.environment,
+      records: this.records,
       observer: isObserved
         ? {
             stored: () => {},

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { encodeValue } from "../../src/gossip/checksum.ts";
-import { HighWater } from "../../src/gossip/high-water.ts";
 import { type Dialect, Info } from "../../src/gossip/info.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
 import { lookupMessage } from "../../src/gossip/proto.ts";
 import { later, nanosecondsSince1970, never, type Stamp, unset } from "../../src/gossip/stamp.ts";
@@ -24,10 +24,7 @@ const zero = new Uint8Array(16);
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
 
 function stampsOf(stamps: Record<number, Stamp>) {
-  const highWater = new HighWater();
-  for (const [nodeId, stamp] of Object.entries(stamps))
-    highWater.ratchet({ nodeId: Number(nodeId), originStamp: stamp });
-  return highWater.all();
+  return new StampList(Object.entries(stamps).map(([nodeId, stamp]) => [Number(nodeId), stamp]));
 }
 
 const sentinel = (dialect: Dialect) =>

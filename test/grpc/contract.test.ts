@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Activity, ClientStreamHandler, Environment } from "../../src/gossip/environment.ts";
 import type { Gossip } from "../../src/gossip/gossip.ts";
-import { noStamps } from "../../src/gossip/high-water.ts";
 import { clusterIdKey, sentinelKey } from "../../src/gossip/keys.ts";
+import { noStamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, type Response } from "../../src/gossip/messages.ts";
 import { later } from "../../src/gossip/stamp.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";

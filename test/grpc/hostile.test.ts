@@ -1,11 +1,10 @@
 import { connect as connectHttp2 } from "node:http2";
 import { connect, type Socket } from "node:net";
 import { afterEach, describe, expect, test } from "vitest";
-import { StampList } from "../../src/gossip/high-water.ts";
 import { Info } from "../../src/gossip/info.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, type Request } from "../../src/gossip/messages.ts";
 import { later, never } from "../../src/gossip/stamp.ts";
-import { StampMap } from "../../src/gossip/stamp-map.ts";
 import { Codec } from "../../src/gossip/wire.ts";
 import { announcedVersion, encodePing, unmeasured } from "../../src/grpc/heartbeat.ts";
 import { withHead } from "../../src/grpc/message-reader.ts";
@@ -71,7 +70,7 @@ function rawStream(node: NetworkNode, encoding = "identity") {
 
 function requestOf(parts: Partial<Parameters<typeof makeRequest>[0]>): Request {
   const identity = { address: "127.0.0.1:1", clusterId: new Uint8Array(16) };
-  const stamps = new StampList(new StampMap().entries());
+  const stamps = new StampList([]);
   return makeRequest({ kind: "request-first", nodeId: 66, identity, stamps, delta: [], ...parts } as Parameters<
     typeof makeRequest
   >[0]);

@@ -1,6 +1,6 @@
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
-import { StampList } from "../../src/gossip/high-water.ts";
 import type { Info, InfoFields } from "../../src/gossip/info.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../src/gossip/messages.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
 import { releases } from "../../src/gossip/versions.ts";

@@ -17,7 +17,7 @@ export function dump(scenario: Scenario, seed: number): Dumped[] {
     void events.push({ kind, text: JSON.stringify([kind, ...facts]) });
   const messageFacts = (message: Request | Response) => {
     const { kind, length, lengths, stamps, delta } = message;
-    const alternate = "alternate" in message ? (message.alternate?.nodeId ?? null) : null;
+    const alternate = message.alternate?.nodeId ?? null;
     const keys = delta.slice(0, 3).map(({ key }) => key);
     return [kind, length, { ...lengths }, stamps.count, alternate, delta.length, keys];
   };

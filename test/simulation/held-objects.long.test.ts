@@ -16,10 +16,10 @@ faults:
  * How many there may be for each node, with those that crashed within the last 75 seconds, whose timers have not run out. What is held too long grows
  * with each crash or each message.
  */
-const limits = { Client: 3, PeerView: 6, Stream: 3, Connection: 4, Event: 40, StampUpdate: 15, Info: 150 };
+const limits = { Client: 3, Stream: 3, Connection: 4, Event: 40, InfoRecord: 50, facts: 50, messages: 5, stamps: 16 };
 
 test.skipIf(queryObjects === undefined)(
-  "a cluster with repeated crashes does not leak streams, timers or log entries",
+  "a cluster with repeated crashes does not leak streams, timers or records",
   () => {
     const folder = folderWith({ "churn.yaml": churn });
     const script = join(repository, "test/simulation/held-objects.mjs");

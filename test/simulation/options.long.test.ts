@@ -93,8 +93,7 @@ const cases: readonly Case[] = [
     option: "identity",
     written: "identity: first-request",
     shows(without, with_) {
-      const named = (recorder: Recorder) =>
-        recorder.sent.filter(({ message }) => "identity" in message && message.identity !== null).length;
+      const named = (recorder: Recorder) => recorder.sent.filter(({ message }) => message.identity !== null).length;
       expect(named(without)).toBe(count(without, "request-first") + count(without, "request-delta"));
       expect(named(with_)).toBe(count(with_, "request-first"));
     },

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { valueData } from "../../src/gossip/checksum.ts";
 import { decodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
+import { StampList } from "../../src/gossip/message-stamps.ts";
+import { makeRequest } from "../../src/gossip/messages.ts";
 import type { GossipOptions, ProtocolOptions } from "../../src/gossip/options.ts";
 import { releases } from "../../src/gossip/versions.ts";
 import {
@@ -149,8 +151,8 @@ const rows: readonly Row[] = [
     shown(version) {
       const { node, stream } = connected(version);
       stream.handler.received(responseFrom(2, [nodeInfo(3)]));
-      const stamps = node.gossip.store.highWater.all();
-      const accepted = node.accept({ ...requestFrom(4), stamps });
+      const stamps = new StampList(node.gossip.store.highWater.entries());
+      const accepted = node.accept(makeRequest({ ...requestFrom(4), stamps }));
       return accepted.sent.flatMap(({ delta }) => delta.map(({ key }) => key));
     },
     expected: [[], [], ["node:3"]],

@@ -1,6 +1,7 @@
 import type { BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
 import type { Gossip } from "../../src/gossip/gossip.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
+import { Records } from "../../src/gossip/records/records.ts";
 import { Random } from "../../src/kernel/random.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
 import type { Endpoint } from "../../src/network/fabric/endpoint.ts";
@@ -35,6 +36,7 @@ type Adjustable = { -readonly [K in keyof GossipOptions]: GossipOptions[K] };
 /** Nodes on a virtual network, each started, stopped and reached into by hand: for what no scenario file can say. */
 export class TestWorld {
   readonly scheduler = new Scheduler();
+  readonly records = new Records({ isChecked: true });
   readonly hosts = new Map<number, Host>();
   readonly #random: Random;
   readonly #network: Network;
@@ -76,6 +78,7 @@ export class TestWorld {
     const options = { ...v21, ...given.options };
     this.#options.set(id, options);
     const host = new Host({
+      records: this.records,
       id,
       nodeId: id,
       address,

@@ -1,4 +1,5 @@
-import { HighWater, noStamps, StampUpdate } from "../../gossip/high-water.ts";
+import { HighWater } from "../../gossip/high-water.ts";
+import { FullStamps, noStamps } from "../../gossip/message-stamps.ts";
 import type { Request, Response } from "../../gossip/messages.ts";
 import { nanosecondsSince1970, type Stamp, stampOf } from "../../gossip/stamp.ts";
 import { fieldLength } from "../../gossip/varint.ts";
@@ -38,18 +39,17 @@ export class MessageNotes {
     if ("bytes" in message) {
       this.#room(head, message.bytes.length).set(message.bytes);
       this.#notes.word(0);
-    } else if (message.stamps instanceof StampUpdate && message.stamps.isFull) {
+    } else if (message.stamps instanceof FullStamps) {
       this.#addChanges(message, message.stamps, head);
     } else {
-      if (message.stamps !== noStamps) this.#inMessage = message.stamps;
+      if (message.stamps.count > 0) this.#inMessage = message.stamps;
       this.#encode(message, this.#room(head, message.length));
       this.#notes.word(0);
     }
   }
 
-  #addChanges(message: Request | Response, stamps: StampUpdate, head: readonly number[]): void {
-    const changes = stamps.changes();
-    for (const [nodeId, stamp] of this.#inMessage.entries()) changes.push([nodeId, stamp]);
+  #addChanges(message: Request | Response, stamps: FullStamps, head: readonly number[]): void {
+    const changes = stamps.changes.concat(this.#inMessage.entries());
     this.#inMessage = noStamps;
     const length = message.length - stamps.length;
     const bytes = this.#room(head, length, 2 + 4 * changes.length);
@@ -106,8 +106,7 @@ export class NotedMessages {
       return whole;
     }
     const place = notes.word();
-    for (let left = notes.word(); left > 0; left--)
-      this.#stamps.ratchet({ nodeId: notes.word() | 0, originStamp: readStamp(notes) });
+    for (let left = notes.word(); left > 0; left--) this.#stamps.ratchet(notes.word() | 0, readStamp(notes));
     const stamps = this.#stamps.encoded(field);
     const whole = room.take(messageHead + rest.length + stamps.length);
     whole.set(rest.subarray(0, place), messageHead);

@@ -73,6 +73,7 @@ export function recorder(
       arriving.stored(time, node, info);
       if (info.hops > 0) traffic.arrived(time, info.hops);
     },
+    borrowsMessages: true,
     messageSent: (time, node, message, to) => traffic.sent(time, node, to, message),
     connection: (time, node, event) => links.event(time, node, event),
     fault(time, effect, isActive) {

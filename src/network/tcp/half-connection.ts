@@ -168,7 +168,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   launchPart(packet: Packet, bytes: number): void {
     this.countAttempt(packet, packet.bytes);
-    packet.attempts = 0;
+    packet.wasSent = false;
     this.launch(splitOff(packet, bytes));
   }
 
@@ -378,16 +378,19 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   #deliverMessage(packet: MessagePacket): void {
     const { messages } = this.#network;
     this.#reach("delivered", packet);
-    const isTaken = packet.receiver.receive(packet);
-    messages.inFlight--;
-    if (isTaken) messages.delivered++;
-    else messages.dropped++;
+    if (packet.receiver.receive(packet)) {
+      messages.inFlight--;
+      messages.delivered++;
+    } else {
+      this.drop(packet);
+    }
   }
 
   drop(packet: Packet): void {
     if (!(packet instanceof MessagePacket)) return;
     this.#network.messages.inFlight--;
     this.#network.messages.dropped++;
+    packet.discard();
   }
 
   // The end of it
@@ -434,19 +437,23 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   countAttempt(packet: Packet, bytes: number): void {
     if (bytes > 0) this.#carryAcknowledgement();
-    if (packet.attempts++ > 0) this.#countAgain(bytes);
+    const { wasSent } = packet;
+    packet.wasSent = true;
+    if (wasSent) this.#countAgain(bytes);
     else if (packet.isRest) return;
     else if (packet instanceof MessagePacket) this.#countMessage(packet);
     else if (packet instanceof ControlPacket) this.#countControl(packet);
   }
 
   #countMessage(packet: MessagePacket): void {
-    const { observer, scheduler } = this.#network;
+    const { observer, scheduler, overhead } = this.#network;
     if (observer === null) return;
-    observer.messageSent(scheduler.now, this.#fromId, packet);
-    if (packet.opening > 0) this.#count("handshake", packet.opening);
+    const parts = packet.parts(overhead);
+    const { opening } = parts;
+    observer.messageSent(scheduler.now, this.#fromId, parts);
+    if (opening > 0) this.#count("handshake", opening);
     if (observer.packets === null) return;
-    const { message, opening } = packet;
+    const { message } = packet;
     const { stream } = packet.sender;
     observer.packets.packetSent(scheduler.now, this, { type: "message", message, stream, opening }, packet.bytes);
   }

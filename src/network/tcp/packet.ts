@@ -30,22 +30,22 @@ export interface MessageEnd {
   receive(packet: MessagePacket): boolean;
 }
 
+const payloadBit = 1;
+const sentBit = 2;
+const restBit = 4;
+const waitingBit = 8;
+const openingBit = 16;
+const flagBits = 5;
+
 /** What travels in one go: a message with its framing, or a packet of the transport's own. It is the event of its own arrival. */
 export abstract class Packet extends Event {
   abstract readonly carrier: Carrier;
   /** On the wire, everything counted. */
   bytes = 0;
-  /** It has a payload, which the receiver acknowledges. */
-  hasPayload = false;
-  /** How often it has been sent. */
-  attempts = 0;
-  /** The rest of a packet of which segments have left before; all of it was counted with them. */
-  isRest = false;
-  /** The queue of the receiver's host is taking it in. */
-  isWaiting = false;
-  /** The way that it takes, and how many queues on it it has reached; null where there is nothing but a latency. */
+  /** A cluster has 100,000 packets under way, so their flags and `hop` share a field. */
+  protected state = 0;
+  /** The way that it takes; null where there is nothing but a latency. */
   path: Path | null = null;
-  hop = 0;
 
   /** Says that the connection is gone: it overtakes packets that wait for a retransmission, and is not retransmitted itself. */
   abstract readonly isReset: boolean;
@@ -53,32 +53,71 @@ export abstract class Packet extends Event {
   override fire(): void {
     this.carrier.arrived(this);
   }
+
+  /** It has a payload, which the receiver acknowledges. */
+  get hasPayload(): boolean {
+    return (this.state & payloadBit) !== 0;
+  }
+
+  set hasPayload(isSet: boolean) {
+    this.state = isSet ? this.state | payloadBit : this.state & ~payloadBit;
+  }
+
+  /** It has been sent at least once. */
+  get wasSent(): boolean {
+    return (this.state & sentBit) !== 0;
+  }
+
+  set wasSent(isSet: boolean) {
+    this.state = isSet ? this.state | sentBit : this.state & ~sentBit;
+  }
+
+  /** The rest of a packet of which segments have left before; all of it was counted with them. */
+  get isRest(): boolean {
+    return (this.state & restBit) !== 0;
+  }
+
+  set isRest(isSet: boolean) {
+    this.state = isSet ? this.state | restBit : this.state & ~restBit;
+  }
+
+  /** The queue of the receiver's host is taking it in. */
+  get isWaiting(): boolean {
+    return (this.state & waitingBit) !== 0;
+  }
+
+  set isWaiting(isSet: boolean) {
+    this.state = isSet ? this.state | waitingBit : this.state & ~waitingBit;
+  }
+
+  /** How many queues on its path it has reached. */
+  get hop(): number {
+    return this.state >> flagBits;
+  }
+
+  set hop(hop: number) {
+    this.state += (hop - this.hop) << flagBits;
+  }
 }
 
 /**
  * A message with what the transport adds to it. The sender's host makes it before it is known when it leaves, and the receiver's host may go on using it:
  * one object serves a message from the first to the last.
  */
-export class MessagePacket extends Packet implements MessageParts {
+export class MessagePacket extends Packet {
+  // Known once it is sent.
+  #carrier: Carrier | null = null;
+  #receiver: MessageEnd | null = null;
+  number = 0;
+  #sender: MessageEnd | null = null;
   messageBytes = 0;
   /** Bytes after compression. */
   compressedBytes = 0;
   message: unknown = null;
-  number = 0;
-  framing = 0;
-  tls = 0;
-  headers = 0;
-  /** Bytes that open the stream, which its first message does. */
-  opening = 0;
-  // Known once it is sent.
-  #carrier: Carrier | null = null;
-  #sender: MessageEnd | null = null;
-  #receiver: MessageEnd | null = null;
 
   /** Takes a message that has not been sent. The packet must be new, or have been received. */
   load(message: unknown, bytes: number, compressedBytes: number): void {
-    this.attempts = 0;
-    this.isRest = false;
+    this.state = 0;
     this.path = null;
     this.message = message;
     this.messageBytes = bytes;
@@ -95,23 +134,31 @@ export class MessagePacket extends Packet implements MessageParts {
 
   /** It is message `number` of that end. */
   leaveFrom(sender: MessageEnd, number: number, overhead: Overhead): void {
-    const { compressedBytes } = this;
-    const framing = overhead.framing(compressedBytes);
-    const opening = sender.isOpening ? overhead.openStream : 0;
-    const plain = compressedBytes + framing + opening;
-    const tls = overhead.tls(plain);
-    const headers = overhead.headers(plain + tls);
+    if (sender.isOpening) this.state |= openingBit;
+    const { framing, opening, tls, headers } = this.parts(overhead);
     this.#carrier = sender.carrier;
     this.#sender = sender;
     this.#receiver = sender.peer;
     this.number = number;
-    this.framing = framing;
-    this.opening = opening;
-    this.tls = tls;
-    this.headers = headers;
-    this.bytes = plain + tls + headers;
+    this.bytes = this.compressedBytes + framing + opening + tls + headers;
     this.hasPayload = headers > 0;
   }
+
+  /** What its bytes are for, until the next call on any packet. `opening`: bytes that open the stream, which its first message does. */
+  parts(overhead: Overhead): MessageParts & { readonly opening: number } {
+    const { messageBytes, compressedBytes } = this;
+    parts.messageBytes = messageBytes;
+    parts.compression = compressedBytes - messageBytes;
+    parts.framing = overhead.framing(compressedBytes);
+    parts.opening = (this.state & openingBit) === 0 ? 0 : overhead.openStream;
+    const plain = compressedBytes + parts.framing + parts.opening;
+    parts.tls = overhead.tls(plain);
+    parts.headers = overhead.headers(plain + parts.tls);
+    return parts;
+  }
+
+  /** Called when it is certain that the message will not be received. The packet itself may still be under way. */
+  discard(): void {}
 
   override get carrier(): Carrier {
     return notNull(this.#carrier);
@@ -128,11 +175,9 @@ export class MessagePacket extends Packet implements MessageParts {
   get isReset(): false {
     return false;
   }
-
-  get compression(): number {
-    return this.compressedBytes - this.messageBytes;
-  }
 }
+
+const parts = { messageBytes: 0, compression: 0, framing: 0, opening: 0, tls: 0, headers: 0 };
 
 /** A packet of the transport's own, or segments that leave ahead of the rest of their packet. */
 export class ControlPacket extends Packet {

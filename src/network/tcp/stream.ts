@@ -123,7 +123,10 @@ export class StreamEnd implements MessageEnd {
 
   /** The same for a message that is a packet already. */
   sendPacket(packet: MessagePacket): void {
-    if (!this.#open) return;
+    if (!this.#open) {
+      packet.discard();
+      return;
+    }
     this.carrier.sendMessage(packet, this, ++this.#sent);
     this.isOpening = false;
   }

@@ -1,5 +1,5 @@
 import type { ClientStream, ClientStreamHandler, ServerStream, ServerStreamHandler } from "../../gossip/environment.ts";
-import type { Request, Response } from "../../gossip/messages.ts";
+import { copyMessage, type Request, type Response } from "../../gossip/messages.ts";
 import { Codec } from "../../gossip/wire.ts";
 import { GossipClient } from "../../grpc/gossip-client.ts";
 import { serveGossip } from "../../grpc/gossip-service.ts";
@@ -165,7 +165,8 @@ class TracedStream<Message extends Request | Response> implements SimulatedSink 
 
   send(message: Message): void {
     const { trace, scheduler, id, run } = this.#host;
-    trace.messageSent(scheduler.now, id, message, this.#end.peerHost, this.#end);
+    const shown = trace.keepsMessages ? (copyMessage(message) as Message) : message;
+    trace.messageSent(scheduler.now, id, shown, this.#end.peerHost, this.#end);
     run.sent(id, message.length);
     this.#stream.send(message);
   }

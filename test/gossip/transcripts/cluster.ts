@@ -1,4 +1,5 @@
 import type { BootstrapStorage } from "../../../src/gossip/bootstrap-addresses.ts";
+import { Records } from "../../../src/gossip/records/records.ts";
 import { Codec } from "../../../src/gossip/wire.ts";
 import { Random } from "../../../src/kernel/random.ts";
 import { Scheduler } from "../../../src/kernel/scheduler.ts";
@@ -38,6 +39,7 @@ export interface Start {
 /** Nodes on a network as a run builds them, but started, crashed and cut off by hand. One site, 1 ms from each node to each other. */
 export class Cluster {
   readonly scheduler = new Scheduler();
+  readonly records = new Records({ isChecked: true });
   readonly #options: ClusterOptions;
   readonly #network: Network;
   readonly #endpoints = new Map<number, Endpoint>();
@@ -85,6 +87,7 @@ export class Cluster {
     this.#starts.set(id, start);
     this.#movedIn.set(address, endpoint);
     const host = new Host({
+      records: this.records,
       id,
       nodeId: id,
       address,

@@ -157,12 +157,12 @@ export class Narrator implements Probe {
     const { kind, delta, stamps } = message;
     const parts: string[] = [kind];
     if (delta.length > 0) parts.push(`{${delta.map((info) => this.#info(info)).join(", ")}}`);
-    if ("alternate" in message && message.alternate !== null) {
+    if (message.alternate !== null) {
       parts.push(`to node ${message.alternate.nodeId} at ${host(message.alternate.address)}`);
     } else {
       parts.push(this.#stamps(stamps.entries()));
     }
-    if ("identity" in message && message.identity !== null) parts.push(...cluster(message.identity.clusterId));
+    if (message.identity !== null) parts.push(...cluster(message.identity.clusterId));
     return parts.join("  ");
   }
 }

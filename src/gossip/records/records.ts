@@ -1,0 +1,56 @@
+import type { GossipMessage, Request, Response } from "../messages.ts";
+import { Arena } from "./arena.ts";
+import { CheckedArena } from "./checked-arena.ts";
+import { Infos } from "./infos.ts";
+import { type MessageId, MessageRecords, noMessage } from "./message-records.ts";
+import { type MessageSender, MessageView } from "./message-view.ts";
+import { StampMaps } from "./stamp-maps.ts";
+
+/**
+ * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer, and hold each fact once.
+ *
+ * Rules: S4, S6, S8, A.1 (where their data are kept).
+ */
+export class Records {
+  readonly infos: Infos;
+  readonly messages: MessageRecords;
+  readonly stampMaps: StampMaps;
+  readonly #isChecked: boolean;
+  #view: MessageView;
+
+  /** `isChecked`: using a record after it was freed throws. Otherwise nothing is checked. */
+  constructor({ isChecked = false } = {}) {
+    const arena = isChecked ? CheckedArena : Arena;
+    this.infos = new Infos(arena);
+    this.messages = new MessageRecords(arena, this.infos);
+    this.stampMaps = new StampMaps(arena);
+    this.#isChecked = isChecked;
+    this.#view = new MessageView(this.messages, this.infos);
+  }
+
+  /** How many records are in use. */
+  get sizes(): { facts: number; messages: number; stamps: number } {
+    return { facts: this.infos.size, messages: this.messages.size, stamps: this.stampMaps.size };
+  }
+
+  /** Shows a message until the next call. */
+  view<Shown extends Request | Response>(message: MessageId, sender: MessageSender | null): Shown {
+    if (this.#isChecked) {
+      // Whoever has kept the last view gets an error, instead of another message.
+      this.#view.id = noMessage;
+      this.#view = new MessageView(this.messages, this.infos);
+    }
+    const view = this.#view;
+    view.id = message;
+    view.sender = sender;
+    return view as GossipMessage as Shown;
+  }
+
+  /** The record that a message shows, or else a new one. The caller has to release it. */
+  keep(message: GossipMessage): MessageId {
+    const view = this.#view;
+    if (message !== view) return this.messages.write(message);
+    this.messages.retain(view.id);
+    return view.id;
+  }
+}
