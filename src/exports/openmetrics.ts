@@ -128,6 +128,7 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       infos.received += received;
       infos.fresh += fresh;
     },
+    borrowsMessages: true,
     messageSent(time, _, { kind, lengths }) {
       catchUp(time);
       add(messages, kind, 1);

@@ -69,7 +69,7 @@ export function bytesProbe(options: {
       sentPerNode[node - 1] = (sentPerNode[node - 1] ?? 0) + length;
       links.add(node, to, length);
       for (let place = 0; place < infoCount; place++) {
-        const group = groups.known(message.keyIndexAt(place)) ?? groups.of(present(message.delta[place]));
+        const group = groups.inMessage(message, place);
         group.bytes += message.entryLengthAt(place);
         group.infos++;
       }

@@ -1,5 +1,7 @@
 import type { Info } from "../gossip/info.ts";
 import type { Key } from "../gossip/keys.ts";
+import type { GossipMessage } from "../gossip/messages.ts";
+import { present } from "../kernel/assert.ts";
 import { ByKey } from "./by-key.ts";
 
 /** The part of a key before the first colon. */
@@ -23,9 +25,10 @@ export class KeyGroups<T> {
     return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
   }
 
-  /** Undefined for a key that `of` has not seen. */
-  known(keyIndex: number): T | undefined {
-    return this.#byKey.get(keyIndex);
+  /** That of the info at this place in the delta. Reads the infos as objects only if the key is new. */
+  inMessage(message: GossipMessage, place: number): T {
+    const index = message.keyIndexAt(place);
+    return this.#byKey.get(index) ?? present(message.delta.map(this.of, this)[place]);
   }
 
   /** All groups, in the order in which they came. */

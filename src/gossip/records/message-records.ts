@@ -88,12 +88,14 @@ export class MessageRecords {
   /** The record of a message that is an object, which the caller has to release. */
   write({ kind, nodeId, identity, alternate, stamps, delta, length, lengths }: GossipMessage): MessageId {
     const message = this.create(kind, nodeId, delta.length, stamps.changes.length);
-    for (const [place, { record, hops, peerId }] of delta.entries())
-      this.setInfo(message, place, this.#infos.create(record, hops), peerId);
-    for (const [place, [origin, stamp]] of stamps.changes.entries()) this.setChange(message, place, origin, stamp);
+    let place = 0;
+    for (const { record, hops, peerId } of delta)
+      this.setInfo(message, place++, this.#infos.create(record, hops), peerId);
+    place = 0;
+    for (const change of stamps.changes) this.setChange(message, place++, change[0], change[1]);
     this.setStampSizes(message, stamps.count, stamps.length);
     this.setLengths(message, length, lengths.infos);
-    this.setAddresses(message, { identity, alternate });
+    if (identity !== null || alternate !== null) this.setAddresses(message, { identity, alternate });
     return message;
   }
 
