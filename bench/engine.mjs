@@ -1,11 +1,13 @@
-// npm run bench [-- --small] [-- --check] [-- --rounds 5] [-- --peers cpp,naive,ns3,simgrid,simpy,simpy-callbacks]
-// The event engine against its peers, in turn on the same machine: only ratios of one run mean anything. With --check, rounds go on until the bounds
+// npm run bench [-- --small] [-- --check] [-- --rounds 5] [-- --peers model,cpp,naive,ns3,simgrid,simpy,simpy-callbacks]
+// The event engine against its peers, and a message against a model in C++, in turn on the same machine: only ratios of one run mean anything. With --check, rounds go on until the bounds
 // (engine/bounds.mjs) are kept, and it fails when they still are not after four times as many.
+
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { bounds } from "./engine/bounds.mjs";
 import { findPeers, ours } from "./engine/peers.mjs";
+import { compareWithModel } from "./gossip/against-model.mjs";
 import { wholeNumber } from "./options.mjs";
 
 const { values: options } = parseArgs({
@@ -33,15 +35,18 @@ const workloads = options.small
       { title: "rumor, 100,000 nodes", args: ["rumor", 100_000, 4] },
     ];
 
-const wanted = (options.peers ?? (options.check ? "cpp,naive" : "cpp,naive,ns3,simgrid,simpy,simpy-callbacks")).split(
-  ",",
-);
+const wanted = (
+  options.peers ?? (options.check ? "model,cpp,naive" : "model,cpp,naive,ns3,simgrid,simpy,simpy-callbacks")
+).split(",");
 const { peers, missing, folder } = findPeers(wanted);
 for (const line of missing) console.log(line);
-console.log("Events per second of processor time, all threads together; medians.");
 let failed = false;
 try {
-  for (const workload of workloads) compare(workload);
+  if (wanted.some((peer) => peer !== "model")) {
+    console.log("Events per second of processor time, all threads together; medians.");
+    for (const workload of workloads) compare(workload);
+  }
+  if (wanted.includes("model") && !compareWithModel({ ...options, folder, rounds })) failed = true;
 } finally {
   rmSync(folder, { recursive: true });
 }
