@@ -17,10 +17,6 @@
   code: items.length < 2
   to: "false"
   why: There is only one order of a single item, or of none.
-- file: src/gossip/stamp-map.ts
-  code: this.#size === 0
-  to: "false"
-  why: A short way for the first stamps; the other one leads to the same.
 - file: src/kernel/distributions.ts
   code: 1 + deviation * normal(random)
   to: 1 - deviation * normal(random)
@@ -124,9 +120,6 @@
 - file: src/network/tcp/half-connection.ts
   line: "if (this.#network.overhead.acknowledgement === 0) return;"
   why: It saves time where acknowledgements are not counted.
-- file: src/network/tcp/packet.ts
-  line: "hasPayload = false;"
-  why: Each kind of packet says it itself before it leaves.
 - file: src/network/tcp/recovery.ts
   code: this.#random.uniform() < loss
   to: this.#random.uniform() <= loss
@@ -144,9 +137,6 @@
 - file: src/network/tcp/recovery.ts
   line: "if (place < 0) return;"
   why: A packet without a place is from a sender that is gone, and hardly anything is kept behind it.
-- file: src/gossip/infostore.ts
-  line: "let dropped = false;"
-  why: Where nothing was dropped, there is nothing to forget.
 - file: src/gossip/manage-loop.ts
   line: "if (!this.#awaitsDisconnect) this.#loop.signal();"
   why: A loop that is woken too early finds nothing to do.
@@ -164,7 +154,3 @@
   code: prefix !== undefined
   to: "true"
   why: Only the compiler needs the check, since there are no bits without a prefix, if an empty one.
-- file: src/gossip/callbacks.ts
-  code: pattern === ".*"
-  to: "false"
-  why: Saves looking at each key; the matcher of this pattern accepts them all.

@@ -103,7 +103,7 @@ function forlorn(parts: Parts, nodes: number, dice: Dice): Parts {
   };
 }
 
-/** string faults may hit a node that is down already, which a scenario refuses. */
+/** Random faults may hit a node that is down already, which a scenario refuses. */
 function withoutIdleFaults(parts: Parts, name: string): Parts {
   try {
     scenarioOf(parts, name);

@@ -5,6 +5,7 @@ import type { Time } from "../kernel/time.ts";
  * as soon as it is certain that they travelled alone.
  */
 export interface NetworkObserver {
+  /** `parts` can be read until this returns. */
   messageSent(time: Time, from: number, parts: MessageParts): void;
   transportSent(time: Time, from: number, component: TransportComponent, bytes: number): void;
   /** Follows every message on its way. Null where it is not needed, since it is called about six times for each. */

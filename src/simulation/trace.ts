@@ -41,12 +41,12 @@ export interface Probe {
   messageSent?(time: Time, node: number, message: Request | Response, to: number, end: TracedStreamEnd): void;
   messageReceived?(time: Time, node: number, message: Request | Response, from: number, end: TracedStreamEnd): void;
   /**
-   * A message that was sent has come to the next point of its way. Only while messages travel as objects (`counted`): encoded ones are other objects at
+   * A message that was sent has come to the next point of its way. Only with `counted` messages: encoded ones are other objects at
    * the receiver. `departed` is reported ahead of time.
    */
   messageReached?(time: Time, message: Request | Response, waypoint: MessageWaypoint): void;
   connection?(time: Time, node: number, event: ConnectionEvent): void;
-  /** A message left for the wire: its own bytes and what the transport added. */
+  /** A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns. */
   wireMessage?(time: Time, node: number, parts: MessageParts): void;
   /** Bytes that the transport itself sent. The one event that comes late: acknowledgements, with the time at which they left. */
   wireControl?(time: Time, node: number, component: TransportComponent, bytes: number): void;

@@ -4,24 +4,24 @@ import { expect } from "vitest";
 import type { RandomWorld } from "../../src/explore/world.ts";
 import { minute, type Time } from "../../src/kernel/time.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
+import type { Scenario } from "../../src/scenario/scenario.ts";
 import { begin } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 
-/** Begins the world anew, to go on for longer than it was made for. */
-function begun({ text, wire }: RandomWorld, probes: readonly Probe[] = []) {
-  const source = { file: "world", text: text.replace(/^duration: .*/m, "duration: 2 h"), read: String };
-  return begin(parseScenario(source), { seed: 1, wire, probes });
+/** The world, to go on for longer than it was made for. */
+function prolonged({ text }: RandomWorld): Scenario {
+  return parseScenario({ file: "world", text: text.replace(/^duration: .*/m, "duration: 2 h"), read: String });
 }
 
 function endOf({ text }: RandomWorld): Time {
   return Number(/^duration: (\d+) ms$/m.exec(text)?.[1]) * 1e6;
 }
 
-/** The same world, in which all processes crash for good at this time. */
-function crashed({ text, wire }: RandomWorld, at: Time): RandomWorld {
-  const crash = `  - { at: ${at / 1e6} ms, crash: all }\n`;
-  const start = text.includes("\nfaults:\n") ? text : text.replace(/^expect:/m, "faults:\n$&");
-  return { text: start.replace("\nfaults:\n", `$&${crash}`).replace(/^expect:.*\n/m, ""), wire };
+/** The same world, in which all processes crash for good at this time. The crash is parsed by itself, since the nodes may be down already. */
+function crashed(world: RandomWorld, at: Time): Scenario {
+  const text = withoutFaults(world).text.replace(/^expect:.*\n/m, `faults: [{ at: ${at} ns, crash: all }]\n`);
+  const scenario = prolonged({ ...world, text });
+  return { ...scenario, faults: [...scenario.faults, ...prolonged(world).faults] };
 }
 
 function withoutFaults({ text, wire }: RandomWorld): RandomWorld {
@@ -33,26 +33,33 @@ const started: Time = 5e9;
 
 /**
  * Once all processes of a world are gone, only its workload goes on, which publishes nothing then. Any other event is that of a timer, a stream, a packet or
- * a queue that should be gone, too. The workload's are those of a world that ends before anything happens to it.
+ * a queue that should be gone, too. The workload's are those of a world that ends before anything happens to it. A fault that delays or prevents
+ * a node's start does so for its workload, too: then the other world has the same faults until the last start. No record may be left in either.
  */
 export function expectNothingGoesOn(world: RandomWorld): void {
   const end = endOf(world);
-  const eventsAfter = (dead: RandomWorld) => {
-    const { scheduler, records } = begun(dead);
+  const aftermathOf = (dead: Scenario) => {
+    const starts = new Map<number, Time>();
+    const probe: Probe = { nodeUp: (time, node) => starts.has(node) || starts.set(node, time) };
+    const { scheduler, records } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] });
     scheduler.run(end + 10 * minute);
     const before = scheduler.executed;
     scheduler.run(end + 20 * minute);
     expect(records.sizes, "records after the end of all processes").toEqual({ facts: 0, messages: 0, stamps: 0 });
-    return scheduler.executed - before;
+    return { starts: [...starts.values()], events: scheduler.executed - before };
   };
-  expect(eventsAfter(crashed(world, end)), "events after the end of all processes").toBe(
-    eventsAfter(crashed(withoutFaults(world), started)),
-  );
+  const { starts, events } = aftermathOf(crashed(world, end));
+  const undisturbed = aftermathOf(crashed(withoutFaults(world), started));
+  const expected =
+    starts.join() === undisturbed.starts.join()
+      ? undisturbed
+      : aftermathOf(crashed(world, Math.max(started, ...starts) + 1));
+  expect(events, "events after the end of all processes").toBe(expected.events);
 }
 
 /** Bytes that a world holds in addition after some thousands of messages more, in the steady state after its faults. */
 export async function growthOf(world: RandomWorld, probes: readonly Probe[] = []): Promise<number> {
-  const { scheduler } = begun(world, probes);
+  const { scheduler } = begin(prolonged(world), { seed: 1, wire: world.wire, probes });
   const end = endOf(world);
   scheduler.run(end + 5 * minute);
   const before = await usedHeap();

@@ -13,7 +13,7 @@ export const lineWords = 16;
  * A field is named by its offset in words. A stamp or a double takes two words, from an even offset on. For a bigint stamp the field holds NaN, and a side
  * table has the value.
  *
- * Rules: S4, S6, S8 (where their data are kept).
+ * Rules: A.1 (how its data are kept in memory).
  */
 export class Arena<Id extends number> {
   #size = 0;
@@ -29,7 +29,7 @@ export class Arena<Id extends number> {
     return this.#size;
   }
 
-  /** A record of at least one word. Its content is undefined. */
+  /** A record of at least one word. It holds whatever was there before. */
   allocate(words: number): Id {
     const sizeClass = classOf(words);
     let offset = this.#free[sizeClass]!;

@@ -13,7 +13,7 @@ const quarantine = 64;
  * An arena in which each use of a handle throws unless its record is in use and has that field. The generation in a handle tells a record from earlier ones at
  * the same offset. It holds up to 512 MiB.
  *
- * Rules: S4, S6, S8 (what their records are checked by).
+ * Rules: A.1 (how its data are kept in memory).
  */
 export class CheckedArena<Id extends number> extends Arena<Id> {
   // By the first line of a block: its latest handle, and the words of its record, which are 0 once it is freed.

@@ -11,7 +11,7 @@ const noCells = new Int32Array(0);
  *     | 0      | i32  | `InfoId`; `noInfo` in an empty row   |
  *     | 1      | i32  | node id of the peer; 0 at the origin |
  *
- * Rules: S4, S6.
+ * Rules: S6.
  */
 export class InfoTable {
   /** One more than the last row that was set. A table that is filled by `push` is emptied by setting this to 0. */

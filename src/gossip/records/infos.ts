@@ -38,7 +38,7 @@ const referencesAt = 11;
  *
  * Key and value are in a side table. An info that has come further than its id can count gets a new fact.
  *
- * Rules: S2, S4, S5, A.4.
+ * Rules: S2, S5, A.4.
  */
 export class Infos {
   readonly #facts: Arena<FactId>;

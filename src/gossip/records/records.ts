@@ -9,7 +9,7 @@ import { StampMaps } from "./stamp-maps.ts";
 /**
  * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer, and hold each fact once.
  *
- * Rules: S4, S6, S8, A.1 (where their data are kept).
+ * Rules: A.1 (how its data are kept in memory).
  */
 export class Records {
   readonly infos: Infos;
