@@ -38,6 +38,7 @@ export interface ClientStream {
 
 export interface ClientStreamHandler {
   opened(): void;
+  /** The message need not stay valid after this returns. */
   received(message: Response): void;
   closed(reason: string | null): void;
 }
@@ -49,6 +50,7 @@ export interface ServerStream {
 }
 
 export interface ServerStreamHandler {
+  /** As `ClientStreamHandler.received`. */
   received(message: Request): void;
   closed(reason: string | null): void;
 }

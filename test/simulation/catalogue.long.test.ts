@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { Gossip } from "../../src/gossip/gossip.ts";
 import { Info } from "../../src/gossip/info.ts";
-import type { Request } from "../../src/gossip/messages.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
+import type { MessageId } from "../../src/gossip/records/message-records.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { info, madeAt } from "../gossip/support.ts";
 import { Recorder, second } from "./support.ts";
@@ -243,13 +243,14 @@ class CycleWorld {
     const accept = gossip.accept.bind(gossip);
     gossip.accept = (stream) => {
       const handler = accept(stream);
-      const waiting: Request[] = [];
+      const waiting: MessageId[] = [];
       let isReady = true;
       const take = () => {
         const request = isReady ? waiting.shift() : undefined;
         if (request === undefined) return;
         isReady = false;
-        handler.received(request);
+        handler.received(this.#world.records.view(request, null));
+        this.#world.records.messages.release(request);
       };
       this.#receivers.push(() => {
         isReady = true;
@@ -257,7 +258,7 @@ class CycleWorld {
       });
       return {
         received: (request) => {
-          waiting.push(request);
+          waiting.push(this.#world.records.keep(request));
           take();
         },
         closed: (reason) => handler.closed(reason),
