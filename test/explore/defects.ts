@@ -27,7 +27,7 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
     "this.highWater.ratchet(",
     "if (info.peerId !== 0) this.highWater.ratchet(",
   ],
-  ["infostore", "infos never expire", "this.#expiry.watch(key.index, infos.ttlStampOf(id));", ""],
+  ["infostore", "infos never expire", "if (index < 0) return;", "return;"],
   [
     "infostore",
     "renewed infos are not sent on",
