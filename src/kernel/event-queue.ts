@@ -4,10 +4,10 @@ import type { Time } from "./time.ts";
 
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
 //
-// 1. Later events are unsorted in the slots of a wheel with five levels. All slots of a level together span one slot of the level above, the one that was
+// 1. Later events are unsorted in the slots of a wheel with six levels. All slots of a level together span one slot of the level above, the one that was
 //    opened last. So a push takes a subtraction and a multiplication, however many events wait.
 // 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is spread over the slots of the level
-//    below; one with few is sorted. So an event moves once or twice, and five times at most. Distant events (two-hour expiries) are not touched until their
+//    below; one with few is sorted. So an event moves once or twice, and six times at most. Distant events (two-hour expiries) are not touched until their
 //    time is near, and no slot width has to be estimated from the past.
 // 3. An event that is due before the end of the opened slot is inserted among the sorted ones; when these become too many, the slot is spread after all.
 // 4. Ties are broken by the order of pushing, which is not stored: slots, spreading and sorting preserve it.
@@ -22,18 +22,18 @@ export abstract class Event {
   abstract fire(): void;
 }
 
-const levels = 5;
+const levels = 6;
 /**
- * 1 ns, 1 µs, 1 ms, 9 s, 2.4 h: powers of two, so that products with their inverses are exact. The last level reaches to 2^53, as times do. The slots of 1 ms
- * cover the timers of a protocol, and in most simulations one holds few enough events to be sorted at once.
+ * 1 ns, 0.5 µs, 16 µs, 1 ms, 9 s, 2.4 h: powers of two, so that products with their inverses are exact. The last level reaches to 2^53, as times do. The slots of 1 ms
+ * cover the timers of a protocol. Opening a slot costs as much as sorting several events, so those below are only as narrow as a busy cluster needs.
  */
-const widths = Float64Array.of(1, 1024, 1024 * 1024, 8192 * 1024 * 1024, 1024 * 8192 * 1024 * 1024);
+const widths = Float64Array.of(1, 512, 16 * 1024, 1024 * 1024, 8192 * 1024 * 1024, 1024 * 8192 * 1024 * 1024);
 const inverseWidths = widths.map((width) => 1 / width);
-/** The slots of all levels are numbered through: 1024 of each, but 8192 of 1 ms. */
-const firstSlots = Int32Array.of(0, 1024, 2048, 10_240, 11_264);
-const slots = 12_288;
+/** The slots of all levels are numbered through: 1024 for each, of which the lowest three use only some, but 8192 of 1 ms. */
+const firstSlots = Int32Array.of(0, 1024, 2048, 3072, 11_264, 12_288);
+const slots = 13_312;
 /** The level of each 1024 slots. */
-const levelsOfSlots = Int32Array.of(0, 1, 2, 2, 2, 2, 2, 2, 2, 2, 3, 4);
+const levelsOfSlots = Int32Array.of(0, 1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5);
 /** Events in a block. */
 const blockBits = 4;
 const blockSize = 1 << blockBits;

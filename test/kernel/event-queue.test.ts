@@ -3,7 +3,7 @@ import { Event, EventQueue } from "../../src/kernel/event-queue.ts";
 import fc, { cases } from "../property.ts";
 
 /** Of the slots of each level. */
-const widths = [1, 1024, 1024 ** 2, 8 * 1024 ** 3, 8 * 1024 ** 4];
+const widths = [1, 512, 16 * 1024, 1024 ** 2, 8 * 1024 ** 3, 8 * 1024 ** 4];
 
 class Nothing extends Event {
   override fire(): void {}
@@ -82,7 +82,7 @@ const push = fc.oneof(delay, soon).map(
 /** At the next border of a slot of that level, a nanosecond before it or after. */
 const pushAtBorder = fc
   .record({
-    level: fc.integer({ min: 1, max: 4 }),
+    level: fc.integer({ min: 1, max: 5 }),
     slots: fc.integer({ min: 1, max: 2 }),
     off: fc.constantFrom(-1, 0, 1),
   })
