@@ -56,6 +56,10 @@ describe("the diameter of the overlay", () => {
     );
   });
 
+  it("is exact when every node needs a search, and these take several rounds", () => {
+    expect(diameterOf(101, [...line(101), [101, 1]])).toBe(50);
+  });
+
   it("is found from the ends of a graph that is too large to search from every node", () => {
     const nodes = exactUpTo + 1;
     // From the middle, where the search begins, it is half as far to either end.
