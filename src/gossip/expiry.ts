@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { InfoTable } from "./records/info-table.ts";
 import { type Infos, noInfo } from "./records/infos.ts";
-import { later, type Stamp, unset } from "./stamp.ts";
+import { later, never, type Stamp, unset } from "./stamp.ts";
 
 /** How far ahead, in nanoseconds, it looks. */
 const foresight = 1_000_000_000;
@@ -10,7 +10,7 @@ const foresight = 1_000_000_000;
  * The expiry times of a store's infos. Finds expired ones without a scan of all keys at each visit.
  *
  * Nearly every info is renewed long before it expires. So only those that expire within the next second
- * are in a binary heap; when that second is over, the heap is refilled by one pass over the store. Heap entries of infos that were renewed or
+ * are in a binary heap; when one of the others may have expired, the heap is refilled by one pass over the store. Heap entries of infos that were renewed or
  * removed in the meantime are recognized by their outdated expiry time, and skipped.
  *
  * Rules: S2, S11.
@@ -20,6 +20,8 @@ export class ExpiryQueue {
   readonly #held: InfoTable;
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
+  /** None of the others expires earlier. */
+  #refillAt: Stamp = unset;
   /** Until then nothing expires, and the heap needs no refill. */
   #quietUntil: Stamp = unset;
   readonly #heapEnds: Stamp[] = [];
@@ -34,32 +36,33 @@ export class ExpiryQueue {
   /** The key with this index has got an info that ends at `end`. */
   watch(index: number, end: Stamp): void {
     if (end < this.#horizon) this.#push(end, index);
+    else if (end < this.#refillAt) this.#refillAt = end;
     if (end < this.#quietUntil) this.#quietUntil = end;
   }
 
-  /** The index of a key whose info has ended by `now`, which the caller has to drop; -1 when there is none. `now` does not go back. */
+  /** The index of a key whose info has ended by `now`, which the caller has to drop, and may get again until then; -1 when there is none. `now` does not go back. */
   popEnded(now: Stamp): number {
     return now < this.#quietUntil ? -1 : this.#popHeap(now);
   }
 
   #popHeap(now: Stamp): number {
-    if (now >= this.#horizon) this.#lookAhead(now);
+    if (now >= this.#refillAt) this.#lookAhead(now);
     while (this.#heapEnds.length > 0 && this.#heapEnds[0]! <= now) {
       const index = this.#heapIndices[0]!;
       this.#removeTop();
       if (this.#held.infoAt(index) !== noInfo && this.#endOf(index) <= now) return index;
     }
-    this.#quietUntil = this.#heapEnds[0] ?? this.#horizon;
+    this.#quietUntil = this.#heapEnds[0] ?? this.#refillAt;
     return -1;
   }
 
   #lookAhead(now: Stamp): void {
     this.#horizon = later(now, foresight);
+    this.#refillAt = never;
     this.#heapEnds.length = 0;
     this.#heapIndices.length = 0;
     for (let index = 0; index < this.#held.length; index++) {
-      if (this.#held.infoAt(index) !== noInfo && this.#endOf(index) < this.#horizon)
-        this.#push(this.#endOf(index), index);
+      if (this.#held.infoAt(index) !== noInfo) this.watch(index, this.#endOf(index));
     }
   }
 

@@ -9,7 +9,7 @@ import { ExpiryQueue } from "./expiry.ts";
 import { HighWater } from "./high-water.ts";
 import { type Dialect, Info, InfoRecord, ttlStampOf } from "./info.ts";
 import type { KeyPattern } from "./key-matcher.ts";
-import { type Key, keyAt, knownKey, sortKeys } from "./keys.ts";
+import { compareKeys, type Key, keyAt, knownKey, sortKeys } from "./keys.ts";
 import { ChangeLog } from "./log.ts";
 import { makeResponse } from "./messages.ts";
 import { NodeDistances } from "./node-distances.ts";
@@ -407,7 +407,10 @@ export class InfoStore {
   #dropEnded(now: Stamp): void {
     let index = this.#expiry.popEnded(now);
     if (index < 0) return;
-    for (; index >= 0; index = this.#expiry.popEnded(now)) this.#drop(index);
+    const ended = new Set<number>();
+    for (; index >= 0; index = this.#expiry.popEnded(now)) ended.add(index);
+    // The order of drops decides later draws (S9), so it must not depend on the indices of keys or on the state of the heap.
+    for (const key of [...ended].sort(compareKeys)) this.#drop(key);
     this.#forgetDropped();
   }
 

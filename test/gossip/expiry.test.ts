@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ExpiryQueue } from "../../src/gossip/expiry.ts";
 import { type Key, keyOf } from "../../src/gossip/keys.ts";
 import { InfoTable } from "../../src/gossip/records/info-table.ts";
@@ -78,4 +78,16 @@ test("S11: finds each of many keys at its own time, in whatever order they came"
     return many.findIndex(({ index }) => index === ended);
   });
   expect(found.map((place) => (7 * (place + 1)) % 41)).toEqual(many.map((_, time) => time + 1));
+});
+
+test("S11: does not scan the store again until an info may have expired", () => {
+  const queue = queueWithStore();
+  const [first] = keys as [Key];
+  queue.watch(first, 60e9);
+  queue.popEnded(0);
+  const reads = vi.spyOn(InfoTable.prototype, "infoAt");
+  onTestFinished(() => reads.mockRestore());
+  for (let second = 1; second < 60; second++) queue.popEnded(second * 1e9);
+  expect(reads).not.toHaveBeenCalled();
+  expect(queue.popEnded(60e9)).toBe(first.index);
 });
