@@ -29,6 +29,16 @@ export function stampOf(nanosecondsSince1970: bigint): Stamp {
   return nanosecondsSince1970 >= int64Max ? never : inOneForm(nanosecondsSince1970 - epoch);
 }
 
+/** The same from the signed upper and the unsigned lower half of the int64, and without a bigint where the stamp is a number. */
+export function stampOfHalves(high: number, low: number): Stamp {
+  const stamp = (high - epochHigh) * two32 + (low - epochLow);
+  return Number.isSafeInteger(stamp) ? stamp : stampOf((BigInt(high) << 32n) + BigInt(low));
+}
+
+const two32 = 0x1_0000_0000;
+const epochHigh = Number(epoch >> 32n);
+const epochLow = Number(epoch % BigInt(two32));
+
 /** Encodes a stamp as int64. */
 export function nanosecondsSince1970(stamp: Stamp): bigint {
   return stamp === never ? int64Max : epoch + BigInt(stamp);

@@ -11,8 +11,8 @@ import {
   type Response,
   type ResponseKind,
 } from "./messages.ts";
-import { decodeMessage, fromInt64, type Int64, WireError } from "./proto.ts";
-import { type Stamp, stampLength, stampOf, unset } from "./stamp.ts";
+import { decodeMessage, type Int64, WireError } from "./proto.ts";
+import { type Stamp, stampLength, stampOfHalves, unset } from "./stamp.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
 /**
@@ -195,8 +195,10 @@ function writeAddress(writer: FieldWriter, field: number, address: string): void
 }
 
 function readStamps(map: Record<string, Int64>): Stamps {
-  const entries = Object.entries(map).map(([nodeId, stamp]) => [Number(nodeId), stampFrom(stamp)] as const);
-  return new StampList(entries.sort((a, b) => a[0] - b[0]));
+  const nodeIds = Object.keys(map).map(Number);
+  // An object lists all keys in ascending order but the negative ones, which come last.
+  if ((nodeIds.at(-1) ?? 0) < 0) nodeIds.sort((a, b) => a - b);
+  return new StampList(nodeIds.map((nodeId) => [nodeId, stampFrom(map[nodeId])]));
 }
 
 /** Null for a message that omits it (option `identity`). */
@@ -212,5 +214,5 @@ function readIdentity({ addr, cluster_id }: RawRequest): Identity | null {
 
 /** A missing field counts as 0. */
 function stampFrom(value: Int64 | undefined): Stamp {
-  return value === undefined ? unset : stampOf(fromInt64(value));
+  return value === undefined ? unset : stampOfHalves(value.high, value.low >>> 0);
 }

@@ -10,6 +10,7 @@ import {
   stampEntryLength,
   stampLength,
   stampOf,
+  stampOfHalves,
   unset,
 } from "../../src/gossip/stamp.ts";
 import fc, { cases } from "../property.ts";
@@ -22,6 +23,19 @@ describe("a stamp", () => {
     fc.assert(
       fc.property(arbitraryInt64, (value) => {
         expect(nanosecondsSince1970(stampOf(value))).toBe(value);
+      }),
+      { numRuns: cases(2000) },
+    );
+  });
+
+  test("is the same when it is made from two halves", () => {
+    const nearLimit = fc
+      .tuple(fc.constantFrom(-1n, 1n), fc.bigInt(-3n, 3n))
+      .map(([sign, off]) => epoch + sign * 2n ** 53n + off);
+    fc.assert(
+      fc.property(fc.oneof(arbitraryInt64, nearLimit), (value) => {
+        const { high, low } = toInt64(value);
+        expect(stampOfHalves(high, low >>> 0)).toBe(stampOf(value));
       }),
       { numRuns: cases(2000) },
     );
