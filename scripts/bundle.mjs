@@ -17,6 +17,8 @@ const stages = {
   simulation: ["runner/simulate-job"],
   library: ["index"],
 };
+/** Small modules of the simulation that reports need, too. In its file, they would make the main thread load all of it. */
+const shared = /[\\/](?:columns\.ts|digest-trail\.ts|crc32\.js)$/;
 /** The modules of each stage. */
 let modulesOf;
 
@@ -51,6 +53,7 @@ writeFileSync(`${folder}/LICENSES.txt`, licences(output.flatMap(({ moduleIds = [
  * 140 files.
  */
 function chunkOf(id, context) {
+  if (shared.test(id)) return "shared";
   modulesOf ??= Object.entries(stages).map(([name, files]) => {
     const ids = new Set(files.map((file) => join(root, "src", `${file}.ts`)));
     for (const one of ids) for (const imported of context.getModuleInfo(one)?.importedIds ?? []) ids.add(imported);

@@ -1,6 +1,6 @@
 import { UserError } from "../files/user-error.ts";
 import type { CheckRequest } from "../runner/check/check-scenarios.ts";
-import { parseReporters } from "../runner/check/reporters.ts";
+import { parseReporters } from "../runner/check/reporter-choice.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { packageFolder } from "../files/package-folder.ts";
-import { checkReportFile, writeReportFile } from "../files/report-file.ts";
 import { UserError } from "../files/user-error.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import { shellCommand } from "../runner/shell-command.ts";
@@ -35,6 +34,7 @@ export const init: Command = {
       throw new UserError(`init: no template is called ${JSON.stringify(template)}${suggestion(template, known)}`);
     }
     return async (io) => {
+      const { checkReportFile, writeReportFile } = await import("../files/report-file.ts");
       const path = resolve(io.cwd, file);
       if (!force && existsSync(path)) throw new UserError(`${file} exists already; --force overwrites it`);
       checkReportFile(path, file);

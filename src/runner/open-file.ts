@@ -1,8 +1,8 @@
-import { spawn } from "node:child_process";
 import type { Io } from "./io.ts";
 
 /** Shows a file in the user's browser: $BROWSER, or what the system opens such files with. Does not wait for it. */
-export function openFile(path: string, { env, err }: Pick<Io, "env" | "err">): Promise<void> {
+export async function openFile(path: string, { env, err }: Pick<Io, "env" | "err">): Promise<void> {
+  const { spawn } = await import("node:child_process");
   const [command, ...options] = opener(env.BROWSER);
   return new Promise((resolve) => {
     const opened = spawn(command, [...options, path], { detached: true, stdio: "ignore" });

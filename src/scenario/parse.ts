@@ -12,6 +12,9 @@ import type { Sweep } from "./sweep/sweep.ts";
 import { misplacedLevels } from "./sweep/varied-field.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
 
+/** Most commands check one scenario, which takes less time than compiling the schema. */
+const uncompiled = { jitless: true };
+
 /**
  * Scenario text in, complete scenario out. Pure: files are read through `source.read` alone. Throws `ScenarioError`, which has a line
  * with the place of each mistake, and nothing else.
@@ -42,7 +45,7 @@ export function completeStudy(
 }
 
 function checkFields(tree: WrittenMapping, read: (path: string) => string): Declared {
-  const result = scenarioSchema.safeParse(plainValue(tree));
+  const result = scenarioSchema.safeParse(plainValue(tree), uncompiled);
   if (result.success) return result.data;
   const problems = new Problems(tree);
   const { issues } = result.error;
@@ -81,7 +84,7 @@ function checkReferences(
   { unknown, wrong }: { readonly unknown: readonly PropertyKey[][]; readonly wrong: readonly PropertyKey[][] },
 ): void {
   const faulty = [...unknown, ...wrong];
-  const declared = scenarioSchema.safeParse(withoutMistakes(plainValue(tree), faulty));
+  const declared = scenarioSchema.safeParse(withoutMistakes(plainValue(tree), faulty), uncompiled);
   if (!declared.success) return;
   try {
     resolve(declared.data, tree, read, { hasKnownSites: !faulty.some(isOfSites) });

@@ -19,7 +19,8 @@ import { locateDivergence } from "../locate-divergence.ts";
 import { runBatch } from "../run-batch.ts";
 import { shellCommand } from "../shell-command.ts";
 import type { Simulator } from "../simulator.ts";
-import { type Reporter, Reporters } from "./reporters.ts";
+import type { Reporter } from "./reporter-choice.ts";
+import { Reporters } from "./reporters.ts";
 
 /** The options of `check`. */
 export interface CheckRequest {
