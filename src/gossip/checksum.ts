@@ -37,6 +37,11 @@ export function valueData(rawBytes: Uint8Array): Uint8Array {
   return rawBytes.subarray(headerSize);
 }
 
+/** Whether there is data behind the header. */
+export function hasData(rawBytes: Uint8Array): boolean {
+  return rawBytes.length > headerSize;
+}
+
 const checksumSize = 4;
 const headerSize = 5;
 /** Tag for plain bytes, which all gossiped values have. */
@@ -50,9 +55,11 @@ function computeChecksum(key: string, rawBytes: Uint8Array): number {
 }
 
 function readChecksum(rawBytes: Uint8Array): number {
-  return new DataView(rawBytes.buffer, rawBytes.byteOffset).getUint32(0);
+  let checksum = 0;
+  for (let at = 0; at < checksumSize; at++) checksum = 256 * checksum + (rawBytes[at] ?? 0);
+  return checksum;
 }
 
 function writeChecksum(rawBytes: Uint8Array, checksum: number): void {
-  new DataView(rawBytes.buffer, rawBytes.byteOffset).setUint32(0, checksum);
+  for (let at = 0; at < checksumSize; at++) rawBytes[at] = checksum >>> (24 - 8 * at);
 }

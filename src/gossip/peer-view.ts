@@ -129,10 +129,8 @@ export class PeerViews implements MessageSender {
     let length = 0;
     for (let row = 0; row < delta.length; row++) {
       const info = delta.infoAt(row);
-      const peerId = delta.peerAt(row);
       infos.retain(info);
-      messages.setInfo(message, row, info, peerId);
-      length += infos.entryLengthOf(info, peerId);
+      length += messages.setInfo(message, row, info, delta.peerAt(row));
     }
     return length;
   }

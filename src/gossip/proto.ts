@@ -17,7 +17,12 @@ import { descriptor } from "./proto.generated.ts";
 export function lookupMessage(name: MessageName): protobuf.Type {
   // Reflecting takes longer than everything else in this layer, and not every run encodes a message.
   root ??= protobuf.Root.fromJSON(descriptor);
-  return root.lookupType(name);
+  let type = types.get(name);
+  if (type === undefined) {
+    type = root.lookupType(name);
+    types.set(name, type);
+  }
+  return type;
 }
 
 /**
@@ -87,3 +92,4 @@ export function fromInt64(value: Int64): bigint {
 }
 
 let root: protobuf.Root | undefined;
+const types = new Map<MessageName, protobuf.Type>();

@@ -30,6 +30,8 @@ export class Server implements Sleeper {
   /** The admitted nodes: so few that an index would be slower. */
   #connected: readonly ConnectedNode[] = [];
   #streams: readonly IncomingStream[] = [];
+  /** False while all senders are awake, as they mostly are in a busy node. */
+  mayHaveSleeper = false;
 
   constructor(node: NodeView) {
     this.node = node;
@@ -44,6 +46,8 @@ export class Server implements Sleeper {
 
   /** An info entered the store: wakes every sender (the "ready" broadcast of K6). */
   wake(): void {
+    if (!this.mayHaveSleeper) return;
+    this.mayHaveSleeper = false;
     for (const stream of this.#streams) stream.wakeSender();
   }
 
@@ -160,6 +164,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
     }
     this.#address = identity?.address ?? "";
     this.#server.node.views.learn(this.#view, request);
+    this.#server.mayHaveSleeper = true;
     this.#sender.claim();
     this.#receiver.claim();
     this.#server.node.environment.race(this.#sender, this.#receiver);
@@ -181,6 +186,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
 
   /** V3. */
   #sendDelta(): void {
+    this.#server.mayHaveSleeper = true;
     const delta = this.#server.node.views.nextDelta(this.#view);
     const isFirst = !this.#sentFirst;
     this.#sentFirst = true;

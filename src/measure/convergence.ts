@@ -25,7 +25,7 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
     series.push({ time, share: membership.share });
     if (series.length > maxPoints) series = series.filter((_, index) => index % 2 === 0);
   };
-  membership.onChange = (time) => {
+  membership.onChange((time) => {
     const { isComplete } = membership;
     if (isComplete !== complete) {
       complete = isComplete;
@@ -39,9 +39,10 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
     } else if (Math.abs(membership.share - (series.at(-1)?.share ?? -1)) >= seriesStep) {
       record(time);
     }
-  };
+  });
 
   return {
+    membership,
     nodeUp: (time, node) => membership.nodeUp(time, node),
     startsOver: (time) => membership.startsOver(time),
     nodeDown: (time, node) => membership.nodeDown(time, node),

@@ -74,10 +74,6 @@ export class Hash {
   // As signed words: so they stay whole numbers to the engine.
   #a = startA;
   #b = startB;
-  /** The last time and its two words: mostly the next one is the same. */
-  #time: Time = 0;
-  #timeLow = 0;
-  #timeHigh = 0;
 
   #events = 0;
   /** How many events the next mark stands for, and the marks so far. */
@@ -86,24 +82,16 @@ export class Hash {
 
   /** Begins an event. */
   add(kind: number, time: Time, node: number): void {
-    if (this.#events === this.#next) {
-      this.#marks += this.#mark();
-      this.#next = nextMark(this.#next);
-    }
-    this.#events++;
-    if (time !== this.#time) {
-      this.#time = time;
-      this.#timeLow = time | 0;
-      this.#timeHigh = high(time);
-    }
+    if (this.#events++ === this.#next) this.#addMark();
     this.#word(kind * 0x1000000 + node);
-    this.#word(this.#timeLow);
-    this.#word(this.#timeHigh);
+    this.number(time);
   }
 
   number(value: number): void {
-    this.#word(value | 0);
-    this.#word(high(value));
+    const low = value | 0;
+    const high = Math.floor(value * perWord) | 0;
+    this.#a = mixA(mixA(this.#a, low), high);
+    this.#b = mixB(mixB(this.#b, low), high);
   }
 
   text(text: string): void {
@@ -147,6 +135,11 @@ export class Hash {
     return { events: this.#events, marks: this.#events === 0 ? "" : this.#marks + this.#mark() };
   }
 
+  #addMark(): void {
+    this.#marks += this.#mark();
+    this.#next = nextMark(this.#next);
+  }
+
   /** Eighteen bits of the digest, six a character. */
   #mark(): string {
     return [0, 6, 12].map((shift) => markDigits[(this.#a >>> shift) & 63]).join("");
@@ -161,11 +154,19 @@ export class Hash {
   }
 
   #word(word: number): void {
-    const a = Math.imul(this.#a ^ word, 0x01000193);
-    this.#a = a ^ (a >>> 15);
-    const b = Math.imul(this.#b ^ word, 0x85ebca6b);
-    this.#b = b ^ (b >>> 13);
+    this.#a = mixA(this.#a, word);
+    this.#b = mixB(this.#b, word);
   }
+}
+
+function mixA(lane: number, word: number): number {
+  const product = Math.imul(lane ^ word, 0x01000193);
+  return product ^ (product >>> 15);
+}
+
+function mixB(lane: number, word: number): number {
+  const product = Math.imul(lane ^ word, 0x85ebca6b);
+  return product ^ (product >>> 13);
 }
 
 const startA = 0x811c9dc5 | 0;
@@ -173,9 +174,5 @@ const startB = 0x9e3779b9 | 0;
 
 const markDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/** The upper word of a number. A multiplication by a power of two is exact, as the division is, and much faster. */
-function high(value: number): number {
-  return Math.floor(value * perWord) | 0;
-}
-
+/** A multiplication by a power of two is exact, as the division is, and much faster. */
 const perWord = 1 / 4294967296;

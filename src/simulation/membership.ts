@@ -1,8 +1,7 @@
-import { valueData } from "../gossip/checksum.ts";
+import { hasData } from "../gossip/checksum.ts";
 import type { Info } from "../gossip/info.ts";
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
-import type { Probe } from "./trace.ts";
 
 /**
  * Tracks which nodes know each other: the (holder, subject) pairs of live nodes in which the holder has the subject's unexpired `node:` info,
@@ -10,9 +9,8 @@ import type { Probe } from "./trace.ts";
  *
  * Nodes that have not had their start yet count as missing. After that a node that is down counts no more, whether it was ever up or not.
  */
-export class Membership implements Probe {
-  /** Called after each change. */
-  onChange: ((time: Time) => void) | null = null;
+export class Membership {
+  readonly #listeners: ((time: Time) => void)[] = [];
   readonly #nodeCount: number;
   readonly #live = new Set<number>();
   /** Nodes that have been up, until all have had their start. */
@@ -25,6 +23,11 @@ export class Membership implements Probe {
 
   constructor(nodeCount: number) {
     this.#nodeCount = nodeCount;
+  }
+
+  /** Calls back after each change. */
+  onChange(listener: (time: Time) => void): void {
+    this.#listeners.push(listener);
   }
 
   /** Pairs of live nodes in which the holder knows the subject. */
@@ -136,13 +139,13 @@ export class Membership implements Probe {
   }
 
   #changed(time: Time): void {
-    this.onChange?.(time);
+    for (const listener of this.#listeners) listener(time);
   }
 }
 
 /** D1: an empty value says that the node is no longer a member. */
 function isTombstone({ value }: Info): boolean {
-  return valueData(value.bytes).length === 0;
+  return !hasData(value.bytes);
 }
 
 /**

@@ -46,10 +46,10 @@ export interface BegunRun {
 /** Prepares a run. `outside` replaces what a simulation does itself. */
 export function begin(scenario: Scenario, options: RunOptions, outside: Outside | null = null): BegunRun {
   const { seed, probes, wire = "counted", onProgress } = options;
-  const membership = new Membership(scenario.cluster.nodes.length);
-  // Tracked only where the run itself needs it: measuring brings its own.
-  const isTracked = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
-  const trace = fanOut(isTracked ? [...probes, membership] : probes);
+  const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
+  const membership = tracked ?? new Membership(scenario.cluster.nodes.length);
+  const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
+  const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);
   const world = new World(scenario, { seed, trace, encodes: wire === "encoded", outside });
   const { scheduler, network } = world;
 
@@ -104,7 +104,7 @@ function stopCondition(
     else scheduler.scheduleAt(end, check);
   };
   faults.onOver = check;
-  membership.onChange = (time) => {
+  membership.onChange((time) => {
     const { isComplete } = membership;
     if (isComplete && completeSince === null) {
       completeSince = time;
@@ -112,7 +112,7 @@ function stopCondition(
     } else if (!isComplete) {
       completeSince = null;
     }
-  };
+  });
   return () => isOver;
 }
 

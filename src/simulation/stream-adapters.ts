@@ -44,17 +44,13 @@ class MessageJob extends MessagePacket implements Job {
   record: MessageId = noMessage;
   /** The number of infos in the message, kept here to save a cache miss on arrival. */
   infos = 0;
+  cost: Duration = 0;
   /** At whose end it is; on its way, that of the sender. Null while it is free, so that using it then throws. */
   #adapter: StreamAdapter | null = null;
   #host: StreamHost | null = null;
 
   get host(): StreamHost {
     return notNull(this.#host);
-  }
-
-  get cost(): Duration {
-    const { message, info } = this.host.processing;
-    return message + info * this.infos;
   }
 
   /** The reader of its end, or the writer. */
@@ -66,6 +62,8 @@ class MessageJob extends MessagePacket implements Job {
   moveTo(adapter: StreamAdapter): void {
     this.#adapter = adapter;
     this.#host = adapter.host;
+    const { message, info } = adapter.host.processing;
+    this.cost = message + info * this.infos;
   }
 
   run(): void {

@@ -6,6 +6,7 @@ import type { Stamp } from "../gossip/stamp.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { MessageParts, PacketContent, PacketLink, TransportComponent, Waypoint } from "../network/observer.ts";
 import type { FaultEffect } from "./faults/fault-effect.ts";
+import type { Membership } from "./membership.ts";
 import type { ProcessorLoad } from "./processor.ts";
 
 /**
@@ -18,6 +19,8 @@ export interface Probe {
    * the records; otherwise each message is copied to an object, which is the same on its whole way.
    */
   readonly borrowsMessages?: true;
+  /** Set by a probe that keeps this up to date. The run then does not track membership a second time. */
+  readonly membership?: Membership;
   /** A node has started, with empty memory; `load` is that of the processor it runs on. */
   nodeUp?(time: Time, node: number, state: TracedNode, load: ProcessorLoad): void;
   nodeDown?(time: Time, node: number): void;
@@ -105,7 +108,7 @@ type Wanting<K extends keyof Probe> = readonly (Probe & Required<Pick<Probe, K>>
  * One probe that stands for all. V8 inlines a call only where it always meets the same function. So there is a method for each event, and those that run for each
  * message have a call of their own for each probe of an ordinary run, which takes 5 % off a small cluster.
  */
-export class Trace implements Required<Omit<Probe, "borrowsMessages">> {
+export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membership">> {
   /** Whether anybody needs messages as objects. */
   readonly keepsMessages: boolean;
   /** Whether anybody wants `messageReached`. */

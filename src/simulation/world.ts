@@ -274,8 +274,7 @@ export class World implements Publishers, MachineOwner {
       return;
     }
     const { ids } = this.#scenario.cluster.start;
-    const wait =
-      typeof ids === "number" ? ids : network.latency(here, there, null) + network.latency(there, here, null);
+    const wait = typeof ids === "number" ? ids : network.latency(here, there) + network.latency(there, here);
     scheduler.schedule(wait, () =>
       host.perform(() => {
         machine.join();

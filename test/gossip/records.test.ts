@@ -128,7 +128,8 @@ describe("the view of a message", () => {
     const records = new Records({ isChecked: true });
     const first = records.view(records.keep(responseFrom(2)), null);
     records.view(records.keep(responseFrom(3)), null);
-    expect(() => first.nodeId).toThrow("after it was freed");
+    for (const part of ["nodeId", "length", "infoCount"] as const)
+      expect(() => first[part]).toThrow("after it was freed");
   });
 
   test("has the identity in a later Request only while it is sent", () => {

@@ -38,7 +38,7 @@ const kinds: readonly Kind[] = [
 const noAddresses: Addresses = { identity: null, alternate: null };
 
 /**
- * Messages from their sender to their receiver. One with an info and two changed stamps fits into a cache line:
+ * Messages from their sender to their receiver. One with an info and a changed stamp fits into a cache line:
  *
  *     | offset      | type       | meaning                                                     | unit  |
  *     | 0           | i32        | bits 0 to 2: kind; 3: has addresses; from 4 on: references  |       |
@@ -49,9 +49,8 @@ const noAddresses: Addresses = { identity: null, alternate: null };
  *     | 5           | u32        | that of the infos                                           | bytes |
  *     | 6           | i32        | that of all stamps                                          | bytes |
  *     | 7           | i32        | number of all stamps                                        |       |
- *     | 8           | n × 2 i32  | `InfoId`, and the peer from which the sender has it         |       |
- *     | 8 + 2n      | c × stamp  | the changed stamps                                          | ns    |
- *     | 8 + 2n + 2c | c × i32    | their node ids                                              |       |
+ *     | 8           | n × 3 i32  | `InfoId`; the peer from which the sender has it; its length | bytes |
+ *     | 8 + 3n      | c × 3 i32  | node id and changed stamp, in the order that aligns it      | ns    |
  *
  * The addresses in a first Request and in a forward are in a side table.
  *
@@ -75,7 +74,7 @@ export class MessageRecords {
   /** A new message. The caller has to set its infos, stamps and sizes, and to release it. */
   create(kind: Kind, nodeId: number, infoCount: number, changeCount: number): MessageId {
     const arena = this.#arena;
-    const message = arena.allocate(wordsOf(infoCount, changeCount));
+    const message = arena.allocate(rowAt(infoCount + changeCount));
     let code = 0;
     while (kinds[code] !== kind) code++;
     arena.setInt(message, stateAt, oneReference + code);
@@ -99,15 +98,19 @@ export class MessageRecords {
     return message;
   }
 
-  /** Takes over a reference to the info. */
-  setInfo(message: MessageId, place: number, info: InfoId, peerId: number): void {
-    this.#arena.setInt(message, headWords + 2 * place, info);
-    this.#arena.setInt(message, headWords + 2 * place + 1, peerId);
+  /** Takes over a reference to the info. Returns the encoded length of its entry. */
+  setInfo(message: MessageId, place: number, info: InfoId, peerId: number): number {
+    const length = this.#infos.entryLengthOf(info, peerId);
+    this.#arena.setInt(message, rowAt(place), info);
+    this.#arena.setInt(message, rowAt(place) + 1, peerId);
+    this.#arena.setInt(message, rowAt(place) + 2, length);
+    return length;
   }
 
   setChange(message: MessageId, place: number, nodeId: number, stamp: Stamp): void {
-    this.#arena.setStamp(message, this.#stampsAt(message) + 2 * place, stamp);
-    this.#arena.setInt(message, this.#nodeIdsAt(message) + place, nodeId);
+    const row = rowAt(this.infoCountOf(message) + place);
+    this.#arena.setStamp(message, stampIn(row), stamp);
+    this.#arena.setInt(message, nodeIdIn(row), nodeId);
   }
 
   setStampSizes(message: MessageId, count: number, length: number): void {
@@ -140,7 +143,7 @@ export class MessageRecords {
     const count = this.infoCountOf(message);
     for (let place = 0; place < count; place++) this.#infos.release(this.infoAt(message, place));
     if ((state & hasAddresses) !== 0) this.#addresses.delete(message);
-    this.#arena.free(message, wordsOf(count, this.changeCountOf(message)));
+    this.#arena.free(message, rowAt(count + this.changeCountOf(message)));
   }
 
   kindOf(message: MessageId): Kind {
@@ -180,33 +183,40 @@ export class MessageRecords {
   }
 
   infoAt(message: MessageId, place: number): InfoId {
-    return this.#arena.int(message, headWords + 2 * place) as InfoId;
+    return this.#arena.int(message, rowAt(place)) as InfoId;
   }
 
   peerAt(message: MessageId, place: number): number {
-    return this.#arena.int(message, headWords + 2 * place + 1);
+    return this.#arena.int(message, rowAt(place) + 1);
+  }
+
+  entryLengthAt(message: MessageId, place: number): number {
+    return this.#arena.int(message, rowAt(place) + 2) >>> 0;
   }
 
   changedStampAt(message: MessageId, place: number): Stamp {
-    return this.#arena.stamp(message, this.#stampsAt(message) + 2 * place);
+    return this.#arena.stamp(message, stampIn(rowAt(this.infoCountOf(message) + place)));
   }
 
   changedNodeAt(message: MessageId, place: number): number {
-    return this.#arena.int(message, this.#nodeIdsAt(message) + place);
-  }
-
-  #stampsAt(message: MessageId): number {
-    return headWords + 2 * this.infoCountOf(message);
-  }
-
-  #nodeIdsAt(message: MessageId): number {
-    return headWords + 2 * (this.infoCountOf(message) + this.changeCountOf(message));
+    return this.#arena.int(message, nodeIdIn(rowAt(this.infoCountOf(message) + place)));
   }
 }
 
 /** A frame of gRPC states its length in 32 bits. */
 const maxLength = 0xffff_ffff;
 
-function wordsOf(infoCount: number, changeCount: number): number {
-  return headWords + 2 * infoCount + 3 * changeCount;
+/** Where a record has this info or change, counted through both; after the last one it ends. */
+function rowAt(place: number): number {
+  return headWords + 3 * place;
+}
+
+// A stamp has to begin at an even word.
+
+function stampIn(row: number): number {
+  return row + (row & 1);
+}
+
+function nodeIdIn(row: number): number {
+  return row + 2 * (~row & 1);
 }

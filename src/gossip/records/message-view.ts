@@ -13,7 +13,7 @@ import {
 } from "../messages.ts";
 import type { Stamp } from "../stamp.ts";
 import type { Infos } from "./infos.ts";
-import { type MessageRecords, noMessage } from "./message-records.ts";
+import { type MessageId, type MessageRecords, noMessage } from "./message-records.ts";
 
 /** Has what a message repeats from the one before it, and what its record therefore omits. */
 export interface MessageSender {
@@ -28,7 +28,10 @@ export interface MessageSender {
  */
 export class MessageView implements GossipMessage {
   id = noMessage;
-  sender: MessageSender | null = null;
+  // Copied from the record, since each message is asked for them a dozen times.
+  length = 0;
+  infoCount = 0;
+  #sender: MessageSender | null = null;
   readonly messages: MessageRecords;
   readonly #infos: Infos;
   readonly #lengths = { infos: 0, stamps: 0, identity: 0, envelope: 0 };
@@ -38,20 +41,25 @@ export class MessageView implements GossipMessage {
     this.#infos = infos;
   }
 
+  show(message: MessageId, sender: MessageSender | null): void {
+    this.id = message;
+    this.length = this.messages.lengthOf(message);
+    this.infoCount = this.messages.infoCountOf(message);
+    this.#sender = sender;
+  }
+
+  /** From now on, reading any part of the message throws. */
+  revoke(): void {
+    this.id = noMessage;
+    Object.defineProperties(this, { length: revoked, infoCount: revoked });
+  }
+
   get kind(): RequestKind | ResponseKind {
     return this.messages.kindOf(this.id);
   }
 
   get nodeId(): number {
     return this.messages.nodeIdOf(this.id);
-  }
-
-  get length(): number {
-    return this.messages.lengthOf(this.id);
-  }
-
-  get infoCount(): number {
-    return this.messages.infoCountOf(this.id);
   }
 
   get stampCount(): number {
@@ -76,8 +84,7 @@ export class MessageView implements GossipMessage {
   }
 
   entryLengthAt(place: number): number {
-    const { messages, id } = this;
-    return this.#infos.entryLengthOf(messages.infoAt(id, place), messages.peerAt(id, place));
+    return this.messages.entryLengthAt(this.id, place);
   }
 
   get alternate(): Alternate | null {
@@ -107,7 +114,13 @@ export class MessageView implements GossipMessage {
   }
 
   #knownSender(): MessageSender {
-    if (this.sender === null) throw new Error("what a message repeats can be read only while it is sent");
-    return this.sender;
+    if (this.#sender === null) throw new Error("what a message repeats can be read only while it is sent");
+    return this.#sender;
   }
 }
+
+const revoked: PropertyDescriptor = {
+  get() {
+    throw new Error("a message is read after it was freed, or after another one was shown");
+  },
+};

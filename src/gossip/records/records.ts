@@ -2,7 +2,7 @@ import type { GossipMessage, Request, Response } from "../messages.ts";
 import { Arena } from "./arena.ts";
 import { CheckedArena } from "./checked-arena.ts";
 import { Infos } from "./infos.ts";
-import { type MessageId, MessageRecords, noMessage } from "./message-records.ts";
+import { type MessageId, MessageRecords } from "./message-records.ts";
 import { type MessageSender, MessageView } from "./message-view.ts";
 import { StampMaps } from "./stamp-maps.ts";
 
@@ -37,13 +37,11 @@ export class Records {
   view<Shown extends Request | Response>(message: MessageId, sender: MessageSender | null): Shown {
     if (this.#isChecked) {
       // Whoever has kept the last view gets an error, instead of another message.
-      this.#view.id = noMessage;
+      this.#view.revoke();
       this.#view = new MessageView(this.messages, this.infos);
     }
-    const view = this.#view;
-    view.id = message;
-    view.sender = sender;
-    return view as GossipMessage as Shown;
+    this.#view.show(message, sender);
+    return this.#view as GossipMessage as Shown;
   }
 
   /** The record that a message shows, or else a new one. The caller has to release it. */

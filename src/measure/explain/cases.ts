@@ -87,10 +87,10 @@ function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Pro
   const published = new WeakMap<InfoRecord, Time>();
   let latest: Case | null = null;
   let isComplete = false;
-  membership.onChange = (time) => {
+  membership.onChange((time) => {
     if (membership.isComplete && !isComplete && latest?.time === time) add(latest);
     isComplete = membership.isComplete;
-  };
+  });
   return {
     nodeUp: (time, node) => membership.nodeUp(time, node),
     startsOver: (time) => membership.startsOver(time),

@@ -48,7 +48,7 @@ export class Network implements Transport {
   readonly rules = new Rules();
   readonly messages = new MessageCount();
   readonly #random: Random;
-  readonly #topology: Topology;
+  readonly topology: Topology;
   readonly links: Links | null;
   readonly #up: number;
   readonly #down: number;
@@ -67,7 +67,7 @@ export class Network implements Transport {
     this.writeQuota = options.writeQuota;
     this.observer = options.observer;
     this.#random = options.random;
-    this.#topology = options.topology;
+    this.topology = options.topology;
     this.links = options.links ?? null;
     this.#up = options.up;
     this.#down = options.down;
@@ -92,19 +92,19 @@ export class Network implements Transport {
     for (const endpoint of this.#endpoints) endpoint.settle();
   }
 
+  /** Does a packet that leaves now get through? */
   passes(from: Endpoint, to: Endpoint): boolean {
     return this.rules.passes(from.id, to.id);
   }
 
-  latency(from: Endpoint, to: Endpoint, random: Random | null): Duration {
-    if (from === to) return this.#topology.loopback;
-    return random === null ? this.#mean(from.site, to.site) : this.#topology.draw(from.site, to.site, random);
+  latency(from: Endpoint, to: Endpoint): Duration {
+    return from === to ? this.topology.loopback : this.#mean(from.site, to.site);
   }
 
   #mean(from: number, to: number): Duration {
     const links = this.links;
     const mayDiffer = links !== null && (links.hasChangingLatencies || links.hasChangingRoutes);
-    return (mayDiffer ? links.latency(from, to) : null) ?? this.#topology.mean(from, to);
+    return (mayDiffer ? links.latency(from, to) : null) ?? this.topology.mean(from, to);
   }
 
   get routeChanges(): number {
@@ -121,7 +121,7 @@ export class Network implements Transport {
     if (from === to) return null;
     const rules = this.rules.changing(from.id, to.id);
     const links = this.links;
-    const { jitter } = this.#topology;
+    const { jitter } = this.topology;
     const wayNow = () => links?.way(from.site, to.site, jitter) ?? { hops: [], jitter };
     const way = wayNow();
     const loss = links?.loss(from.site, to.site) ?? 0;
@@ -141,7 +141,7 @@ export class Network implements Transport {
   }
 
   hasCongestionWindow(from: Endpoint, to: Endpoint): boolean {
-    return from !== to && this.latency(from, to, null) + this.latency(to, from, null) >= this.#congestionFrom;
+    return from !== to && this.latency(from, to) + this.latency(to, from) >= this.#congestionFrom;
   }
 
   stream(purpose: string, from: Endpoint, to: Endpoint): Random {
@@ -160,7 +160,7 @@ export class Network implements Transport {
   }
 
   jitterStream(from: Endpoint, to: Endpoint): Random | null {
-    const varies = this.#topology.jitter !== null || (this.links?.hasJitter ?? false);
+    const varies = this.topology.jitter !== null || (this.links?.hasJitter ?? false);
     return varies && from !== to ? this.stream("link", from, to) : null;
   }
 }

@@ -25,11 +25,6 @@ export class Topology {
     return present(this.#latency[from * this.siteCount + to]);
   }
 
-  /** One-way latency of one packet. */
-  draw(from: number, to: number, random: Random): Duration {
-    return this.vary(this.mean(from, to), random);
-  }
-
   /** Draws a latency with this mean. */
   vary(mean: Duration, random: Random): Duration {
     return this.jitter === null ? mean : Math.round(mean * this.jitter(random));

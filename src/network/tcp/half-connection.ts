@@ -7,7 +7,7 @@ import { Slabs } from "../../kernel/slabs.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Endpoint, HostedConnection, Socket } from "../fabric/endpoint.ts";
 import type { Path } from "../fabric/path.ts";
-import type { PacketContent, TransportComponent, Waypoint } from "../observer.ts";
+import type { NetworkObserver, PacketContent, TransportComponent, Waypoint } from "../observer.ts";
 import { Backlog, type BlockedLink } from "./backlog.ts";
 import { CongestionWindow, type WindowedLink } from "./congestion.ts";
 import { fullSegment } from "./overhead.ts";
@@ -62,10 +62,12 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   readonly #times = slabs.current;
   readonly #network: Transport;
   readonly #fromId: number;
+  readonly #toId: number;
+  readonly #onWaypoint: NetworkObserver["messageReached"];
   /** Do packets wait in the queue of the sender's host, and in that of the receiver's? */
   readonly #queuesUp: boolean;
   readonly #queuesDown: boolean;
-  /** Latency of every packet, unless it is drawn for each. */
+  /** The mean latency, where there is no path. */
   readonly #latency: Duration;
   readonly #random: Random | null;
   /** Null where there is nothing but a latency between the hosts, which then stays so. */
@@ -100,9 +102,11 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.#times[this.#at + lastPayloadAt] = Number.NEGATIVE_INFINITY;
     this.#network = network;
     this.#fromId = from.id;
+    this.#toId = to.id;
+    this.#onWaypoint = network.observer?.messageReached ?? null;
     this.#queuesUp = from !== to && !from.up.isUnlimited;
     this.#queuesDown = from !== to && !to.down.isUnlimited;
-    this.#latency = network.latency(from, to, null);
+    this.#latency = network.latency(from, to);
     this.#random = network.jitterStream(from, to);
     this.#path = network.path(from, to);
     this.#routeChanges = network.routeChanges;
@@ -135,7 +139,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   }
 
   passes(): boolean {
-    return this.#network.passes(this.from, this.to);
+    return this.#network.rules.passes(this.#fromId, this.#toId);
   }
 
   latency(): Duration {
@@ -202,12 +206,15 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
       if (departure > now && packet instanceof MessagePacket) packet.sender.departs(departure, packet.compressedBytes);
     }
     this.#reach("departed", packet, departure);
-    scheduler.post(this.#random === null ? departure + this.#latency : this.#drawArrival(departure), packet);
+    scheduler.post(
+      this.#random === null ? departure + this.#latency : this.#drawArrival(departure, this.#random),
+      packet,
+    );
   }
 
   /** A packet that is faster than the one before it waits for it, since TCP delivers in order. */
-  #drawArrival(departure: Time): Time {
-    const arrival = departure + this.#network.latency(this.from, this.to, this.#random);
+  #drawArrival(departure: Time, random: Random): Time {
+    const arrival = departure + this.#network.topology.vary(this.#latency, random);
     const inOrder = Math.max(this.#times[this.#at + lastArrivalAt]!, arrival);
     this.#times[this.#at + lastArrivalAt] = inOrder;
     return inOrder;
@@ -428,9 +435,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   // What others may watch
 
   #reach(waypoint: Waypoint, packet: Packet, time?: Time): void {
-    const { observer } = this.#network;
-    if (observer === null || observer.messageReached === null) return;
-    if (packet instanceof MessagePacket) observer.messageReached(time ?? this.now(), packet.message, waypoint);
+    if (this.#onWaypoint !== null && packet instanceof MessagePacket)
+      this.#onWaypoint(time ?? this.now(), packet.message, waypoint);
   }
 
   // Bytes and acknowledgements

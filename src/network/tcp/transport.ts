@@ -4,7 +4,9 @@ import type { Duration } from "../../kernel/time.ts";
 import type { Endpoint } from "../fabric/endpoint.ts";
 import type { MessageCount } from "../fabric/message-count.ts";
 import type { Path } from "../fabric/path.ts";
+import type { Topology } from "../fabric/topology.ts";
 import type { NetworkObserver } from "../observer.ts";
+import type { Rules } from "../rules/rules.ts";
 import type { Overhead } from "./overhead.ts";
 
 export interface TransportParts {
@@ -22,10 +24,10 @@ export interface Transport extends TransportParts {
   readonly scheduler: Scheduler;
   readonly observer: NetworkObserver | null;
   readonly messages: MessageCount;
-  /** Does a packet that leaves now get through? */
-  passes(from: Endpoint, to: Endpoint): boolean;
-  /** One-way latency: drawn from `random`, or the mean. */
-  latency(from: Endpoint, to: Endpoint, random: Random | null): Duration;
+  readonly rules: Pick<Rules, "passes">;
+  readonly topology: Pick<Topology, "vary">;
+  /** Mean one-way latency. */
+  latency(from: Endpoint, to: Endpoint): Duration;
   /** The path between two hosts; null if there is nothing but a latency. */
   path(from: Endpoint, to: Endpoint): Path | null;
   /** Counts how often paths have changed; a connection then asks for its path again. */
