@@ -2,7 +2,7 @@
 // Processor time and peak memory of one command line, with the program of another checkout (after `npm ci` there) and with this one.
 //
 // On a shared machine, two runs one after the other differ by a fifth. Here both run at the same time on one core, so that they meet the same disturbances: equal
-// programs then differ by about 1 %. They also share the caches, so only the ratio counts. This needs `taskset` (Linux); --in-turn runs them one after the other.
+// programs then differ by 1 to 3 %. They also share the caches, so only the ratio counts. This needs `taskset` (Linux); --in-turn runs them one after the other.
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
