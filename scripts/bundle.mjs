@@ -17,7 +17,7 @@ const stages = {
   simulation: ["runner/simulate-job"],
   library: ["index"],
 };
-/** Small modules of the simulation that reports need, too. In its file, they would make the main thread load all of it. */
+/** Small modules of the simulation that reports need, too. They get their own file, or the main thread would load the whole simulation for them. */
 const shared = /[\\/](?:columns\.ts|digest-trail\.ts|crc32\.js)$/;
 /** The modules of each stage. */
 let modulesOf;

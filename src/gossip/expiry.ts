@@ -40,7 +40,7 @@ export class ExpiryQueue {
     if (end < this.#quietUntil) this.#quietUntil = end;
   }
 
-  /** The index of a key whose info has ended by `now`, which the caller has to drop, and may get again until then; -1 when there is none. `now` does not go back. */
+  /** The index of a key whose info has ended by `now`, or -1. The same index may come again until the caller drops the info. `now` does not go back. */
   popEnded(now: Stamp): number {
     return now < this.#quietUntil ? -1 : this.#popHeap(now);
   }

@@ -29,7 +29,7 @@ const levels = 6;
  */
 const widths = Float64Array.of(1, 512, 16 * 1024, 1024 * 1024, 8192 * 1024 * 1024, 1024 * 8192 * 1024 * 1024);
 const inverseWidths = widths.map((width) => 1 / width);
-/** The slots of all levels are numbered through: 1024 for each, of which the lowest three use only some, but 8192 of 1 ms. */
+/** Slots are numbered across levels. The level of 1 ms has 8192 numbers and each other one 1024; the lowest three do not use all of theirs. */
 const firstSlots = Int32Array.of(0, 1024, 2048, 3072, 11_264, 12_288);
 const slots = 13_312;
 /** The level of each 1024 slots. */

@@ -50,7 +50,7 @@ const noAddresses: Addresses = { identity: null, alternate: null };
  *     | 6           | i32        | that of all stamps                                          | bytes |
  *     | 7           | i32        | number of all stamps                                        |       |
  *     | 8           | n × 3 i32  | `InfoId`; the peer from which the sender has it; its length | bytes |
- *     | 8 + 3n      | c × 3 i32  | node id and changed stamp, in the order that aligns it      | ns    |
+ *     | 8 + 3n      | c × 3 i32  | node id and changed stamp; the stamp is at the even offset  | ns    |
  *
  * The addresses in a first Request and in a forward are in a side table.
  *
@@ -206,7 +206,7 @@ export class MessageRecords {
 /** A frame of gRPC states its length in 32 bits. */
 const maxLength = 0xffff_ffff;
 
-/** Where a record has this info or change, counted through both; after the last one it ends. */
+/** The offset of a row. Infos come first, then changed stamps; the offset after the last row is the length of the record. */
 function rowAt(place: number): number {
   return headWords + 3 * place;
 }
