@@ -22,8 +22,8 @@
   to: 1 - deviation * normal(random)
   why: The normal distribution is symmetric.
 - file: src/kernel/event-queue.ts
-  line: this.#open(this.#level, this.#start, this.#start + widths[this.#level]!);
-  why: Where the events wait until they are sorted again decides how fast that is, not their order.
+  line: "if (this.#size > fitInCache) this.#touch(first, end);"
+  why: Touching events only makes them fire faster.
 - file: src/kernel/scheduler.ts
   code: ++this.#atThisMoment >= maxAtOneMoment
   to: ++this.#atThisMoment > maxAtOneMoment
@@ -144,9 +144,6 @@
   code: present(quantiles[middle]).share <= share
   to: present(quantiles[middle]).share < share
   why: A random number is hardly ever the bound itself.
-- file: src/kernel/event-queue.ts
-  line: "if (level > 0) this.#ends[level - 1] = end;"
-  why: Nothing reads what lies before the first level.
 - file: src/network/fabric/path.ts
   line: "this.#followed = changes?.count() ?? 0;"
   why: Latencies that did not change are looked up again, and found the same.

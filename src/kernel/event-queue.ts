@@ -1,18 +1,19 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { assert } from "./assert.ts";
-import type { Time } from "./time.ts";
+import type { Duration, Time } from "./time.ts";
 
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
 //
 // 1. Later events are unsorted in the slots of a wheel with six levels. All slots of a level together span one slot of the level above, the one that was
 //    opened last. So a push takes a subtraction and a multiplication, however many events wait.
 // 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is spread over the slots of the level
-//    below; one with few is sorted. So an event moves once or twice, and six times at most. Distant events (two-hour expiries) are not touched until their
-//    time is near, and no slot width has to be estimated from the past.
-// 3. An event that is due before the end of the opened slot is inserted among the sorted ones; when these become too many, the slot is spread after all.
+//    below. So an event moves once or twice, and five times at most. Distant events (two-hour expiries) are not touched until their time is near, and no
+//    slot width has to be estimated from the past.
+// 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. An event that is due before the end
+//    of that slot joins it and its lists; when it has taken too many, it is spread after all.
 // 4. Ties are broken by the order of pushing, which is not stored: slots, spreading and sorting preserve it.
-// 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, in which times and places are contiguous, so that spreading reads
-//    neighbouring numbers; and the event objects of a block are touched together, ahead of their time (see #spread).
+// 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads neighbouring entries, and
+//    the events of a slot are touched while it is sorted, ahead of their time.
 
 /** Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object. */
 export abstract class Event {
@@ -22,65 +23,86 @@ export abstract class Event {
   abstract fire(): void;
 }
 
-const levels = 6;
+/** A row of equally wide slots. */
+class Level {
+  readonly width: Duration;
+  readonly inverseWidth: number;
+  /** Slots are numbered across levels, from the lowest up. */
+  readonly firstSlot: number;
+  readonly below: Level | null;
+  above: Level | null = null;
+  /** What the slots span together, while the level is in use. */
+  start: Time = 0;
+  end: Time = Number.POSITIVE_INFINITY;
+
+  /** `width` is a power of two, so that products with its inverse are exact. */
+  constructor(width: Duration, firstSlot: number, below: Level | null) {
+    this.width = width;
+    this.inverseWidth = 1 / width;
+    this.firstSlot = firstSlot;
+    this.below = below;
+    if (below !== null) below.above = this;
+  }
+}
+
+/** Returns the top level, which is the only one in use at first. */
+function makeLevels(): Level {
+  let level = new Level(1, 0, null);
+  for (const slotsBelow of slotsOfLevels.slice(0, -1))
+    level = new Level(level.width * slotsBelow, level.firstSlot + slotsBelow, level);
+  return level;
+}
+
 /**
- * 1 ns, 0.5 µs, 16 µs, 1 ms, 9 s, 2.4 h: powers of two, so that products with their inverses are exact. The last level reaches to 2^53, as times do. The slots of 1 ms
- * cover the timers of a protocol. Opening a slot costs as much as sorting several events, so those below are only as narrow as a busy cluster needs.
+ * From the bottom up; the slots are 1 ns, 0.5 µs, 16 µs, 1 ms, 9 s and 2.4 h wide, and the top level reaches to 2^53, as times do. The slots of 1 ms cover the timers of a
+ * protocol. Opening a slot costs as much as sorting several events, so those below are only as narrow as a busy cluster needs.
  */
-const widths = Float64Array.of(1, 512, 16 * 1024, 1024 * 1024, 8192 * 1024 * 1024, 1024 * 8192 * 1024 * 1024);
-const inverseWidths = widths.map((width) => 1 / width);
-/** Slots are numbered across levels. The level of 1 ms has 8192 numbers and each other one 1024; the lowest three do not use all of theirs. */
-const firstSlots = Int32Array.of(0, 1024, 2048, 3072, 11_264, 12_288);
-const slots = 13_312;
-/** The level of each 1024 slots. */
-const levelsOfSlots = Int32Array.of(0, 1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5);
-/** Events in a block. */
+const slotsOfLevels = [512, 32, 64, 8192, 1024, 1024];
+const slots = slotsOfLevels.reduce((sum, count) => sum + count);
+/** Entries in a block. */
 const blockBits = 4;
 const blockSize = 1 << blockBits;
-/** Up to this many events are sorted rather than spread. */
-const fewEnough = 32;
-/** With more sorted events than this, inserting takes longer than spreading. */
-const tooMany = 128;
+/** A slot with more blocks than this is spread rather than sorted. */
+const maxBlocks = 6;
+/** So many events are likely to be in the processor's caches. */
+const fitInCache = 20_000;
+/** As many as an integer has bits. */
+const lists = 32;
 
 /** Priority queue by time, then by order of pushing. */
 export class EventQueue {
-  /** The events that wait, in no order. Everything below refers to them by their places in this array. */
-  readonly #events: (Event | null)[] = [null];
-  /** The free places, as a stack. */
-  #free = new Int32Array(1);
-  #freeCount = 1;
-
-  // The blocks: `blockSize` times and places each.
+  // The entries of all blocks. Block 0 is not used, so that 0 can mean none.
   #times = new Float64Array(64 * blockSize);
-  #places = new Int32Array(64 * blockSize);
-  /** The block before this one in its slot, or the free one under it; 0 is none. */
+  #events = noEvents(64 * blockSize);
+  /** In the opened slot: the next entry of the same list. */
+  #next = new Int32Array(64 * blockSize);
+  /** The block before this one in its slot, or the free one under it. */
   #previous = new Int32Array(64);
   #freeBlock = 0;
   #usedBlocks = 1;
 
-  // The slots of all levels. Every block of a slot but the last is full.
-  readonly #lastBlocks = new Int32Array(slots);
-  readonly #counts = new Int32Array(slots);
+  /** For each slot, the entry after its last one, or 0. Every block of a slot but the last is full. */
+  readonly #ends = new Int32Array(slots);
   /** A bit for each slot that is not empty, and a bit for each word of these that is not 0. */
-  readonly #occupied = new Int32Array(slots / 32);
-  readonly #occupiedWords = new Int32Array(slots / 1024);
-  /** Where the slots of a level begin and end; they are at the same moment when the level is not in use. */
-  readonly #starts = new Float64Array(levels);
-  readonly #ends = new Float64Array(levels).fill(Number.POSITIVE_INFINITY, levels - 1);
+  readonly #occupied = new Int32Array(Math.ceil(slots / 32));
+  readonly #occupiedWords = new Int32Array(Math.ceil(slots / 1024));
+  /** The levels below this one are not in use. */
+  #lowest = makeLevels();
 
-  // The sorted events: all before #limit, from #head to before #tail.
-  #sortedTimes = new Float64Array(64);
-  #sorted = new Int32Array(64);
-  #head = 0;
-  #tail = 0;
-  #limit: Time = 0;
-  /** Level and start of the slot that was opened last. */
-  #level = 0;
+  // The opened slot spans #start to before #limit. Its events are sorted, and earlier than all others.
   #start: Time = 0;
+  #limit: Time = 0;
+  /** As in #ends. The entries of events that were popped stay until the next slot is opened. */
+  #end = 0;
+  /** The first entry of each list, and a bit for each list that is not empty. */
+  readonly #firsts = new Int32Array(lists);
+  #filledLists = 0;
+
+  #size = 0;
   #now: Time = 0;
 
   get size(): number {
-    return this.#events.length - this.#freeCount;
+    return this.#size;
   }
 
   /** Time of the event that was popped last. */
@@ -90,156 +112,176 @@ export class EventQueue {
 
   /** `time` must not be before the time of the last popped event, nor before a moment until which a pop found nothing. */
   push(time: Time, event: Event): void {
-    if (this.#freeCount === 0) this.#makePlaces();
-    const place = this.#free[--this.#freeCount]!;
-    this.#events[place] = event;
+    this.#size++;
     event.isPosted = true;
-    if (time >= this.#limit) this.#put(time, place);
-    else this.#insert(time, place);
+    if (time >= this.#limit) this.#put(time, event);
+    else this.#insert(time, event);
   }
 
-  /** Time of the next event, if it is not after `until`. */
+  /** Time of the next event, if it is not after `until`. It opens no slot, so that an earlier event may still be pushed. */
   peek(until: Time): Time | null {
-    if (this.#head === this.#tail && !this.#advance(until)) return null;
-    const time = this.#sortedTimes[this.#head]!;
+    if (this.#size === 0) return null;
+    const time =
+      this.#filledLists === 0
+        ? this.#earliestIn(this.#firstOccupied())
+        : this.#times[this.#firsts[lowestBit(this.#filledLists)]!]!;
     return time > until ? null : time;
   }
 
   /** The next event, if its time is not after `until`. */
   pop(until: Time): Event | null {
-    if (this.#head === this.#tail && !this.#advance(until)) return null;
-    const head = this.#head;
-    const time = this.#sortedTimes[head]!;
+    if (this.#filledLists === 0 && !this.#advance(until)) return null;
+    const filled = this.#filledLists;
+    const list = lowestBit(filled);
+    const at = this.#firsts[list]!;
+    const time = this.#times[at]!;
     if (time > until) return null;
-    this.#head = head + 1;
+    const next = this.#next[at]!;
+    this.#firsts[list] = next;
+    this.#filledLists = filled ^ (Number(next === 0) << list);
+    this.#size--;
     this.#now = time;
-    const place = this.#sorted[head]!;
-    const event = this.#events[place]!;
-    this.#events[place] = null;
-    this.#free[this.#freeCount++] = place;
+    const event = this.#take(at)!;
     event.isPosted = false;
     return event;
   }
 
   /** Into the wheel. */
-  #put(time: Time, place: number): void {
-    const ends = this.#ends;
-    let level = 0;
-    while (time >= ends[level]!) level++;
-    const slot = firstSlots[level]! + (((time - this.#starts[level]!) * inverseWidths[level]!) | 0);
-    const count = this.#counts[slot]!++;
-    const offset = count % blockSize;
-    if (offset === 0) {
-      this.#lastBlocks[slot] = this.#takeBlock(this.#lastBlocks[slot]!);
-      if (count === 0) this.#occupy(slot);
-    }
-    const at = (this.#lastBlocks[slot]! << blockBits) + offset;
+  #put(time: Time, event: Event): void {
+    let level = this.#lowest;
+    while (time >= level.end) level = level.above!;
+    const slot = level.firstSlot + (((time - level.start) * level.inverseWidth) | 0);
+    let at = this.#ends[slot]!;
+    if (at === 0) this.#occupy(slot);
+    if (at % blockSize === 0) at = this.#extend(at);
+    this.#ends[slot] = at + 1;
     this.#times[at] = time;
-    this.#places[at] = place;
+    this.#events[at] = event;
   }
 
-  /** Among the sorted events, after all with the same time. */
-  #insert(time: Time, place: number): void {
-    if (this.#tail === this.#sorted.length) this.#makeRoom();
-    const times = this.#sortedTimes;
-    const sorted = this.#sorted;
-    const head = this.#head;
-    let at = this.#tail++;
-    while (at > head && times[at - 1]! > time) {
-      times[at] = times[at - 1]!;
-      sorted[at] = sorted[at - 1]!;
-      at--;
-    }
-    times[at] = time;
-    sorted[at] = place;
-    // At level 0 all times are equal: the new event went to the end.
-    if (this.#tail - head > tooMany && this.#level > 0) this.#putBack();
+  /** Into the opened slot, after all events with the same time. */
+  #insert(time: Time, event: Event): void {
+    const isFull = this.#end % blockSize === 0;
+    const at = isFull ? this.#extend(this.#end) : this.#end;
+    this.#end = at + 1;
+    this.#times[at] = time;
+    this.#events[at] = event;
+    if (isFull && this.#isCrowded()) this.#spread();
+    else this.#link(at, 1);
   }
 
   /** Sorts the next events; false when there is none until then. Opens no slot that begins later, since an earlier event may still be pushed. */
   #advance(until: Time): boolean {
-    while (this.size > 0) {
+    for (let block = lastBlock(this.#end); block !== 0; ) block = this.#giveBlock(block);
+    this.#end = 0;
+    while (this.#size > 0) {
       const slot = this.#firstOccupied();
-      const level = levelsOfSlots[slot >> 10]!;
-      const start = this.#starts[level]! + (slot - firstSlots[level]!) * widths[level]!;
+      let level = this.#lowest;
+      while (level.above !== null && slot >= level.above.firstSlot) level = level.above;
+      const start = level.start + (slot - level.firstSlot) * level.width;
       if (start > until) return false;
-      const block = this.#lastBlocks[slot]!;
-      const count = this.#counts[slot]!;
-      this.#vacate(slot);
-      if (level === 0 || count <= fewEnough) {
-        this.#open(level, start, start);
-        this.#limit = start + widths[level]!;
-        this.#sort(block, count);
+      this.#lowest = level;
+      this.#start = start;
+      // At the bottom all times are equal. Further events for that moment wait in the wheel, rather than walk along an endless list.
+      this.#limit = level.below === null ? start : start + level.width;
+      this.#end = this.#vacate(slot);
+      if (level.below === null || !this.#isCrowded()) {
+        this.#sort();
         return true;
       }
-      this.#open(level, start, start + widths[level]!);
-      this.#spread(block, count);
+      this.#spread();
     }
     return false;
   }
 
-  /** Lets the slots of the level below span `start` to `end`, and takes the levels under it out of use. */
-  #open(level: number, start: Time, end: Time): void {
-    this.#level = level;
-    this.#start = start;
-    this.#limit = start;
-    for (let below = 0; below < level; below++) {
-      this.#starts[below] = start;
-      this.#ends[below] = start;
-    }
-    if (level > 0) this.#ends[level - 1] = end;
+  #isCrowded(): boolean {
+    let block = lastBlock(this.#end);
+    for (let count = 0; count < maxBlocks && block !== 0; count++) block = this.#previous[block]!;
+    return block !== 0;
   }
 
-  /** Sorts the events of a chain of blocks by insertion, beginning with the last pushed. */
-  #sort(block: number, count: number): void {
-    this.#head = 0;
-    this.#tail = count;
-    while (this.#sorted.length < count) this.#makeRoom();
-    const times = this.#sortedTimes;
-    const sorted = this.#sorted;
-    let left = count;
-    while (block !== 0) {
+  /** Links the entries of the opened slot, beginning with the last pushed. */
+  #sort(): void {
+    for (let end = this.#end; end !== 0; end = this.#endBefore(end)) {
+      const first = lastBlock(end) << blockBits;
+      if (this.#size > fitInCache) this.#touch(first, end);
+      for (let at = end - 1; at >= first; at--) this.#link(at, 0);
+    }
+  }
+
+  /** Has the processor fetch events from memory in parallel; when they fire, it would wait for each. Unlike a field, `typeof` does not branch on the class. */
+  #touch(first: number, end: number): void {
+    for (let at = first; at < end; at++) assert(typeof this.#events[at] === "object", "an event is an object");
+  }
+
+  /** Puts an entry into its list, after those that are earlier than its time plus `lead`. */
+  #link(at: number, lead: 0 | 1): void {
+    const times = this.#times;
+    const next = this.#next;
+    const time = times[at]!;
+    const list = ((time - this.#start) * this.#lowest.inverseWidth * lists) | 0;
+    let before = 0;
+    let after = this.#firsts[list]!;
+    while (after !== 0 && times[after]! < time + lead) {
+      before = after;
+      after = next[after]!;
+    }
+    next[at] = after;
+    if (before === 0) this.#firsts[list] = at;
+    else next[before] = at;
+    this.#filledLists |= 1 << list;
+  }
+
+  /** Moves the events of the opened slot into the level below, beginning with the first pushed. */
+  #spread(): void {
+    const end = this.#end;
+    this.#descend();
+    for (let block = this.#turnRound(lastBlock(end)); block !== 0; block = this.#giveBlock(block)) {
       const first = block << blockBits;
-      for (let from = first + ((left - 1) % blockSize); from >= first; from--) {
-        const time = this.#times[from]!;
-        let at = --left;
-        while (at + 1 < count && times[at + 1]! < time) {
-          times[at] = times[at + 1]!;
-          sorted[at] = sorted[at + 1]!;
-          at++;
-        }
-        times[at] = time;
-        sorted[at] = this.#places[from]!;
+      const last = block === lastBlock(end) ? end : first + blockSize;
+      for (let at = first; at < last; at++) {
+        const event = this.#take(at);
+        if (event !== null) this.#put(this.#times[at]!, event);
       }
-      block = this.#giveBlock(block);
     }
   }
 
-  /** Puts the events of a chain of blocks back into the wheel, beginning with the first pushed. */
-  #spread(last: number, count: number): void {
-    let block = this.#turnRound(last);
-    let left = count;
-    while (block !== 0) {
-      const first = block << blockBits;
-      const end = first + Math.min(left, blockSize);
-      // They will fire soon. Touched here, they are fetched from memory in parallel; when they fire, the processor would wait for each.
-      for (let at = first; at < end; at++) {
-        assert(this.#events[this.#places[at]!]!.isPosted, "an event in the queue is posted");
-      }
-      for (let at = first; at < end; at++) this.#put(this.#times[at]!, this.#places[at]!);
-      left -= blockSize;
-      block = this.#giveBlock(block);
+  #earliestIn(slot: number): Time {
+    let earliest = Number.POSITIVE_INFINITY;
+    for (let end = this.#ends[slot]!; end !== 0; end = this.#endBefore(end)) {
+      for (let at = lastBlock(end) << blockBits; at < end; at++) earliest = Math.min(earliest, this.#times[at]!);
     }
+    return earliest;
   }
 
-  /** Moves the sorted events into the slots of the level below the one they came from. */
-  #putBack(): void {
-    const head = this.#head;
-    const tail = this.#tail;
-    this.#head = 0;
-    this.#tail = 0;
-    this.#open(this.#level, this.#start, this.#start + widths[this.#level]!);
-    for (let at = head; at < tail; at++) this.#put(this.#sortedTimes[at]!, this.#sorted[at]!);
+  /** An entry must not keep its event alive after that has fired. */
+  #take(at: number): Event | null {
+    const event = this.#events[at] as Event | null;
+    this.#events[at] = null;
+    return event;
+  }
+
+  /** Closes the opened slot, and lets the slots of the level below span its time. */
+  #descend(): void {
+    const level = this.#lowest.below!;
+    level.start = this.#start;
+    level.end = this.#limit;
+    this.#lowest = level;
+    this.#limit = this.#start;
+    this.#end = 0;
+    if (this.#filledLists !== 0) this.#firsts.fill(0);
+    this.#filledLists = 0;
+  }
+
+  /** Adds a block to the chain that ends there; returns its first entry. */
+  #extend(end: number): number {
+    return this.#takeBlock(lastBlock(end)) << blockBits;
+  }
+
+  /** The end of a chain without its last block. */
+  #endBefore(end: number): number {
+    const block = this.#previous[lastBlock(end)]!;
+    return block === 0 ? 0 : (block + 1) << blockBits;
   }
 
   #occupy(slot: number): void {
@@ -248,12 +290,14 @@ export class EventQueue {
     this.#occupiedWords[word >> 5]! |= 1 << word;
   }
 
-  #vacate(slot: number): void {
-    this.#lastBlocks[slot] = 0;
-    this.#counts[slot] = 0;
+  /** Marks a slot as empty; returns where its entries ended. */
+  #vacate(slot: number): number {
+    const end = this.#ends[slot]!;
+    this.#ends[slot] = 0;
     const word = slot >> 5;
     this.#occupied[word]! &= ~(1 << slot);
     if (this.#occupied[word] === 0) this.#occupiedWords[word >> 5]! &= ~(1 << word);
+    return end;
   }
 
   /** The first occupied slot of a queue that is not empty: lower levels are earlier. */
@@ -295,32 +339,21 @@ export class EventQueue {
     return turned;
   }
 
-  /** Moves the sorted events to the front of their arrays, or into arrays of twice the size. */
-  #makeRoom(): void {
-    const head = this.#head;
-    const tail = this.#tail;
-    if (2 * (tail - head) >= this.#sorted.length) {
-      this.#sortedTimes = copied(this.#sortedTimes, new Float64Array(2 * this.#sorted.length));
-      this.#sorted = copied(this.#sorted, new Int32Array(2 * this.#sorted.length));
-    }
-    this.#sortedTimes.copyWithin(0, head, tail);
-    this.#sorted.copyWithin(0, head, tail);
-    this.#head = 0;
-    this.#tail = tail - head;
-  }
-
   #makeBlocks(): void {
     this.#times = copied(this.#times, new Float64Array(2 * this.#times.length));
-    this.#places = copied(this.#places, new Int32Array(2 * this.#places.length));
+    this.#events = this.#events.concat(noEvents(this.#events.length));
+    this.#next = copied(this.#next, new Int32Array(2 * this.#next.length));
     this.#previous = copied(this.#previous, new Int32Array(2 * this.#previous.length));
   }
+}
 
-  #makePlaces(): void {
-    const count = this.#events.length;
-    this.#free = new Int32Array(2 * count);
-    for (let place = 2 * count - 1; place >= count; place--) this.#free[this.#freeCount++] = place;
-    for (let i = 0; i < count; i++) this.#events.push(null);
-  }
+/** The last block of the chain that ends there, or 0. */
+function lastBlock(end: number): number {
+  return end === 0 ? 0 : (end - 1) >> blockBits;
+}
+
+function noEvents(length: number): (Event | null)[] {
+  return new Array<Event | null>(length).fill(null);
 }
 
 function copied<A extends Float64Array | Int32Array>(from: A, to: A): A {

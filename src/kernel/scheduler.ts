@@ -66,8 +66,7 @@ export class Scheduler {
   /** Fires `event` at `time`. It must not be posted already; once it has fired it can be posted again. */
   post(time: Time, event: Event): void {
     // Not `assert`: a closure for its message would cost an allocation for each event.
-    if (!(Number.isSafeInteger(time) && time >= this.#now)) this.#refuse(time);
-    assert(!event.isPosted, "an event that waits for its time is posted again");
+    if (event.isPosted || !(Number.isSafeInteger(time) && time >= this.#now)) this.#refuse(time, event);
     this.#queue.push(time, event);
   }
 
@@ -107,7 +106,8 @@ export class Scheduler {
     this.#atThisMoment = 0;
   }
 
-  #refuse(time: Time): never {
+  #refuse(time: Time, event: Event): never {
+    assert(!event.isPosted, "an event that waits for its time is posted again");
     throw new InvariantError(`event at ${time}, now ${this.#now}: not a whole time from now on`);
   }
 

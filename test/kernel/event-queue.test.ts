@@ -94,7 +94,7 @@ const pushAtBorder = fc
       },
   );
 
-/** Enough of them for a slot to be spread, and for what is at hand to be put back. */
+/** Enough of them for a slot to be spread, even after it was sorted. */
 const pushMany = fc.record({ count: fc.integer({ min: 20, max: 300 }), within: delay, seed: fc.nat() }).map(
   ({ count, within, seed }): Operation =>
     (pair) => {
@@ -107,6 +107,13 @@ const popUntil = delay.map(
   (after): Operation =>
     (pair) =>
       void pair.pop(pair.now + after),
+);
+const peek = delay.map(
+  (after): Operation =>
+    (pair) => {
+      const next = pair.list.waiting[0]?.time ?? Number.POSITIVE_INFINITY;
+      expect(pair.queue.peek(pair.now + after)).toBe(next <= pair.now + after ? next : null);
+    },
 );
 const popMany = fc.integer({ min: 2, max: 200 }).map(
   (count): Operation =>
@@ -121,6 +128,7 @@ const operation = fc.oneof(
   { weight: 1, arbitrary: pushMany },
   { weight: 6, arbitrary: pop },
   { weight: 3, arbitrary: popUntil },
+  { weight: 3, arbitrary: peek },
   { weight: 1, arbitrary: popMany },
 );
 
@@ -171,6 +179,15 @@ describe("many events", () => {
     const popped: number[] = [];
     while (queue.pop(1000) !== null) popped.push(queue.now);
     expect(popped).toEqual([...times, 1000].sort((a, b) => a - b));
+  });
+
+  test("before one that was peeked at come first", () => {
+    const pair = new Pair();
+    pair.push(5e9);
+    for (let i = 0; i < 200; i++) pair.push(6e9 + i);
+    expect(pair.queue.peek(7e9)).toBe(5e9);
+    for (let i = 0; i < 300; i++) pair.push(((i * 7919) % 1000) * 1e6);
+    pair.drain();
   });
 
   test("before the earliest pending event are found", { tags: "slow" }, () => {
