@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { assert } from "./assert.ts";
-import type { Duration, Time } from "./time.ts";
+import { type Duration, noTime, type Time } from "./time.ts";
 
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
 //
@@ -32,7 +32,7 @@ class Level {
   readonly below: Level | null;
   above: Level | null = null;
   /** What the slots span together, while the level is in use. */
-  start: Time = 0;
+  start = noTime;
   end: Time = Number.POSITIVE_INFINITY;
 
   /** `width` is a power of two, so that products with its inverse are exact. */
@@ -50,6 +50,7 @@ function makeLevels(): Level {
   let level = new Level(1, 0, null);
   for (const slotsBelow of slotsOfLevels.slice(0, -1))
     level = new Level(level.width * slotsBelow, level.firstSlot + slotsBelow, level);
+  level.start = 0;
   return level;
 }
 
@@ -90,16 +91,18 @@ export class EventQueue {
   #lowest = makeLevels();
 
   // The opened slot spans #start to before #limit. Its events are sorted, and earlier than all others.
-  #start: Time = 0;
-  #limit: Time = 0;
+  #start = noTime;
+  #limit: Time = Number.NEGATIVE_INFINITY;
   /** As in #ends. The entries of events that were popped stay until the next slot is opened. */
   #end = 0;
   /** The first entry of each list, and a bit for each list that is not empty. */
   readonly #firsts = new Int32Array(lists);
   #filledLists = 0;
 
+  /** The time of the event that is being put or inserted. As an argument of a call that is not inlined, it would be allocated on the heap. */
+  #due = noTime;
   #size = 0;
-  #now: Time = 0;
+  #now = noTime;
 
   get size(): number {
     return this.#size;
@@ -114,8 +117,9 @@ export class EventQueue {
   push(time: Time, event: Event): void {
     this.#size++;
     event.isPosted = true;
-    if (time >= this.#limit) this.#put(time, event);
-    else this.#insert(time, event);
+    this.#due = time;
+    if (time >= this.#limit) this.#put(event);
+    else this.#insert(event);
   }
 
   /** Time of the next event, if it is not after `until`. It opens no slot, so that an earlier event may still be pushed. */
@@ -147,7 +151,8 @@ export class EventQueue {
   }
 
   /** Into the wheel. */
-  #put(time: Time, event: Event): void {
+  #put(event: Event): void {
+    const time = this.#due;
     let level = this.#lowest;
     while (time >= level.end) level = level.above!;
     const slot = level.firstSlot + (((time - level.start) * level.inverseWidth) | 0);
@@ -160,11 +165,11 @@ export class EventQueue {
   }
 
   /** Into the opened slot, after all events with the same time. */
-  #insert(time: Time, event: Event): void {
+  #insert(event: Event): void {
     const isFull = this.#end % blockSize === 0;
     const at = isFull ? this.#extend(this.#end) : this.#end;
     this.#end = at + 1;
-    this.#times[at] = time;
+    this.#times[at] = this.#due;
     this.#events[at] = event;
     if (isFull && this.#isCrowded()) this.#spread();
     else this.#link(at, 1);
@@ -241,7 +246,8 @@ export class EventQueue {
       const last = block === lastBlock(end) ? end : first + blockSize;
       for (let at = first; at < last; at++) {
         const event = this.#take(at);
-        if (event !== null) this.#put(this.#times[at]!, event);
+        this.#due = this.#times[at]!;
+        if (event !== null) this.#put(event);
       }
     }
   }

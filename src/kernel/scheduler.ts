@@ -1,6 +1,6 @@
 import { assert, InvariantError } from "./assert.ts";
 import { Event, EventQueue } from "./event-queue.ts";
-import type { Duration, Time } from "./time.ts";
+import { type Duration, noTime, type Time } from "./time.ts";
 
 /** Runs an action at its time. It is also the handle to cancel it. */
 export class Timer extends Event {
@@ -39,9 +39,13 @@ const maxAtOneMoment = 10_000_000;
  */
 export class Scheduler {
   readonly #queue = new EventQueue();
-  #now: Time = 0;
+  #now = noTime;
   #executed = 0;
   #atThisMoment = 0;
+
+  constructor() {
+    this.#now = 0;
+  }
 
   get now(): Time {
     return this.#now;
