@@ -1,4 +1,4 @@
-import { compareKeys, type Key, keyOf, rankKeys } from "./keys.ts";
+import { type Key, keyOf } from "./keys.ts";
 import { later, never, type Stamp, stampLength, unset } from "./stamp.ts";
 import { fieldLength, varintLength } from "./varint.ts";
 
@@ -123,17 +123,6 @@ export const noInfos: readonly Info[] = [];
 
 /** The largest uint32 (A.1). */
 export const hopsLimit = 0xffffffff;
-
-/** The order of infos in a delta: that of their keys' bytes. */
-export function byKey(a: Info, b: Info): number {
-  return compareKeys(a.keyIndex, b.keyIndex);
-}
-
-/** Puts infos in the order of a delta, in place. */
-export function sortByKey(infos: Info[]): Info[] {
-  rankKeys();
-  return infos.sort(byKey);
-}
 
 /** Bytes of an entry of a delta: tag, length, key and info. `recordLength` is `InfoRecord.length`. */
 export function entryLengthOf(keyLength: number, recordLength: number, hops: number, peerId: number): number {

@@ -1,18 +1,19 @@
+import { Decoder } from "./decoder.ts";
 import { FieldWriter } from "./field-writer.ts";
-import { type Dialect, Info, type InfoFields, type InfoRecord, sortByKey } from "./info.ts";
-import { StampList, type Stamps } from "./message-stamps.ts";
+import type { Dialect, Info, InfoRecord } from "./info.ts";
+import type { Stamps } from "./message-stamps.ts";
 import {
-  type Identity,
-  makeRequest,
-  makeResponse,
+  copyMessage,
+  type GossipMessage,
   networkName,
   type Request,
   type RequestKind,
   type Response,
   type ResponseKind,
 } from "./messages.ts";
-import { decodeMessage, type Int64, WireError } from "./proto.ts";
-import { type Stamp, stampLength, stampOfHalves, unset } from "./stamp.ts";
+import type { MessageId } from "./records/message-records.ts";
+import { Records } from "./records/records.ts";
+import { stampLength, unset } from "./stamp.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
 /**
@@ -25,9 +26,13 @@ import { fieldLength, utf8Length, varintLength } from "./varint.ts";
  */
 export class Codec {
   readonly #dialect: Dialect;
+  readonly #decoder: Decoder;
+  /** Holds a message while it is copied. */
+  #scratch: Records | null = null;
 
   constructor(dialect: Dialect) {
     this.#dialect = dialect;
+    this.#decoder = new Decoder(dialect);
   }
 
   /** `into`: where to write it, of the same length as the message. */
@@ -58,33 +63,27 @@ export class Codec {
   }
 
   /**
-   * `kind` is what the sender calls the message; it is not encoded.
+   * Reads a message into a new record, which the caller has to release. `kind` is what the sender calls the message; it is not encoded.
+   *
+   * @throws WireError if the bytes are no message of that kind
+   * @internal
+   */
+  decodeInto(records: Records, bytes: Uint8Array, kind: RequestKind | ResponseKind): MessageId {
+    return this.#decoder.message(bytes, kind, records);
+  }
+
+  /**
+   * The message as an object. `kind` is what the sender calls it; it is not encoded.
    *
    * @throws WireError if the bytes are no Request
    */
   decodeRequest(bytes: Uint8Array, kind: RequestKind): Request {
-    const raw = decodeMessage<RawRequest>("cockroach.gossip.Request", bytes);
-    return makeRequest({
-      kind,
-      nodeId: raw.node_id,
-      identity: readIdentity(raw),
-      stamps: readStamps(raw.high_water_stamps),
-      delta: this.#readDelta(raw.delta),
-    });
+    return this.#decodeCopy(bytes, kind) as Request;
   }
 
   /** @throws WireError if the bytes are no Response */
   decodeResponse(bytes: Uint8Array, kind: ResponseKind): Response {
-    const raw = decodeMessage<RawResponse>("cockroach.gossip.Response", bytes);
-    const alternate =
-      raw.alternate_addr == null ? null : { address: raw.alternate_addr.address_field, nodeId: raw.alternate_node_id };
-    return makeResponse({
-      kind,
-      nodeId: raw.node_id,
-      ...(alternate === null ? {} : { alternate }),
-      stamps: readStamps(raw.high_water_stamps),
-      delta: this.#readDelta(raw.delta),
-    });
+    return this.#decodeCopy(bytes, kind) as Response;
   }
 
   encodeInfo(info: Info): Uint8Array {
@@ -95,7 +94,15 @@ export class Codec {
 
   /** @throws WireError if the bytes are no Info */
   decodeInfo(key: string, bytes: Uint8Array): Info {
-    return this.#readInfo(key, decodeMessage<RawInfo>("cockroach.gossip.Info", bytes));
+    return this.#decoder.info(key, bytes);
+  }
+
+  #decodeCopy(bytes: Uint8Array, kind: RequestKind | ResponseKind): GossipMessage {
+    this.#scratch ??= new Records();
+    const record = this.decodeInto(this.#scratch, bytes, kind);
+    const message = copyMessage(this.#scratch.view(record, null));
+    this.#scratch.messages.release(record);
+    return message;
   }
 
   #writeDelta(writer: FieldWriter, field: number, delta: readonly Info[]): void {
@@ -134,54 +141,9 @@ export class Codec {
     if (ttlStamp !== unset) writer.stamp(3, ttlStamp);
     return writer.finish();
   }
-
-  #readDelta(map: Record<string, RawInfo>): Info[] {
-    const infos = Object.entries(map).map(([key, raw]) => this.#readInfo(key, raw));
-    return sortByKey(infos);
-  }
-
-  #readInfo(key: string, raw: RawInfo): Info {
-    const fields: InfoFields = {
-      key,
-      // A copy, since the decoded bytes are a view that keeps the whole message alive, and a value may be stored for hours.
-      value: { bytes: new Uint8Array(raw.value?.raw_bytes ?? []), time: stampFrom(raw.value?.timestamp?.wall_time) },
-      originStamp: stampFrom(raw.orig_stamp),
-      ttlStamp: stampFrom(raw.ttl_stamp),
-      nodeId: raw.node_id,
-      hops: raw.hops,
-      peerId: raw.peer_id,
-    };
-    return Info.of(fields, this.#dialect);
-  }
 }
 
 type Written = "nodeId" | "stamps" | "delta" | "length";
-
-interface RawAddress {
-  readonly address_field: string;
-}
-interface RawInfo {
-  readonly value: { readonly raw_bytes: Uint8Array; readonly timestamp: { readonly wall_time: Int64 } | null } | null;
-  readonly orig_stamp: Int64;
-  readonly ttl_stamp: Int64;
-  readonly hops: number;
-  readonly node_id: number;
-  readonly peer_id: number;
-}
-interface RawRequest {
-  readonly node_id: number;
-  readonly addr: RawAddress | null;
-  readonly high_water_stamps: Record<string, Int64>;
-  readonly delta: Record<string, RawInfo>;
-  readonly cluster_id: Uint8Array;
-}
-interface RawResponse {
-  readonly node_id: number;
-  readonly alternate_addr: RawAddress | null;
-  readonly alternate_node_id: number;
-  readonly high_water_stamps: Record<string, Int64>;
-  readonly delta: Record<string, RawInfo>;
-}
 
 function writeStamps(writer: FieldWriter, field: number, stamps: Stamps): void {
   if (stamps.count > 0) writer.copy(stamps.encoded(field));
@@ -192,27 +154,4 @@ function writeAddress(writer: FieldWriter, field: number, address: string): void
   writer.message(field, fieldLength(network.length) + fieldLength(utf8Length(address)));
   writer.text(1, network);
   writer.text(2, address);
-}
-
-function readStamps(map: Record<string, Int64>): Stamps {
-  const nodeIds = Object.keys(map).map(Number);
-  // An object lists all keys in ascending order but the negative ones, which come last.
-  if ((nodeIds.at(-1) ?? 0) < 0) nodeIds.sort((a, b) => a - b);
-  return new StampList(nodeIds.map((nodeId) => [nodeId, stampFrom(map[nodeId])]));
-}
-
-/** Null for a message that omits it (option `identity`). */
-function readIdentity({ addr, cluster_id }: RawRequest): Identity | null {
-  if (addr === null && cluster_id.length === 0) return null;
-  if (cluster_id.length !== 0 && cluster_id.length !== 16) {
-    throw new WireError(`malformed cockroach.gossip.Request: cluster_id has ${cluster_id.length} bytes instead of 16`);
-  }
-  const clusterId = new Uint8Array(16);
-  clusterId.set(cluster_id);
-  return { address: addr?.address_field ?? "", clusterId };
-}
-
-/** A missing field counts as 0. */
-function stampFrom(value: Int64 | undefined): Stamp {
-  return value === undefined ? unset : stampOfHalves(value.high, value.low >>> 0);
 }

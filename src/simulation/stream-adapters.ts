@@ -129,9 +129,9 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   abstract readonly stream: StreamEnd | null;
 
   abstract opened(): void;
-  abstract received(payload: unknown, packet: MessagePacket): void;
   abstract closed(reason: string | null): void;
   protected abstract encode(codec: Codec, message: Message): Uint8Array;
+  protected abstract arrived(job: MessageJob): void;
   protected abstract deliver(message: Message): void;
 
   send(message: Message): void {
@@ -189,10 +189,20 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     for (const job of jobs) this.host.processor.submit(job);
   }
 
+  received(payload: unknown, packet: MessagePacket): void {
+    const { codec, records, trace } = this.host;
+    const job = packet as MessageJob;
+    if (codec !== null) {
+      const { bytes, kind } = payload as Encoded;
+      job.record = codec.decodeInto(records, bytes, kind);
+      job.message = trace.keepsMessages ? copyMessage(records.view(job.record, null)) : null;
+    }
+    this.arrived(job);
+  }
+
   /** Has the processor work on a message that has arrived. */
   protected takeIn(job: MessageJob): void {
-    const { trace, scheduler, codec, records } = this.host;
-    if (codec !== null) job.record = records.keep(job.message as Message);
+    const { trace, scheduler } = this.host;
     if (trace.followsMessages) trace.messageReached(scheduler.now, job.message as Message, "read");
     job.moveTo(this);
     this.host.processor.submitMessage(job, this);
@@ -247,10 +257,8 @@ export class ClientStreamAdapter extends StreamAdapter implements ClientStream {
     this.host.setUp(() => this.#core.opened());
   }
 
-  override received(payload: unknown, packet: MessagePacket): void {
-    const { codec } = this.host;
-    if (codec !== null) packet.message = decodeResponse(codec, payload as Encoded);
-    this.takeIn(packet as MessageJob);
+  protected override arrived(response: MessageJob): void {
+    this.takeIn(response);
   }
 
   override closed(reason: string | null): void {
@@ -287,12 +295,6 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
 
   override opened(): void {}
 
-  override received(payload: unknown, packet: MessagePacket): void {
-    const { codec } = this.host;
-    if (codec !== null) packet.message = decodeRequest(codec, payload as Encoded);
-    this.#receive(packet as MessageJob);
-  }
-
   override closed(reason: string | null): void {
     this.discardWaiting();
     this.host.perform(() => this.#core.closed(reason), this);
@@ -307,11 +309,11 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
     super.unblocked();
     const requests = this.#inbox ?? [];
     this.#inbox = null;
-    for (const request of requests) this.#receive(request);
+    for (const request of requests) this.arrived(request);
   }
 
   /** The receiver's loop answers each Request before it reads the next: it does not read while its answer is kept back. */
-  #receive(request: MessageJob): void {
+  protected override arrived(request: MessageJob): void {
     if (!this.isBlocked) {
       this.takeIn(request);
       return;
@@ -333,12 +335,4 @@ interface Encoded {
 function encoded({ kind, length }: Message, bytes: Uint8Array): Encoded {
   assert(bytes.length === length, () => `a ${kind} of ${bytes.length} bytes was counted as ${length}`);
   return { kind, bytes };
-}
-
-function decodeRequest(codec: Codec, { kind, bytes }: Encoded): Request {
-  return codec.decodeRequest(bytes, kind as RequestKind);
-}
-
-function decodeResponse(codec: Codec, { kind, bytes }: Encoded): Response {
-  return codec.decodeResponse(bytes, kind as ResponseKind);
 }

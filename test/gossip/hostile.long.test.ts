@@ -20,6 +20,7 @@ import {
   plainRequest,
   plainResponse,
 } from "./messages-support.ts";
+import { referenceInfo, referenceRequest, referenceResponse } from "./reference-decoder.ts";
 import { descriptor, info, madeAt, makeStore } from "./support.ts";
 
 const codec = new Codec("v2");
@@ -37,9 +38,10 @@ afterEach(() => {
 const decodeRequest = (bytes: Uint8Array) => codec.decodeRequest(bytes, "request-first");
 const decodeResponse = (bytes: Uint8Array) => codec.decodeResponse(bytes, "response-first");
 
-/** Is a WireError, or what is read can be written again in the bytes it counts and read again as it was. */
+/** Is read or refused as by protobufjs. What is read can be written again in the bytes it counts, and read again as it was. */
 function checkRequest(bytes: Uint8Array): void {
   const request = orWireError(() => decodeRequest(bytes));
+  expect(request && plainRequest(request)).toEqual(orWireError(() => referenceRequest(bytes)));
   if (request === null) return;
   const again = codec.encodeRequest(request);
   expect(again.length).toBe(request.length);
@@ -48,6 +50,7 @@ function checkRequest(bytes: Uint8Array): void {
 
 function checkResponse(bytes: Uint8Array): void {
   const response = orWireError(() => decodeResponse(bytes));
+  expect(response && plainResponse(response)).toEqual(orWireError(() => referenceResponse(bytes)));
   if (response === null) return;
   const again = codec.encodeResponse(response);
   expect(again.length).toBe(response.length);
@@ -56,6 +59,7 @@ function checkResponse(bytes: Uint8Array): void {
 
 function checkInfo(bytes: Uint8Array): void {
   const decoded = orWireError(() => codec.decodeInfo("key", bytes));
+  expect(decoded && plainInfo(decoded)).toEqual(orWireError(() => referenceInfo(bytes)));
   if (decoded === null) return;
   const again = codec.encodeInfo(decoded);
   expect(again.length).toBe(decoded.length);

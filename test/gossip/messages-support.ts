@@ -1,5 +1,6 @@
 import protobuf from "protobufjs";
-import { byKey, type Dialect, Info } from "../../src/gossip/info.ts";
+import { type Dialect, Info } from "../../src/gossip/info.ts";
+import { compareKeys } from "../../src/gossip/keys.ts";
 import { StampList, type Stamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
 import { fromInt64 } from "../../src/gossip/proto.ts";
@@ -63,7 +64,7 @@ export const arbitraryInfo = (dialect: Dialect) =>
 const arbitraryDelta = (dialect: Dialect) =>
   fc
     .uniqueArray(arbitraryInfo(dialect), { selector: ({ key }) => key, maxLength: 8 })
-    .map((infos) => infos.sort(byKey));
+    .map((infos) => infos.sort((a, b) => compareKeys(a.keyIndex, b.keyIndex)));
 
 const arbitraryStamps: fc.Arbitrary<Stamps> = fc
   .uniqueArray(fc.tuple(arbitraryNodeId, arbitraryStamp), { selector: ([nodeId]) => nodeId, maxLength: 30 })
