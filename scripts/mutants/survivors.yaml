@@ -151,3 +151,13 @@
   code: prefix !== undefined
   to: "true"
   why: Only the compiler needs the check, since there are no bits without a prefix, if an empty one.
+- file: src/gossip/field-reader.ts
+  code: at + 1
+  to: at - 1
+  why: The byte before a stamp is its tag, which looks like the end of a short varint. Then protobufjs reads the stamp, only more slowly.
+- file: src/kernel/event-queue.ts
+  line: "if (isFull && this.#isCrowded()) this.#spread();"
+  why: When the opened slot is spread decides how fast events are sorted, not their order.
+- file: src/kernel/event-queue.ts
+  line: "#events = noEvents(64 * blockSize);"
+  why: An array that is too short grows when it is written to.

@@ -349,3 +349,22 @@ describe("fields that are missing", () => {
     expect([info!.key, info!.nodeId, info!.value.bytes.length, info!.value.time]).toEqual(["key", 2, 0, unset]);
   });
 });
+
+describe("what another encoder may write", () => {
+  const decoded = (digits: string) => new Codec("v2").decodeRequest(Buffer.from(digits, "hex"), "request-first");
+
+  test("entries of a map are sorted, and the last one of a key counts", () => {
+    const stamp = (nodeId: string, nanoseconds: string) => `1a0408${nodeId}10${nanoseconds}`;
+    const { stamps } = decoded(stamp("05", "01") + stamp("02", "02") + stamp("05", "03") + stamp("07", "04"));
+    expect(stamps.entries().map(([nodeId, at]) => [nodeId, nanosecondsSince1970(at)])).toEqual([
+      [2, 2n],
+      [5, 3n],
+      [7, 4n],
+    ]);
+  });
+
+  test("a nested message must end within the one around it", () => {
+    // An entry of two bytes, whose info claims the two that follow the entry.
+    expect(() => decoded("22021202" + "2001")).toThrow("malformed cockroach.gossip.Request: index out of range");
+  });
+});
