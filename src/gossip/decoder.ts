@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import { FieldReader, integerTag, lengthTag } from "./field-reader.ts";
+import { FieldReader } from "./field-reader.ts";
 import { type Dialect, Info } from "./info.ts";
 import { compareKeys, rankKeys } from "./keys.ts";
 import {
@@ -12,10 +12,11 @@ import {
   type ResponseKind,
   serverIdentityLength,
 } from "./messages.ts";
-import { WireError } from "./proto.ts";
+import { malformed } from "./proto.ts";
 import type { MessageId } from "./records/message-records.ts";
 import type { Records } from "./records/records.ts";
 import { type Stamp, stampEntryLength, unset } from "./stamp.ts";
+import { integerTag, lengthTag } from "./varint.ts";
 
 /** What a message has besides its two maps. */
 interface Envelope {
@@ -56,7 +57,7 @@ export class Decoder {
     try {
       envelope = isRequest ? this.#readRequest(reader) : this.#readResponse(reader);
     } catch (cause) {
-      throw malformed(isRequest ? "Request" : "Response", cause);
+      throw malformed(isRequest ? "cockroach.gossip.Request" : "cockroach.gossip.Response", cause);
     }
     return this.#record(kind, envelope, records);
   }
@@ -67,7 +68,7 @@ export class Decoder {
     try {
       readInfo(new FieldReader(bytes), info);
     } catch (cause) {
-      throw malformed("Info", cause);
+      throw malformed("cockroach.gossip.Info", cause);
     }
     return Info.of(info, this.#dialect);
   }
@@ -158,7 +159,7 @@ export class Decoder {
   }
 }
 
-/** The entries of a protobuf map, of which the last for each key counts. It is fastest when they come in order. */
+/** The entries of a protobuf map, sorted by key. The last entry for a key wins. Entries that arrive in order need no sorting. */
 class SortedEntries<Value> {
   count = 0;
   readonly keys: number[] = [];
@@ -264,8 +265,4 @@ function identityOf(address: string | null, id: Uint8Array): Identity | null {
   const clusterId = new Uint8Array(16);
   clusterId.set(id);
   return { address: address ?? "", clusterId };
-}
-
-function malformed(name: string, cause: unknown): WireError {
-  return new WireError(`malformed cockroach.gossip.${name}: ${(cause as Error).message}`, { cause });
 }

@@ -2,13 +2,8 @@
 import protobuf from "protobufjs/light.js";
 import { type Stamp, stampOfHalves } from "./stamp.ts";
 
-/** The tag of an integer field. */
-export const integerTag = (field: number) => field << 3;
-/** The tag of a field with bytes, text or a message. */
-export const lengthTag = (field: number) => (field << 3) | 2;
-
 /**
- * The reader of protobufjs, for a decoder that makes no objects: it steps into nested messages, and reads stamps. Whatever is malformed throws.
+ * Adds to the reader of protobufjs what reading field by field needs: nested messages and stamps. Malformed input throws.
  *
  * Rules: A.1.
  */

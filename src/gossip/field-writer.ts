@@ -1,9 +1,6 @@
 import protobuf from "protobufjs/light.js";
 import { epoch, nanosecondsSince1970, never, type Stamp } from "./stamp.ts";
-import { utf8Length } from "./varint.ts";
-
-const varintType = 0;
-const lengthType = 2;
+import { integerTag, lengthTag, utf8Length } from "./varint.ts";
 
 const two28 = 1 << 28;
 const epochLow = Number(epoch % BigInt(two28));
@@ -41,14 +38,14 @@ export class FieldWriter {
 
   /** The same, written in any case. */
   present(field: number, value: number): void {
-    this.#tag(field, varintType);
+    this.#bytes[this.#at++] = integerTag(field);
     if (value < 0) this.#int64(BigInt(value));
     else this.#varint(value);
   }
 
   /** An int64 of nanoseconds since 1970. */
   stamp(field: number, stamp: Stamp): void {
-    this.#tag(field, varintType);
+    this.#bytes[this.#at++] = integerTag(field);
     if (Number.isSafeInteger(stamp)) this.#nearEpoch(stamp as number);
     else if (stamp === never) this.#int64Max();
     else this.#int64(nanosecondsSince1970(stamp));
@@ -73,12 +70,8 @@ export class FieldWriter {
 
   /** The head of a message of so many bytes, whose fields follow. */
   message(field: number, length: number): void {
-    this.#tag(field, lengthType);
+    this.#bytes[this.#at++] = lengthTag(field);
     this.#varint(length);
-  }
-
-  #tag(field: number, type: number): void {
-    this.#bytes[this.#at++] = (field << 3) | type;
   }
 
   /** Below 2^32. */

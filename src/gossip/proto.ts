@@ -35,7 +35,7 @@ export function decodeMessage<T>(name: MessageName, bytes: Uint8Array): T {
     // A reader of its own: the one made for a Buffer reads text in another way and hands out Buffers.
     return lookupMessage(name).decode(new protobuf.Reader(bytes)) as unknown as T;
   } catch (cause) {
-    throw new WireError(`malformed ${name}: ${(cause as Error).message}`, { cause });
+    throw malformed(name, cause);
   }
 }
 
@@ -52,6 +52,11 @@ export function plainMessage(name: MessageName, bytes: Uint8Array): Readonly<Rec
 /** Bytes from somebody else that are not what they should be. */
 export class WireError extends Error {
   override readonly name = "WireError";
+}
+
+/** The error for a message that could not be read because of `cause`. */
+export function malformed(name: MessageName, cause: unknown): WireError {
+  return new WireError(`malformed ${name}: ${(cause as Error).message}`, { cause });
 }
 
 export type MessageName =

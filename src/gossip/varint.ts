@@ -21,6 +21,11 @@ export function int64VarintLength(value: bigint): number {
   return length;
 }
 
+/** The tag of an integer field. */
+export const integerTag = (field: number) => field << 3;
+/** The tag of a length-delimited field: bytes, text or a message. */
+export const lengthTag = (field: number) => (field << 3) | 2;
+
 /** Bytes of a length-delimited field with a one-byte tag. */
 export function fieldLength(payload: number): number {
   return 1 + varintLength(payload) + payload;

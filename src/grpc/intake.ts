@@ -3,6 +3,7 @@ import type { Info } from "../gossip/info.ts";
 import { knownKey, systemConfigKey } from "../gossip/keys.ts";
 import { WireError } from "../gossip/proto.ts";
 import { later, nanosecondsSince1970, type Stamp } from "../gossip/stamp.ts";
+import { integerTag, lengthTag } from "../gossip/varint.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
 
@@ -148,7 +149,7 @@ function scan(message: Uint8Array, fields: { stamps: number; delta: number }): {
 }
 
 /** How the key of a map's entry begins. */
-const keyTag = { text: 0x0a, number: 0x08 };
+const keyTag = { text: lengthTag(1), number: integerTag(1) };
 
 function refusal(message: string): RpcError {
   return new RpcError(statusCode.resourceExhausted, message);

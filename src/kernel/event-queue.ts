@@ -9,8 +9,8 @@ import { type Duration, noTime, type Time } from "./time.ts";
 // 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is spread over the slots of the level
 //    below. So an event moves once or twice, and five times at most. Distant events (two-hour expiries) are not touched until their time is near, and no
 //    slot width has to be estimated from the past.
-// 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. An event that is due before the end
-//    of that slot joins it and its lists; when it has taken too many, it is spread after all.
+// 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. A new event that is due before the end
+//    of that slot is linked in, too. If the slot grows too large that way, it is spread after all.
 // 4. Ties are broken by the order of pushing, which is not stored: slots, spreading and sorting preserve it.
 // 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads neighbouring entries, and
 //    the events of a slot are touched while it is sorted, ahead of their time.
@@ -65,7 +65,7 @@ const blockBits = 4;
 const blockSize = 1 << blockBits;
 /** A slot with more blocks than this is spread rather than sorted. */
 const maxBlocks = 6;
-/** So many events are likely to be in the processor's caches. */
+/** Up to this many events probably stay in the processor's caches, and need no prefetching. */
 const fitInCache = 20_000;
 /** As many as an integer has bits. */
 const lists = 32;
@@ -219,7 +219,7 @@ export class EventQueue {
     for (let at = first; at < end; at++) assert(typeof this.#events[at] === "object", "an event is an object");
   }
 
-  /** Puts an entry into its list, after those that are earlier than its time plus `lead`. */
+  /** Puts an entry into its list, in order of time. `lead` decides ties: 0 puts it before entries with the same time, 1 after them. */
   #link(at: number, lead: 0 | 1): void {
     const times = this.#times;
     const next = this.#next;

@@ -44,6 +44,7 @@ export class Scheduler {
   #atThisMoment = 0;
 
   constructor() {
+    // Not in the field's initializer: see `noTime`.
     this.#now = 0;
   }
 

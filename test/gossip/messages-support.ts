@@ -135,4 +135,4 @@ export function fieldsOf(bytes: Uint8Array): { number: number; value: Uint8Array
   return fields;
 }
 
-const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
+export const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");

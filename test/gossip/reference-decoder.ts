@@ -1,6 +1,7 @@
 // What protobufjs reads from the same bytes by the .proto files, in the shapes of `plainRequest`, `plainResponse` and `plainInfo`.
 import { decodeMessage, fromInt64, type Int64, WireError } from "../../src/gossip/proto.ts";
 import { stampOf } from "../../src/gossip/stamp.ts";
+import { hex } from "./messages-support.ts";
 
 interface RawInfo {
   readonly value: { readonly raw_bytes: Uint8Array; readonly timestamp: { readonly wall_time: Int64 } | null } | null;
@@ -65,4 +66,3 @@ function infoOf(key: string, raw: RawInfo) {
 }
 
 const stamp = (value: Int64 | undefined) => stampOf(value === undefined ? 0n : fromInt64(value));
-const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
