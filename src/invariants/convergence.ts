@@ -1,6 +1,7 @@
+import { present } from "../kernel/assert.ts";
 import { type RecoveryDeadline, spread } from "../scenario/expect/recovery.ts";
-import type { Probe, TracedStreamEnd } from "../simulation/trace.ts";
-import type { Ledger, LedgerEntry, NodeRecord } from "./ledger.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { Ledger, LedgerEntry, NodeRecord, StreamDirection } from "./ledger.ts";
 import { isLeftOut } from "./store-checks.ts";
 import { Violation } from "./violation.ts";
 
@@ -8,11 +9,10 @@ const pause = 500_000_000;
 
 /**
  * Demands that at some moment from `from` on everything is as it should be: streams connect all live nodes, each of them holds the
- * descriptor of each, and of every key the newest value that was published `spread` ago or earlier. It need not last: a cull may part the
- * cluster again, and that heals too, within `wayBack` (M4, #133381).
+ * descriptor of each, and of every key the newest value that was published `spread` ago or earlier, unless a slow connection still carries it.
+ * It need not last: a cull may part the cluster again, and that heals too, within `wayBack` (M4, #133381).
  */
 export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline): Probe {
-  const streams = new Map<TracedStreamEnd["stream"], [TracedStreamEnd | null, TracedStreamEnd | null]>();
   const culls: { readonly time: number; readonly from: number; readonly to: number }[] = [];
   let next = from;
   let missing: string | null = "nothing happened";
@@ -20,20 +20,12 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
   const look = (time: number) => {
     if (missing === null || time < next) return;
     next = time + pause;
-    missing = whatIsMissing(ledger, streams, time);
-  };
-  const note = (end: TracedStreamEnd) => {
-    let ends = streams.get(end.stream);
-    if (ends === undefined) {
-      ends = [null, null];
-      streams.set(end.stream, ends);
-    }
-    ends[end.side] = end;
+    missing = whatIsMissing(ledger, time);
   };
 
   /** Whether a stream between two of the remaining parts was culled a moment ago. */
   const isJustCulled = (time: number) => {
-    const parts = partsOf(ledger, streams);
+    const parts = partsOf(ledger);
     const part = (id: number) => parts.find((members) => members.includes(id));
     return culls.some((cull) => time - cull.time < wayBack && part(cull.from) !== part(cull.to));
   };
@@ -42,11 +34,7 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
     connection(time, from, event) {
       if (event.type === "culled") culls.push({ time, from, to: event.peerId });
     },
-    messageSent: (_, __, ___, ____, end) => note(end),
-    messageReceived(time, _, __, ___, end) {
-      note(end);
-      look(time);
-    },
+    messageReceived: look,
     ended(time) {
       next = time;
       look(time);
@@ -55,16 +43,14 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
   };
 }
 
-type Streams = ReadonlyMap<TracedStreamEnd["stream"], readonly [TracedStreamEnd | null, TracedStreamEnd | null]>;
-
-function partsOf(ledger: Ledger, streams: Streams): number[][] {
-  const edges = [...streams].filter(([, ends]) => ends.every((end) => end?.isOpen)).map(([stream]) => stream);
-  return components([...ledger.nodes.values()], edges);
+function partsOf({ nodes, streams }: Ledger): number[][] {
+  const edges = [...streams.values()].filter(({ ends }) => ends.every((end) => end?.isOpen));
+  return components([...nodes.values()], edges);
 }
 
-function whatIsMissing(ledger: Ledger, streams: Streams, time: number): string | null {
+function whatIsMissing(ledger: Ledger, time: number): string | null {
   const nodes = [...ledger.nodes.values()];
-  const parts = partsOf(ledger, streams);
+  const parts = partsOf(ledger);
   if (parts.length > 1) return `no streams connect ${parts.map((part) => `{${part.join(" ")}}`).join(" and ")}`;
   for (const node of nodes) {
     for (const { id } of nodes) {
@@ -72,8 +58,8 @@ function whatIsMissing(ledger: Ledger, streams: Streams, time: number): string |
     }
     for (const [key, versions] of ledger.versions) {
       const due = newestDue(time - spread, versions);
-      if (due === null || (node.newest.get(key) ?? Number.NEGATIVE_INFINITY) >= due.info.value.time) continue;
-      if (!mayLack(ledger, time, node, versions, due)) {
+      if (due === null || hasSeen(node, due)) continue;
+      if (!mayLack(ledger, time, node, versions, due) && !isUnderWay(ledger, due)) {
         return `node ${node.id} lacks ${key} as node ${due.origin} published it at ${due.time / 1e9} s`;
       }
     }
@@ -88,6 +74,28 @@ function newestDue(until: number, versions: readonly LedgerEntry[]): LedgerEntry
       newest = version;
   }
   return newest;
+}
+
+/** Whether the node has held this version or a newer one. */
+function hasSeen(node: NodeRecord, { info }: LedgerEntry): boolean {
+  return (node.newest.get(info.key) ?? Number.NEGATIVE_INFINITY) >= info.value.time;
+}
+
+/**
+ * Whether the network delays a version: a node that has it is sending to one that lacks it, and no delta that could contain it has arrived yet. A connection
+ * with more to carry than it can, such as a long one with loss, takes any amount of time.
+ */
+function isUnderWay({ nodes, streams }: Ledger, version: LedgerEntry): boolean {
+  const carries = (from: number, to: number, { inFlight, deliveredUntil }: StreamDirection) => {
+    const [sender, receiver] = [nodes.get(from), nodes.get(to)];
+    if (sender === undefined || receiver === undefined || inFlight.length === 0) return false;
+    if (!hasSeen(sender, version) || hasSeen(receiver, version)) return false;
+    return deliveredUntil < present(sender.storedAt.get(version.info.key));
+  };
+  return [...streams.values()].some(
+    ({ isOpen, dialler, listener, directions }) =>
+      isOpen && (carries(dialler, listener, directions[0]) || carries(listener, dialler, directions[1])),
+  );
 }
 
 /**

@@ -98,6 +98,8 @@ export class Ledger {
   /** By origin, in order of their stamps. */
   readonly published = new Map<number, LedgerEntry[]>();
   readonly versions = new Map<string, LedgerEntry[]>();
+  /** All that ever carried a message. */
+  readonly streams = new Map<TracedStreamEnd["stream"], StreamRecord>();
   readonly #lives = new Map<number, number>();
   readonly #skew: number;
 
@@ -124,6 +126,17 @@ export class Ledger {
 
   down(id: number): void {
     this.nodes.delete(id);
+  }
+
+  /** The record of the stream that has this end; a new one at its first message. */
+  streamOf(time: number, end: TracedStreamEnd): StreamRecord {
+    let record = this.streams.get(end.stream);
+    if (record === undefined) {
+      record = new StreamRecord(end, time);
+      this.streams.set(end.stream, record);
+    }
+    record.ends[end.side] = end;
+    return record;
   }
 
   stored(time: number, node: NodeRecord, info: Info): void {
@@ -175,6 +188,8 @@ export class StreamDirection {
   received = 0;
   receivedAt = Number.NEGATIVE_INFINITY;
   deltas = 0;
+  /** When the last delta that has arrived was sent. */
+  deliveredUntil = Number.NEGATIVE_INFINITY;
   /** The sender's stamps, as far as it has sent them. */
   readonly told = new Map<number, number>();
   /** What the sender knows of the receiver's infos, by its stamps and by what it sent itself (V2, L2). */

@@ -10,7 +10,7 @@ import {
   type NodeRecord,
   raise,
   type Sent,
-  StreamRecord,
+  type StreamRecord,
 } from "./ledger.ts";
 import { must, seconds } from "./violation.ts";
 
@@ -23,18 +23,13 @@ export const maxFlight = 10 * second;
 /** Checks the messages on each stream: V3, V4, V7, L1 to L4, S6, S7, and that none is lost, duplicated or reordered. */
 export class StreamChecks {
   readonly #ledger: Ledger;
-  readonly #streams = new Map<object, StreamRecord>();
 
   constructor(ledger: Ledger) {
     this.#ledger = ledger;
   }
 
-  get streams(): Iterable<StreamRecord> {
-    return this.#streams.values();
-  }
-
   sent(time: number, node: NodeRecord, message: Message, end: TracedStreamEnd): void {
-    const stream = this.#streamOf(end, time);
+    const stream = this.#ledger.streamOf(time, end);
     const sent: Sent = {
       message,
       time,
@@ -56,7 +51,7 @@ export class StreamChecks {
   }
 
   received(time: number, node: NodeRecord, message: Message, end: TracedStreamEnd): void {
-    const stream = this.#streamOf(end, time);
+    const stream = this.#ledger.streamOf(time, end);
     const direction = stream.directions[end.side === 0 ? 1 : 0];
     const sent = direction.inFlight.shift();
     must(
@@ -66,6 +61,7 @@ export class StreamChecks {
     );
     direction.received++;
     direction.receivedAt = time;
+    if (message.delta.length > 0) direction.deliveredUntil = sent.time;
     const from = end.side === 0 ? stream.listener : stream.dialler;
     const handling = { message, sentAt: sent.time, from, isRequest: isRequest(message) };
     for (const earlier of node.handling) if (!earlier.isRequest) node.handling.delete(earlier);
@@ -75,7 +71,7 @@ export class StreamChecks {
   }
 
   ended(time: number): void {
-    for (const stream of this.#streams.values()) {
+    for (const stream of this.#ledger.streams.values()) {
       const ends = [stream.dialler, stream.listener].map((id) => this.#ledger.nodes.get(id));
       if (ends.some((node) => node?.isPaused)) continue;
       this.#checkEnded(time, stream);
@@ -137,16 +133,6 @@ export class StreamChecks {
       "hangs up",
       () => `node ${rest.dialler} keeps its stream to node ${rest.listener}, which is ${mustEnd?.why} (L2)`,
     );
-  }
-
-  #streamOf(end: TracedStreamEnd, time: number): StreamRecord {
-    let record = this.#streams.get(end.stream);
-    if (record === undefined) {
-      record = new StreamRecord(end, time);
-      this.#streams.set(end.stream, record);
-    }
-    record.ends[end.side] = end;
-    return record;
   }
 
   #checkRequest(time: number, node: NodeRecord, stream: StreamRecord, message: Request): void {

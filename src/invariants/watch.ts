@@ -52,7 +52,7 @@ export function watch(ledger: Ledger): Probe {
     ended(time) {
       for (const node of ledger.nodes.values()) if (!node.isPaused) finished(time, node);
       streams.ended(time);
-      peers.ended(time, ledger.nodes, streams.streams);
+      peers.ended(time, ledger.nodes, ledger.streams.values());
     },
   };
 }

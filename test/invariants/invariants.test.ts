@@ -400,7 +400,7 @@ function converged(
   cull?: { from: number; to: number },
 ): void {
   const probe = convergence(ledger, { from: 0, wayBack: 10 * second });
-  for (const end of ends) probe.messageSent!(time, 1, null!, 2, end);
+  for (const end of ends) ledger.streamOf(time, end);
   if (cull !== undefined) probe.connection!(time, cull.from, { type: "culled", peerId: cull.to });
   probe.ended!(time + 5 * second);
 }
@@ -421,6 +421,50 @@ it("accepts that a message waits for long behind others that arrive", () => {
   b.store(1, first.delta[0]!);
   b.pass(0.5);
   expect(() => b.end()).not.toThrow();
+});
+
+describe("a value that nodes still lack long after it was published", () => {
+  /** Node 2 publishes it while a message to its client, node 1, is in flight. */
+  function published() {
+    const b = new Bench();
+    const ends = opened(b);
+    const earlier = b.send(ends[1], "response-first", { delta: [b.publish(2, "earlier")] });
+    const value = b.publish(2, "a");
+    b.pass(2);
+    const judge = () => {
+      const versions = b.ledger.versions.get("a")!;
+      described(b);
+      b.ledger.versions.set("a", versions);
+      converged(b, [b.stream(2, 3), b.stream(3, 4)].flat());
+    };
+    return { b, ends, earlier, value, judge };
+  }
+
+  it("is not missed while it waits behind other messages", () => {
+    expect(published().judge).not.toThrow();
+  });
+
+  it("is not missed while it is in flight, but is if it arrives without effect", () => {
+    const { b, ends, earlier, value, judge } = published();
+    const delta = b.send(ends[1], "response-delta", { delta: [value] });
+    b.send(ends[1], "response-ack");
+    b.take(ends[0], earlier);
+    expect(judge).not.toThrow();
+    b.take(ends[0], delta);
+    expect(judge).toThrow("node 1 lacks a");
+  });
+
+  it("is missed if the connection is idle", () => {
+    const { b, ends, earlier, judge } = published();
+    b.take(ends[0], earlier);
+    expect(judge).toThrow("node 1 lacks a");
+  });
+
+  it("is missed if the message goes to a node that has the value", () => {
+    const { b, value, judge } = published();
+    b.ledger.stored(b.time, b.ledger.nodes.get(1)!, value);
+    expect(judge).toThrow("node 3 lacks a");
+  });
 });
 
 it("accepts a valid trace", () => {

@@ -11,7 +11,7 @@ export interface RecoveryDeadline {
   readonly wayBack: Duration;
 }
 
-/** How long a value may take to reach everybody in a connected network without faults. */
+/** How long a value may take to reach everybody in a connected network without faults, if no connection is overloaded. */
 export const spread: Duration = 6 * second;
 
 /** By the timers of the protocol: both sides notice that a connection is dead, the sentinel runs out, and then each address is tried in turn. */
