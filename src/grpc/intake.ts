@@ -1,4 +1,4 @@
-import protobuf from "protobufjs/light.js";
+import { FieldReader } from "../gossip/field-reader.ts";
 import type { Info } from "../gossip/info.ts";
 import { knownKey, systemConfigKey } from "../gossip/keys.ts";
 import { WireError } from "../gossip/proto.ts";
@@ -118,29 +118,32 @@ const maxKeyLength = 1024;
 /** By how much the clocks of a cluster may differ, in nanoseconds: CockroachDB's default. */
 const maxOffset = 500_000_000;
 
-/** The numbers of the fields that can make a message expensive. */
-const fieldsOf = { request: { stamps: 3, delta: 4 }, response: { stamps: 6, delta: 5 } } as const;
+/** The tags of the fields that can make a message expensive. */
+const fieldsOf = {
+  request: { stamps: lengthTag(3), delta: lengthTag(4) },
+  response: { stamps: lengthTag(6), delta: lengthTag(5) },
+};
 
 /** The keys of all infos in a message, and the nodes of its stamps. */
 function scan(message: Uint8Array, fields: { stamps: number; delta: number }): { keys: string[]; nodes: number[] } {
   const keys: string[] = [];
   const nodes: number[] = [];
-  const reader = new protobuf.Reader(message);
+  const reader = new FieldReader(message);
   try {
-    while (reader.pos < reader.len) {
-      const tag = reader.uint32();
-      const field = tag >>> 3;
-      if ((tag & 7) !== 2 || (field !== fields.delta && field !== fields.stamps)) {
-        reader.skipType(tag & 7);
+    while (reader.hasMore) {
+      const tag = reader.tag();
+      if (tag !== fields.delta && tag !== fields.stamps) {
+        reader.skipField(tag);
         continue;
       }
-      const end = reader.uint32() + reader.pos;
-      while (reader.pos < end) {
-        const part = reader.uint32();
-        if (part === keyTag.text && field === fields.delta) keys.push(reader.string());
-        else if (part === keyTag.number && field === fields.stamps) nodes.push(reader.int32());
-        else reader.skipType(part & 7);
+      const outer = reader.enter();
+      while (reader.hasMore) {
+        const part = reader.tag();
+        if (part === keyTag.text && tag === fields.delta) keys.push(reader.string());
+        else if (part === keyTag.number && tag === fields.stamps) nodes.push(reader.int32());
+        else reader.skipField(part);
       }
+      reader.leave(outer);
     }
   } catch (cause) {
     throw new WireError(`malformed message: ${(cause as Error).message}`, { cause });
