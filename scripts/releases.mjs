@@ -1,5 +1,5 @@
 // Writes docs/predictions.md, docs/ladder.md and docs/what-if.md with their pictures; needs a built dist/. Runs what scripts/releases/results.json does not
-// hold yet, which takes about two hours in all, and goes on where it was interrupted.
+// hold yet, which takes about an hour in all, and goes on where it was interrupted.
 //
 //   npm run releases
 //   npm run releases -- --fresh     runs everything again, as after a change of what nodes do

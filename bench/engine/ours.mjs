@@ -1,5 +1,5 @@
 // PHOLD, the gossip-like mixture and the rumor on the scheduler as the product uses it.
-import { Event } from "../../dist/kernel/event-queue.js";
+import { Event } from "../../dist/kernel/event.js";
 import { Scheduler } from "../../dist/kernel/scheduler.js";
 import { program } from "./program.mjs";
 import { latency, pushInterval, Sfc32, secondsSince, seed, warmupOf } from "./workloads.mjs";

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/churn.yaml --update
 format: gossipsim-baseline/2
 scenario: churn
-settings: "e07c4c29"
+settings: "d6e91efa"
 seeds: [1]
 metrics:
   membership.time: [3144456874]
@@ -22,17 +22,17 @@ metrics:
   dissemination.t90.p90: [41999890]
   dissemination.t90.p99: [1039773506]
   dissemination.t90.max: [3020045955]
-  dissemination.t99.mean: [164733320.02314225]
+  dissemination.t99.mean: [164733402.37070063]
   dissemination.t99.p50: [41293564]
   dissemination.t99.p90: [52591778]
   dissemination.t99.p99: [1950470804]
   dissemination.t99.max: [3042288416]
-  dissemination.t99.9.mean: [164733320.02314225]
+  dissemination.t99.9.mean: [164733402.37070063]
   dissemination.t99.9.p50: [41293564]
   dissemination.t99.9.p90: [52591778]
   dissemination.t99.9.p99: [1950470804]
   dissemination.t99.9.max: [3042288416]
-  dissemination.t100.mean: [164733320.02314225]
+  dissemination.t100.mean: [164733402.37070063]
   dissemination.t100.p50: [41293564]
   dissemination.t100.p90: [52591778]
   dissemination.t100.p99: [1950470804]
@@ -43,7 +43,7 @@ metrics:
   age.p99: [115964116991]
   age.max: [119967678172]
   bytes.total: [562899229]
-  bytes.wire: [639840273]
+  bytes.wire: [639840169]
   bytes.messages: [875509]
   bytes.infos: [58407255]
   bytes.stamps: [487322822]
@@ -74,10 +74,10 @@ metrics:
   bytes.perSecond.p90: [7684722]
   bytes.perSecond.p99: [8524216]
   bytes.perSecond.max: [10875976]
-  bytes.wirePerSecond.mean: [5332002.275]
+  bytes.wirePerSecond.mean: [5332001.408333333]
   bytes.wirePerSecond.p50: [4044901]
   bytes.wirePerSecond.p90: [8709218]
-  bytes.wirePerSecond.p99: [9650970]
+  bytes.wirePerSecond.p99: [9650918]
   bytes.wirePerSecond.max: [12340550]
   bytes.request-first: [64446]
   messages.request-first: [326]
@@ -96,7 +96,7 @@ metrics:
   wire.framing: [12257156]
   wire.tls: [0]
   wire.headers: [46439432]
-  wire.acknowledgements: [16864900]
+  wire.acknowledgements: [16864796]
   wire.handshake: [148476]
   wire.heartbeat: [1243840]
   wire.retransmitted: [0]
@@ -104,7 +104,7 @@ metrics:
   coldStart.wire: [16700700]
   coldStart.bytesPerNode: [362191.875]
   steady.bytesPerSecond: [4945238.285714285]
-  steady.wirePerSecond: [5620540.428571428]
+  steady.wirePerSecond: [5620538.571428572]
   steady.bytesPerSecondPerNode: [123630.95714285714]
   steady.messagesPerSecond: [7689.214285714285]
   infos.sent: [658939]
@@ -169,7 +169,7 @@ metrics:
   overlay.diameter: [5]
   overlay.degree.max: [7]
   bound.time: [10000000]
-  bound.stretch.mean: [16.473332002314223]
+  bound.stretch.mean: [16.47334023707006]
   bound.stretch.p50: [4.1293564]
   bound.stretch.p90: [5.2591778]
   bound.stretch.p99: [195.0470804]
@@ -199,5 +199,5 @@ metrics:
   infos.bytes.system-db: [103548]
   infos.sent.system-db: [49]
 runs:
-  - { seed: 1, fingerprint: "d4f4b2d5ec01f794", events: 3170104, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwxqml5E7c7Zc9_bmlYhMq5BHRNsaBlNb2ta0jdkRCOtLtQDu0xdhdFdVy0F3omceSB83IyG66RD6fZ2zWx2PVlJbxTcRtVhdjSwiwMZThcmfYPT2LjnOhsS-pLseVTv1cdYQkh-fpTCijZD9JYZB4-u5ACTSlQvFI911qVVnzCnnXyFabDdjZGpdu7sL83TVLL" }
-digest: "6b1eb8a4"
+  - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
+digest: "5bbd5130"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update
 format: gossipsim-baseline/2
 scenario: clock-skew
-settings: "4dffabb7"
+settings: "1ada39f4"
 seeds: [1]
 metrics:
   membership.time: [1081755251]
@@ -43,7 +43,7 @@ metrics:
   age.p99: [88046829567]
   age.max: [89967678172]
   bytes.total: [4045944]
-  bytes.wire: [6023914]
+  bytes.wire: [6018038]
   bytes.messages: [18851]
   bytes.infos: [1331216]
   bytes.stamps: [2365272]
@@ -74,8 +74,8 @@ metrics:
   bytes.perSecond.p90: [76897]
   bytes.perSecond.p99: [107128]
   bytes.perSecond.max: [107128]
-  bytes.wirePerSecond.mean: [66932.37777777777]
-  bytes.wirePerSecond.p50: [57173]
+  bytes.wirePerSecond.mean: [66867.08888888889]
+  bytes.wirePerSecond.p50: [57225]
   bytes.wirePerSecond.p90: [112728]
   bytes.wirePerSecond.p99: [154240]
   bytes.wirePerSecond.max: [154240]
@@ -96,7 +96,7 @@ metrics:
   wire.framing: [263900]
   wire.tls: [0]
   wire.headers: [1040988]
-  wire.acknowledgements: [572728]
+  wire.acknowledgements: [566852]
   wire.handshake: [17105]
   wire.heartbeat: [84000]
   wire.retransmitted: [0]
@@ -110,9 +110,9 @@ metrics:
   infos.sent: [15055]
   infos.received: [15044]
   infos.refused: [0]
-  infos.fresh: [8235]
-  redundancy: [0.4526056899760702]
-  callbacks: [27444]
+  infos.fresh: [8433]
+  redundancy: [0.4394442967295932]
+  callbacks: [28981]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
   callbackQueue.wait.p90: [null]
@@ -199,5 +199,5 @@ metrics:
   infos.bytes.system-db: [16880]
   infos.sent.system-db: [8]
 runs:
-  - { seed: 1, fingerprint: "89cf32c30a143e41", events: 79391, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFH1c3dkoxpYooumUzM00JyaTy4ZjKDYlEmYjHaIQSp-LgBzGqStT8tor8QSdU3SBvnaMhzQuHftirgn-1bDzVbbjwmBtQKraJGJUEsMB9sInRpnIdae5naCsWfcWFzuWKzk9QMaAKoeQaaxG9gIIB5Q1Y-z1vsMS9o17o8PHIWqUYFjMIlGM06J-opq_RLADemF4gsmGdrYYB6nh9dkNK6UzX-_KRRk_cjOw-1C-Ssm5LSxMVqUPUJpDLz" }
-digest: "70f6dfa9"
+  - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
+digest: "bbc74d50"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
 format: gossipsim-baseline/2
 scenario: cold-start-200
-settings: "28480e1a"
+settings: "37777ed4"
 seeds: [1]
 metrics:
   membership.time: [1375829031]
@@ -113,6 +113,16 @@ metrics:
   infos.fresh: [736853]
   redundancy: [0.7884605005385716]
   callbacks: [4071564]
+  callbackQueue.wait.mean: [null]
+  callbackQueue.wait.p50: [null]
+  callbackQueue.wait.p90: [null]
+  callbackQueue.wait.p99: [null]
+  callbackQueue.wait.max: [null]
+  callbackQueue.length.mean: [null]
+  callbackQueue.length.p50: [null]
+  callbackQueue.length.p90: [null]
+  callbackQueue.length.p99: [null]
+  callbackQueue.length.max: [null]
   hops.mean: [3.4847082165163554]
   hops.p50: [3]
   hops.p90: [6]
@@ -187,5 +197,5 @@ metrics:
   infos.bytes.system-db: [419890]
   infos.sent.system-db: [199]
 runs:
-  - { seed: 1, fingerprint: "7b35109ae72316ba", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexyOaTr4H-FqAQdEIrhhZLG0vnUJ-novHBqp5TvPJNz41mvcu35q7gTkr2JUgkoy21fXod6tugfDs-ZVc0Ls_X6j5Ol6MIGT-Iza-tvsq7gOi4D8berfGIFh05oX9dGcPO8_GYhfNaCR" }
-digest: "d87de98a"
+  - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
+digest: "c4d6b240"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/hundreds.yaml --update
 format: gossipsim-baseline/2
 scenario: hundreds
-settings: "70633543"
+settings: "60061c07"
 seeds: [1]
 metrics:
   membership.time: [1775313299]
@@ -113,6 +113,16 @@ metrics:
   infos.fresh: [2459801]
   redundancy: [0.8266600754582957]
   callbacks: [15879125]
+  callbackQueue.wait.mean: [null]
+  callbackQueue.wait.p50: [null]
+  callbackQueue.wait.p90: [null]
+  callbackQueue.wait.p99: [null]
+  callbackQueue.wait.max: [null]
+  callbackQueue.length.mean: [null]
+  callbackQueue.length.p50: [null]
+  callbackQueue.length.p90: [null]
+  callbackQueue.length.p99: [null]
+  callbackQueue.length.max: [null]
   hops.mean: [3.687534717960134]
   hops.p50: [3]
   hops.p90: [6]
@@ -187,5 +197,5 @@ metrics:
   infos.bytes.system-db: [630890]
   infos.sent.system-db: [299]
 runs:
-  - { seed: 1, fingerprint: "f9f2f99a7014da20", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNRFaL2u8xcEEf5cCucgxU3p1BxXHX-XPa8Vzj1Kc7n7T4KJRqVf7TlJxVYPdfIw56izGKsCkFFfak_-77UcgC6EoB9-Mf6WFnpsZAt5xBFL9Baq37QLW_NkVSlQLYnTNwHc5KMU893e3EIcF0bDRv7C9TLzExbO6o4DbDJFdM7MFR63n2xzAjYyFc5ks0FW4b3D9ZqfDEdqjXoFWPDYamv" }
-digest: "a243f954"
+  - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
+digest: "e24439b2"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/partition.yaml --update
 format: gossipsim-baseline/2
 scenario: partition
-settings: "98436e50"
+settings: "7c275e17"
 seeds: [1]
 metrics:
   membership.time: [1360060425]
@@ -43,7 +43,7 @@ metrics:
   age.p99: [59055800319]
   age.max: [59967678172]
   bytes.total: [222967561]
-  bytes.wire: [252297814]
+  bytes.wire: [252297762]
   bytes.messages: [343232]
   bytes.infos: [24794831]
   bytes.stamps: [191686558]
@@ -74,7 +74,7 @@ metrics:
   bytes.perSecond.p90: [9435337]
   bytes.perSecond.p99: [11560700]
   bytes.perSecond.max: [11560700]
-  bytes.wirePerSecond.mean: [4204963.566666666]
+  bytes.wirePerSecond.mean: [4204962.7]
   bytes.wirePerSecond.p50: [2238599]
   bytes.wirePerSecond.p90: [10697972]
   bytes.wirePerSecond.p99: [13084780]
@@ -96,7 +96,7 @@ metrics:
   wire.framing: [4776428]
   wire.tls: [0]
   wire.headers: [18191576]
-  wire.acknowledgements: [7016464]
+  wire.acknowledgements: [7016412]
   wire.handshake: [156843]
   wire.heartbeat: [460400]
   wire.retransmitted: [142336]
@@ -199,5 +199,5 @@ metrics:
   infos.bytes.system-db: [86518]
   infos.sent.system-db: [41]
 runs:
-  - { seed: 1, fingerprint: "06a3ed4c6b6c1b12", events: 1268836, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34PqgnpUuCcK8zuGQC6cz1hBSIOVDd5qc2KX-V6TI5nInNBk9JiN0SyeggajSxE9NLxOKd5QvD3Gb4IiH65DwPujf7hTa7r5bnEGe8dd6O5iYR0fsuQFCxtd2Z6w8025scKwxzDyLd_vVmdM1-" }
-digest: "b8e1cc75"
+  - { seed: 1, fingerprint: "0ceabd534901c17e", events: 1268835, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34PqgnpUuCcK8zuGQC6cs0lbRSyPbyJXH9eSMb9Nq0_ATW5unLjSaSoWlJQ-BPS4MOjKJdrfoTt1id1h5kxvEDHbWdjPQ7ex7ZGp0VHDz9-tQWm49IXID1-eSpqXZbw4mZhInm9qqGJmOzuT1r" }
+digest: "37b0fae7"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/quickstart.yaml --update
 format: gossipsim-baseline/2
 scenario: quickstart
-settings: "e3305fcb"
+settings: "b8411428"
 seeds: [1]
 metrics:
   membership.time: [1034400352]
@@ -197,5 +197,5 @@ metrics:
   infos.bytes.system-db: [18990]
   infos.sent.system-db: [9]
 runs:
-  - { seed: 1, fingerprint: "b04058b3cdf95ada", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxNK6Py_UM3a_d8_qZyqXUWvoHPgATnmLEdjuofmIvufgSb5wrxkIaDqxT831sWK4oOcXTpu6P4b9qkrw67y6FXif29URBwNxYfJGSTTziF" }
-digest: "db6d145e"
+  - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
+digest: "e3f6c56f"

@@ -22,17 +22,17 @@ metrics:
   dissemination.t90.p90: [60262190]
   dissemination.t90.p99: [1557081097]
   dissemination.t90.max: [1890419577]
-  dissemination.t99.mean: [112740645.81223501]
+  dissemination.t99.mean: [112740646.03391884]
   dissemination.t99.p50: [40159832]
   dissemination.t99.p90: [83092287]
   dissemination.t99.p99: [1616924307]
   dissemination.t99.max: [1950262787]
-  dissemination.t99.9.mean: [112740645.81223501]
+  dissemination.t99.9.mean: [112740646.03391884]
   dissemination.t99.9.p50: [40159832]
   dissemination.t99.9.p90: [83092287]
   dissemination.t99.9.p99: [1616924307]
   dissemination.t99.9.max: [1950262787]
-  dissemination.t100.mean: [112740645.81223501]
+  dissemination.t100.mean: [112740646.03391884]
   dissemination.t100.p50: [40159832]
   dissemination.t100.p90: [83092287]
   dissemination.t100.p99: [1616924307]
@@ -169,7 +169,7 @@ metrics:
   overlay.diameter: [5]
   overlay.degree.max: [6]
   bound.time: [10015000]
-  bound.stretch.mean: [11.257178813003996]
+  bound.stretch.mean: [11.257178835139175]
   bound.stretch.p50: [4.009968247628557]
   bound.stretch.p90: [8.29678352471293]
   bound.stretch.p99: [161.45025531702447]
@@ -191,5 +191,5 @@ metrics:
   infos.bytes.store: [589019]
   infos.sent.store: [1810]
 runs:
-  - { seed: 1, fingerprint: "b880335ceb6ac056", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9gjG0mGtdjtIMmh5C8ZWXzsG1YF7dXIm1zCgknjaGSK3bIVFDSJWRwSrNY6SkqNSWqKnmVY2TF00bp3woIIfbIDoxgV0U6zv5dwgGw9I86Yn5tJzyS1APBGf0TmF3bjkuPTeH1LlZgpZxtH2dtPaLED_hMdubB1t8q6HKtQ53XPqbSD12rPf5RIXQLMLSlNxJcND" }
-digest: "79d8f421"
+  - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
+digest: "a689b5c9"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/region-lost.yaml --update
 format: gossipsim-baseline/2
 scenario: region-lost
-settings: "0caa28c1"
+settings: "f2e1e68e"
 seeds: [1]
 metrics:
   membership.time: [1747043034]
@@ -199,5 +199,5 @@ metrics:
   infos.bytes.system-db: [75972]
   infos.sent.system-db: [36]
 runs:
-  - { seed: 1, fingerprint: "47b84ae810131140", events: 503328, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcailzG36Auw0SdZ8Xnic1-nscKTFrdPc7fypzriiFqMWHarhDq312qG9kjPGGBiszjA3X2dEW7t_Q4cxjqFGHbNIRe82IS4v6XmrNSGgTSccnGXfrY8JZHAU1J8PUlzpE0AVWK0QjJGjYJhgmd463h5TQZ_Ke-kO2pIH0bYRsWQ1HK00fj3IlPkACQcCpDAENb-bT33N7FCIWWhYuRM3LMSizG2l-2snfx4EwWqp8jaZxuYEiYtyWV4kFV64jlZcWVEcnhSaEZPYo703jTz3IJvLucHw9IrDiPgbV-EnKIL9S16tOFeaT71vLLx4ouAEVk3U0JwZRrPoSVfBErRMHpduKAPb5KKnICrn2jBghorE" }
-digest: "aa566a1c"
+  - { seed: 1, fingerprint: "6f479a0e0dbaff7a", events: 503328, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcailzG36Auw0SdZ8Xnic1-nscKTFrdPc7fypzriiFqMWHarhDq312qG9kjPGGBiszjA3X2dEW7t_Q4cxjqFGHbNIRe82IS4v6XmrNSGgTSccnGXfrY8JZHAU1J8PUlzpE0AVWK0QjJGjYJhgmd463h5TQZ_Ke-kO2pIH0bYRsWQ1HK00fj3Il_0t7N7iAlsZ6zoJ4yi3JK6t4-rdddfojb_jiUJqhoC0fZEh7GU01jQt08c_eVoOurWHryq7m7d1E_WqhGRLYeAlMIePLle0ICC6-TPV93tbkefN_4fXOobKqv1j_29RRzehUZ6ZYD0jnhoT7M66Mz_a8rf7XMa1p1HbeQxsYaT2gPnwtu0EFOo5" }
+digest: "fc1c19c4"

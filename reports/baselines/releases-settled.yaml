@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/releases/settled.yaml --update
 format: gossipsim-baseline/2
 scenario: releases-settled
-settings: "469ae36a"
+settings: "f16476d3"
 seeds: [1]
 metrics:
   membership.time: [1071654992]
@@ -192,4 +192,4 @@ metrics:
   infos.sent.store: [278]
 runs:
   - { seed: 1, fingerprint: "82c86adc0afd710a", events: 9976, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZsP80P8HZpl8S7lX3Um3WQCK4mQNb0pdluu6PoImJDKEVWm7iMRoJ4AwHzau5PBetU7TpLFd3zTK6t8ZxrNqxu2qY6_KY8sQY8_uD1YK4QX8b7z-xeb9XCGpEm0TmcCdxc5GrI_DTrkJcVmDwcrG" }
-digest: "62fea703"
+digest: "780ab5cd"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/releases/slow-callbacks.yaml --update
 format: gossipsim-baseline/2
 scenario: releases-slow-callbacks
-settings: "59a8cec4"
+settings: "bb58f11d"
 seeds: [1]
 metrics:
   membership.time: [1102742795]
@@ -17,7 +17,7 @@ metrics:
   dissemination.t50.p90: [53766820]
   dissemination.t50.p99: [1044700203]
   dissemination.t50.max: [1060772147]
-  dissemination.t90.mean: [152679518.38798285]
+  dissemination.t90.mean: [152679521.03948498]
   dissemination.t90.p50: [32258861]
   dissemination.t90.p90: [930354855]
   dissemination.t90.p99: [1055766415]
@@ -113,7 +113,7 @@ metrics:
   infos.fresh: [55651]
   redundancy: [0.6429813250190856]
   callbacks: [226435]
-  callbackQueue.wait.mean: [46497796.24790231]
+  callbackQueue.wait.mean: [46497799.38280714]
   callbackQueue.wait.p50: [29360127]
   callbackQueue.wait.p90: [98566143]
   callbackQueue.wait.p99: [494927871]
@@ -191,5 +191,5 @@ metrics:
   infos.bytes.store: [21090583]
   infos.sent.store: [27581]
 runs:
-  - { seed: 1, fingerprint: "037c15cfdf87c9db", events: 652854, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJ5nrtb2jcHqPs2g0GhciclwGeJlyyX_fPtKdbBQ9ayOV3OFR0JxxnwXUhi8ao2UA7gYC-rmvT9XA92FMh5qwEVMqbPtKMRuHSwX7Ia4mKWJfhwMWvZ-xhRgOd3g1c9U5Ujsik7lMpgn2V5rpDBhTrRPQn9r5XDJbGgKVMUlxless1G-XaZtQN9zNdbaNttOycyAbm5XnarmZ82gB1qyi2_cfsdJ1I5Oi4hSP4EdXPl9B6a3U6lVOzhxLNUa_BR0nhpuolDZsuos-WK6YnJ0h_nS0PfxlJo_APLKBbh8KZ43bosFoDcP5EdDdgDQuAClHb_H1H9PWjmiHNEPXB" }
-digest: "6a85a172"
+  - { seed: 1, fingerprint: "0054469d0ef8d988", events: 652854, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJ5nrtb2jcHqPs2g0GhciclwGeJlyyX_fPtKdbBQ9ayOV3OFR0JxxnwXUhi8ao2UA7gYC-rmvT9XA92FMh5qwEVMqbPtKMRuHSwX7Ia4mKWJfhwMWvZ-xhRgOd3g1c9U5Ujsik7lMpgn2V5rpDBhTrRPQn9r5XDJbGgKVMUlxless1G-XaZtQN9zNdbaNttOycyAbm5XnarmZ82gB1qyi2_cfsdJ1I5Oi4hSP4EdXPl9B6aDZw_tUHXtkTFC-h3sk2GfSh6XisfZIeChY_l73TuvuZCFB73D5sty10wIStHO_pE3mz4vR6slp5UjtNxIeMxihffE7AOP98fdaE" }
+digest: "547ee03e"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/replay.yaml --update
 format: gossipsim-baseline/2
 scenario: replay
-settings: "95a0d590"
+settings: "e381758b"
 seeds: [1]
 metrics:
   membership.time: [1233675557]
@@ -12,27 +12,27 @@ metrics:
   dissemination.published: [970]
   dissemination.complete: [970]
   dissemination.overtaken: [19]
-  dissemination.t50.mean: [32857593.672164947]
+  dissemination.t50.mean: [32859081.57216495]
   dissemination.t50.p50: [21642509]
   dissemination.t50.p90: [43979383]
   dissemination.t50.p99: [160504588]
   dissemination.t50.max: [203488212]
-  dissemination.t90.mean: [110129004.36494845]
+  dissemination.t90.mean: [110131274.04329897]
   dissemination.t90.p50: [43351096]
   dissemination.t90.p90: [135729676]
   dissemination.t90.p99: [1070722746]
   dissemination.t90.max: [1101880573]
-  dissemination.t99.mean: [120727207.10618557]
+  dissemination.t99.mean: [120728695.00618556]
   dissemination.t99.p50: [45920443]
   dissemination.t99.p90: [138344672]
   dissemination.t99.p99: [1070722746]
   dissemination.t99.max: [1101880573]
-  dissemination.t99.9.mean: [120727207.10618557]
+  dissemination.t99.9.mean: [120728695.00618556]
   dissemination.t99.9.p50: [45920443]
   dissemination.t99.9.p90: [138344672]
   dissemination.t99.9.p99: [1070722746]
   dissemination.t99.9.max: [1101880573]
-  dissemination.t100.mean: [120727207.10618557]
+  dissemination.t100.mean: [120728695.00618556]
   dissemination.t100.p50: [45920443]
   dissemination.t100.p90: [138344672]
   dissemination.t100.p99: [1070722746]
@@ -169,7 +169,7 @@ metrics:
   overlay.diameter: [4]
   overlay.degree.max: [4]
   bound.time: [20000000]
-  bound.stretch.mean: [6.036360355309276]
+  bound.stretch.mean: [6.036434750309277]
   bound.stretch.p50: [2.29602215]
   bound.stretch.p90: [6.9172336]
   bound.stretch.p99: [53.5361373]
@@ -201,5 +201,5 @@ metrics:
   infos.bytes.table-stat-added: [15704]
   infos.sent.table-stat-added: [220]
 runs:
-  - { seed: 1, fingerprint: "18209955cc255f54", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRtKf2-shsbEFPcMYdRpYXz_p9cmVAmcrZvjzOVlJ" }
-digest: "b8875ed5"
+  - { seed: 1, fingerprint: "07f3a41cca768dd3", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRuzzVfEN8AnFHxTt_oJeGoWtTs2NL-zDYsF1fcQ6" }
+digest: "8d367ebd"

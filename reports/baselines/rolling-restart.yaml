@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update
 format: gossipsim-baseline/2
 scenario: rolling-restart
-settings: "17f00103"
+settings: "ba4116b8"
 seeds: [1]
 metrics:
   membership.time: [1043980242]
@@ -174,8 +174,8 @@ metrics:
   bound.stretch.p90: [338.767931]
   bound.stretch.p99: [2837.046284]
   bound.stretch.max: [4409.310482]
-  bound.bytes: [3589006]
-  bound.overhead: [5.536601777762423]
+  bound.bytes: [3584275]
+  bound.overhead: [5.543909716748854]
   infos.bytes.cluster-id: [464350]
   infos.sent.cluster-id: [5910]
   infos.bytes.config: [638696]
@@ -199,5 +199,5 @@ metrics:
   infos.bytes.system-db: [109804]
   infos.sent.system-db: [52]
 runs:
-  - { seed: 1, fingerprint: "2ee43002372fdf29", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsS4vvSTclV1dyirer8j2UA5mVXhJsVrp9bdzIIQZcBCuSKRkCyuA8OwqwFCpodGtDmhg7fZYzCBnq7ieV8xuAKilCAD" }
-digest: "5b80133b"
+  - { seed: 1, fingerprint: "a99522f53ab11b88", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsQePrFCx77XjhDgEBSRU8dEFiC_DSfVkZe2VRyU83btI7nyFupTXS-aspSpy57KsSQSzx2z1MW9NlfsbFb5ctt4-1LS" }
+digest: "67b9292a"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update
 format: gossipsim-baseline/2
 scenario: stamps-delta
-settings: "690c7974"
+settings: "733bce59"
 seeds: [1]
 metrics:
   membership.time: [1380142915]
@@ -197,5 +197,5 @@ metrics:
   infos.bytes.system-db: [124490]
   infos.sent.system-db: [59]
 runs:
-  - { seed: 1, fingerprint: "1d0689e6bc07f5f4", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dz3C4vR_B0Gw9w7zioT4aTKs81I_FKOocaGF5fwFnJLxZIUhqLQ2e_6hIH9BnRFgzJ1Mj5QYRqUzbfTmno" }
-digest: "b88aeefc"
+  - { seed: 1, fingerprint: "81cddeb87c2574aa", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dnZ9g8tFWK88_SJNUX4qu1A7smP3MrIk-nx4pHgYjFv0_1MEtYscDs2_JAFY3U6PyfprpNkbGZoHVSM46d" }
+digest: "f0fc5b73"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update
 format: gossipsim-baseline/2
 scenario: stamps-full
-settings: "c17c546f"
+settings: "d261dacc"
 seeds: [1]
 metrics:
   membership.time: [1380065073]
@@ -197,5 +197,5 @@ metrics:
   infos.bytes.system-db: [124490]
   infos.sent.system-db: [59]
 runs:
-  - { seed: 1, fingerprint: "5371628c7405a5ad", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_Rdfcl-6cZBV4wa7NNQBwkeIRLeIGU7-JdVFppU1bicjzzD3rTXz5eLQi5fHf5JKtM7PXl0kusGAF4Cj1QJ5ZoxP7d_0fuNA_ScJJABUgofMKW" }
-digest: "7ea189a4"
+  - { seed: 1, fingerprint: "ae769ca0b7fa0151", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_RdfcLrWVJc17bkySzyEXVowouXuC5Tfo6zr6DecVPIxNCWvEy9mPl1Urxgph_1H7Q_Hmb_9vpwTdUNjW6QahJU7ZZ4UQX_78-dsx9oCTNMgyp" }
+digest: "31da0774"

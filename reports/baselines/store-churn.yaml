@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/store-churn.yaml --update
 format: gossipsim-baseline/2
 scenario: store-churn
-settings: "784a4142"
+settings: "3550c8d1"
 seeds: [1]
 metrics:
   membership.time: [1166539892]
@@ -187,5 +187,5 @@ metrics:
   infos.bytes.store: [12220912]
   infos.sent.store: [37290]
 runs:
-  - { seed: 1, fingerprint: "dcb390d138dc3816", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8AuhZOyroeklgRF__3ZsquD2m4aAK43a0vMKItElIIdqJ4D2kFZiYSWaH3xdJLi9LTg_L9Wwu9gPtajLvKYT9bgp6SL53Lj8OyQ0G9NRcipsJsC7trawsMj0AClE9e0RWjEPCb-DDrBJgZc-pCbG9vCuYZLYGtR1WfRcKfL-XHSNfccZxPj110bzn12BnFanOri6j7BxAl_td3yBp9pxrmmNiRro8Zyx56EkruwXq1euliEEdtJMD1JGz248RLY5Rgvyai-jxQMNLhQQiYsjJJQQ_bWyCByDwczrtLn5sv6pAvMCSIStb9rILAUA2Jmg6AVG3YJURD5" }
-digest: "e1bac9c8"
+  - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
+digest: "98e3def9"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/stores-200.yaml --update
 format: gossipsim-baseline/2
 scenario: stores-200
-settings: "22eed108"
+settings: "ebd26a33"
 seeds: [1]
 metrics:
   membership.time: [1199095890]
@@ -43,7 +43,7 @@ metrics:
   age.p99: [11811160063]
   age.max: [11838390857]
   bytes.total: [1547401354]
-  bytes.wire: [1663388076]
+  bytes.wire: [1663388128]
   bytes.messages: [502097]
   bytes.infos: [128472781]
   bytes.stamps: [1414422310]
@@ -74,7 +74,7 @@ metrics:
   bytes.perSecond.p90: [220973884]
   bytes.perSecond.p99: [234584471]
   bytes.perSecond.max: [234584471]
-  bytes.wirePerSecond.mean: [138615673]
+  bytes.wirePerSecond.mean: [138615677.33333334]
   bytes.wirePerSecond.p50: [135817613]
   bytes.wirePerSecond.p90: [236939292]
   bytes.wirePerSecond.p99: [251397219]
@@ -96,12 +96,12 @@ metrics:
   wire.framing: [7031413]
   wire.tls: [0]
   wire.headers: [77261184]
-  wire.acknowledgements: [31358028]
+  wire.acknowledgements: [31358080]
   wire.handshake: [333135]
   wire.heartbeat: [273600]
   wire.retransmitted: [0]
   coldStart.bytes: [57434694]
-  coldStart.wire: [61740693]
+  coldStart.wire: [61740745]
   coldStart.bytesPerNode: [287173.47]
   steady.bytesPerSecond: [146438557.2]
   steady.wirePerSecond: [157389051.4]
@@ -113,6 +113,16 @@ metrics:
   infos.fresh: [596100]
   redundancy: [0.11480901792953517]
   callbacks: [1570086]
+  callbackQueue.wait.mean: [null]
+  callbackQueue.wait.p50: [null]
+  callbackQueue.wait.p90: [null]
+  callbackQueue.wait.p99: [null]
+  callbackQueue.wait.max: [null]
+  callbackQueue.length.mean: [null]
+  callbackQueue.length.p50: [null]
+  callbackQueue.length.p90: [null]
+  callbackQueue.length.p99: [null]
+  callbackQueue.length.max: [null]
   hops.mean: [5.010700290862083]
   hops.p50: [5]
   hops.p90: [7]
@@ -177,5 +187,5 @@ metrics:
   infos.bytes.store: [96544411]
   infos.sent.store: [293144]
 runs:
-  - { seed: 1, fingerprint: "6f9cd214d3a8758a", events: 2721967, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystV-1GCY2uCm3x1hpc4rmiJyL0-gtUjV0rkng1io3vAHl2qQI47LflN2eLQJNpkEyl7bnUyujbwR0KwcYhX_b47E0vHtpqiyGW9yk7aPK2Yru4F1cKhT5fuGi4aB0T4zDPqnC3sJrAhEwlVEVf_owqB4f27QUC0KNv70I5ApTrrR4pdBBpuMBJcQc3m789UbFH4WZrYMhR4uTZn9plFPK1xvGkd4JMZ_cLWpJfkYAbiae4agamVV5_HIsm_QrhHUGSBpShBa-kEAEKcmbdzUP2jwQWzTY0kciDpN9m7cV9C-U3lcb5kYmGki3_Cam8ZzO76RRMLGl60qkqEuFSIJyKLgvLzYLiJhthfSAseWzprbe2NaFOl9_Toi9jVPZOkCCCvvc6bMo5M13NjFiUIN" }
-digest: "f22e470c"
+  - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
+digest: "07a7d0ae"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/thin-links.yaml --update
 format: gossipsim-baseline/2
 scenario: thin-links
-settings: "3a7447b4"
+settings: "ff228b71"
 seeds: [1]
 metrics:
   membership.time: [5692387608]
@@ -198,4 +198,4 @@ metrics:
   infos.sent.system-db: [64]
 runs:
   - { seed: 1, fingerprint: "5c1881188cee494a", events: 211101, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIDe1lUtkFW3K6R06iHaX9elg199C893MFjnvB42ozR123xj0baLgusxt2jifpMS4Gm6mzi_xNSgaQcpbo9oGVleXJAQkNYLNQKmHzfEZjsb2H-P_kyquYvQsN4OErmM04CB9Mja9SZzy6BZ9kTKMWrld5a6KDKo0mOuBtaWNNPWQ-XZDpGk5EzjgGMFU3cuM684QTTE5cvBd6KaPMaCHry0ksyTOfOgGvUiJpmmg1SEwIpT9sIrpGysJyxK5sYEI" }
-digest: "47cdd7c9"
+digest: "38b9ba7f"

@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update
 format: gossipsim-baseline/2
 scenario: thirteen-regions-2-1
-settings: "71f37220"
+settings: "629b88ad"
 seeds: [1]
 metrics:
   membership.time: [3658900258]
@@ -197,5 +197,5 @@ metrics:
   infos.bytes.system-db: [417796]
   infos.sent.system-db: [198]
 runs:
-  - { seed: 1, fingerprint: "4d013065cd7b9e56", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOPWTFCN3lRIG53Q5bvoih0sUthQwlEGVTa_bKY_zqvb0ufd4eVFfb-BkBiChL-lBT" }
-digest: "9bcaca7e"
+  - { seed: 1, fingerprint: "90b929b32ebb2b8f", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOP0G2fiP2a9IooDGaNTBimvH7MEkA1giAhl2sNqLQQOnaNxsKjqvCWLxJTcLHVzmS" }
+digest: "226c8dcb"

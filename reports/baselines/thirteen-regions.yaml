@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update
 format: gossipsim-baseline/2
 scenario: thirteen-regions
-settings: "0b499567"
+settings: "a2ccb49e"
 seeds: [1]
 metrics:
   membership.time: [3813118734]
@@ -191,5 +191,5 @@ metrics:
   infos.bytes.store: [71861429]
   infos.sent.store: [93834]
 runs:
-  - { seed: 1, fingerprint: "b4fd307006cef640", events: 786594, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjggU9YyxklpvCS8q2QqpU9qmnfohkTuarbtupNxKx1FcBR5IubzWhXU5EH7-3NaXKUJIZcNz2XUE5kEfgmAhTffpRVT02k6w4elkQ8-KbCTpsfeKkFUVjBTEkP3MvlDtI4bj_IXIw7gutcDK4MFfjcrABsqlRu0jwLlafCLkV5vWO1vVUEuWNgXi00dz9j2e3G5c_asaPHEmY011X6ktN9JLaGxTtMVY3H_XZlzzuLrL3JOZSEFQBqqLNVq0nLYbfAAmf0P6yK-7KpCmzdobdjV7hFbZwb6L_w-SICFqSzsgaAuaItkrPJftMY2IwBT" }
-digest: "6019cc41"
+  - { seed: 1, fingerprint: "1c9d5aef07641254", events: 786594, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjggU9YyxklpvCS8q2QqpU9qmnfohkTuarbtupNxKx1FcBR5IubzWhXU5EH7-3NaXKUJIZcNz2XUE5kEfgmAhTffpRVT02k6w4elkQ8-KbCTpsfeKkFUVjBTEkP3MvlDtI4bj_IXIw7gutcDK4MFfjcrABsqlRu0jwLlafCLkV5vWO1vVUEuWNgXi00dz9j2e3G5c_asaPHEmY011X6ktN9JLaGxTtMVY3H_XZlzzuLrL3JOZSEFQBqqLNV4VTklow_dypfFM2Q21Yv-Amud4Lqp_VV8sJxsj2r8mPMztflEYfFwypPZjeWLSMGCivrV" }
+digest: "2dd80d62"

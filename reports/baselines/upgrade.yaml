@@ -2,7 +2,7 @@
 # Recorded by: npx gossipsim check scenarios/upgrade.yaml --update
 format: gossipsim-baseline/2
 scenario: upgrade
-settings: "4e5634b6"
+settings: "2e428b75"
 seeds: [1]
 metrics:
   membership.time: [1036916926]
@@ -195,5 +195,5 @@ metrics:
   infos.bytes.store: [6669080]
   infos.sent.store: [8738]
 runs:
-  - { seed: 1, fingerprint: "5f4786977101664e", events: 331130, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTbyRRYFRSJzQIZ8DpMhNCNaYrt1RN0iFksPbyqTuKR1r6Ks1GlpKBTKYlduzuGccmey0mkdOs2oIDnydmp_ZJdGBJ3kNLKLqyB8B8blgVPHCYYzxrfIjDZBhPk4UQ_h38zWisZapJYeKt8xt4Ww20XdPzXMm5TgZxDC6kJ_jyXOS1GluNH0AovdK53qEnWANvuz1t_VDFqZmsmGkMeQOoTka-4PZ32ukmYwOyzfDMY7gp2-iX67EMJTPzvdKn_AsE39kWAqpw5d_ekIhAUduilsDXa4" }
-digest: "47850abb"
+  - { seed: 1, fingerprint: "6ab1c0d54429a009", events: 331130, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTbyRRYFRSJzQIZ8DpMhNCNaYrt1RN0iFksPbyqTuKR1r6Ks1GlpKBTKYlduzuGccmey0mkdOs2oIDnydmp_ZJdGBJ3kNLKLqyB8B8blgVPHCYYzxrfIjDZBhPk4UQ_h38zWisZapJYeKt8xt4Ww20XdPzXMm5TgZxDC6kJ_jyXOS1GluNH0AovdK53qEnWANvuz1t_VDFqZms0Y5geU_CbqVO5Co97PmRaITe1-xUftHfxFgKsT8s2SQa_-AQaklyybM69ETUceG9dJXKTjACUN8VDc" }
+digest: "eca5bf62"

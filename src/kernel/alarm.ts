@@ -1,4 +1,4 @@
-import { Event } from "./event-queue.ts";
+import { Event } from "./event.ts";
 
 /** Called when an alarm goes off. */
 export interface Alarmed {

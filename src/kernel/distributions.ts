@@ -14,6 +14,11 @@ export function lognormalFactor(random: Random, sigma: number): number {
   return Math.exp(sigma * normal(random) - (sigma * sigma) / 2);
 }
 
+/** The same, but never more than four sigma below the median: 3 draws in 100,000 are raised to that. This adds less than 0.001 % times sigma to the mean. */
+export function boundedLognormalFactor(random: Random, sigma: number): number {
+  return Math.exp(sigma * Math.max(-4, normal(random)) - (sigma * sigma) / 2);
+}
+
 /** Uniform in [1 - width, 1 + width). */
 export function jitterFactor(random: Random, width: number): number {
   return 1 + width * (2 * random.uniform() - 1);

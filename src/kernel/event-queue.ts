@@ -1,5 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { assert } from "./assert.ts";
+import type { Event } from "./event.ts";
+import { SimultaneousEvents } from "./simultaneous-events.ts";
 import { type Duration, noTime, type Time } from "./time.ts";
 
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
@@ -11,17 +13,10 @@ import { type Duration, noTime, type Time } from "./time.ts";
 //    slot width has to be estimated from the past.
 // 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. A new event that is due before the end
 //    of that slot is linked in, too. If the slot grows too large that way, it is spread after all.
-// 4. Ties are broken by the order of pushing, which is not stored: slots, spreading and sorting preserve it.
+// 4. Ties are broken by node, then by the order of pushing, which is not stored: slots, spreading and sorting preserve it. A slot of the lowest level is
+//    one moment and cannot be spread, so its events go into a heap instead of the lists.
 // 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads neighbouring entries, and
 //    the events of a slot are touched while it is sorted, ahead of their time.
-
-/** Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object. */
-export abstract class Event {
-  /** It waits for its time; set by the queue. */
-  isPosted = false;
-
-  abstract fire(): void;
-}
 
 /** A row of equally wide slots. */
 class Level {
@@ -70,7 +65,7 @@ const fitInCache = 20_000;
 /** As many as an integer has bits. */
 const lists = 32;
 
-/** Priority queue by time, then by order of pushing. */
+/** Priority queue by time, then by node, then by order of pushing. */
 export class EventQueue {
   // The entries of all blocks. Block 0 is not used, so that 0 can mean none.
   #times = new Float64Array(64 * blockSize);
@@ -98,6 +93,8 @@ export class EventQueue {
   /** The first entry of each list, and a bit for each list that is not empty. */
   readonly #firsts = new Int32Array(lists);
   #filledLists = 0;
+  /** Instead of entries and lists, if the opened slot is of the lowest level. */
+  readonly #moment = new SimultaneousEvents();
 
   /** The time of the event that is being put or inserted. As an argument of a call that is not inlined, it would be allocated on the heap. */
   #due = noTime;
@@ -119,23 +116,22 @@ export class EventQueue {
     event.isPosted = true;
     this.#due = time;
     if (time >= this.#limit) this.#put(event);
+    else if (this.#lowest.below === null) this.#moment.push(event);
     else this.#insert(event);
   }
 
   /** Time of the next event, if it is not after `until`. It opens no slot, so that an earlier event may still be pushed. */
   peek(until: Time): Time | null {
     if (this.#size === 0) return null;
-    const time =
-      this.#filledLists === 0
-        ? this.#earliestIn(this.#firstOccupied())
-        : this.#times[this.#firsts[lowestBit(this.#filledLists)]!]!;
+    const time = this.#nextTime();
     return time > until ? null : time;
   }
 
   /** The next event, if its time is not after `until`. */
   pop(until: Time): Event | null {
-    if (this.#filledLists === 0 && !this.#advance(until)) return null;
+    if (this.#filledLists === 0 && this.#moment.isEmpty && !this.#advance(until)) return null;
     const filled = this.#filledLists;
+    if (filled === 0) return this.#start > until ? null : this.#release(this.#moment.pop(), this.#start);
     const list = lowestBit(filled);
     const at = this.#firsts[list]!;
     const time = this.#times[at]!;
@@ -143,11 +139,19 @@ export class EventQueue {
     const next = this.#next[at]!;
     this.#firsts[list] = next;
     this.#filledLists = filled ^ (Number(next === 0) << list);
+    return this.#release(this.#take(at)!, time);
+  }
+
+  #release(event: Event, time: Time): Event {
     this.#size--;
     this.#now = time;
-    const event = this.#take(at)!;
     event.isPosted = false;
     return event;
+  }
+
+  #nextTime(): Time {
+    if (this.#filledLists !== 0) return this.#times[this.#firsts[lowestBit(this.#filledLists)]!]!;
+    return this.#moment.isEmpty ? this.#earliestIn(this.#firstOccupied()) : this.#start;
   }
 
   /** Into the wheel. */
@@ -164,7 +168,7 @@ export class EventQueue {
     this.#events[at] = event;
   }
 
-  /** Into the opened slot, after all events with the same time. */
+  /** Into the opened slot, after all events of its node with the same time. */
   #insert(event: Event): void {
     const isFull = this.#end % blockSize === 0;
     const at = isFull ? this.#extend(this.#end) : this.#end;
@@ -187,14 +191,15 @@ export class EventQueue {
       if (start > until) return false;
       this.#lowest = level;
       this.#start = start;
-      // At the bottom all times are equal. Further events for that moment wait in the wheel, rather than walk along an endless list.
-      this.#limit = level.below === null ? start : start + level.width;
+      this.#limit = start + level.width;
       this.#end = this.#vacate(slot);
-      if (level.below === null || !this.#isCrowded()) {
-        this.#sort();
-        return true;
+      if (level.below === null) this.#pushAgain();
+      else if (!this.#isCrowded()) this.#sort();
+      else {
+        this.#spread();
+        continue;
       }
-      this.#spread();
+      return true;
     }
     return false;
   }
@@ -219,7 +224,7 @@ export class EventQueue {
     for (let at = first; at < end; at++) assert(typeof this.#events[at] === "object", "an event is an object");
   }
 
-  /** Puts an entry into its list, in order of time. `lead` decides ties: 0 puts it before entries with the same time, 1 after them. */
+  /** Puts an entry into its list, in order of time and node. `lead` decides ties: 0 puts it before equal entries, 1 after them. */
   #link(at: number, lead: 0 | 1): void {
     const times = this.#times;
     const next = this.#next;
@@ -227,7 +232,10 @@ export class EventQueue {
     const list = ((time - this.#start) * this.#lowest.inverseWidth * lists) | 0;
     let before = 0;
     let after = this.#firsts[list]!;
-    while (after !== 0 && times[after]! < time + lead) {
+    while (
+      after !== 0 &&
+      (times[after]! < time || (times[after] === time && this.#nodeOf(after) < this.#nodeOf(at) + lead))
+    ) {
       before = after;
       after = next[after]!;
     }
@@ -237,17 +245,30 @@ export class EventQueue {
     this.#filledLists |= 1 << list;
   }
 
-  /** Moves the events of the opened slot into the level below, beginning with the first pushed. */
+  #nodeOf(at: number): number {
+    return this.#events[at]!.nodeId;
+  }
+
+  /** Moves the events of the opened slot into the level below. */
   #spread(): void {
-    const end = this.#end;
     this.#descend();
+    this.#pushAgain();
+  }
+
+  /** Empties the entries of the opened slot, beginning with the first pushed: into the heap if the slot is one moment, otherwise into the wheel. */
+  #pushAgain(): void {
+    const end = this.#end;
+    const isMoment = this.#limit > this.#start;
+    this.#end = 0;
     for (let block = this.#turnRound(lastBlock(end)); block !== 0; block = this.#giveBlock(block)) {
       const first = block << blockBits;
       const last = block === lastBlock(end) ? end : first + blockSize;
       for (let at = first; at < last; at++) {
         const event = this.#take(at);
         this.#due = this.#times[at]!;
-        if (event !== null) this.#put(event);
+        if (event === null) continue;
+        if (isMoment) this.#moment.push(event);
+        else this.#put(event);
       }
     }
   }
@@ -274,7 +295,6 @@ export class EventQueue {
     level.end = this.#limit;
     this.#lowest = level;
     this.#limit = this.#start;
-    this.#end = 0;
     if (this.#filledLists !== 0) this.#firsts.fill(0);
     this.#filledLists = 0;
   }

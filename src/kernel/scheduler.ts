@@ -1,5 +1,6 @@
 import { assert, InvariantError } from "./assert.ts";
-import { Event, EventQueue } from "./event-queue.ts";
+import { Event, noNode } from "./event.ts";
+import { EventQueue } from "./event-queue.ts";
 import { type Duration, noTime, type Time } from "./time.ts";
 
 /** Runs an action at its time. It is also the handle to cancel it. */
@@ -31,7 +32,8 @@ const maxAtOneMoment = 10_000_000;
  *
  * A run is repeatable because of these rules, which hold for everything built on the scheduler:
  * 1. Time is a whole number of nanoseconds; a delay that is negative or not whole throws.
- * 2. The order of events (by time, then by the sequence of scheduling) is total.
+ * 2. The order of events is total: by time, then by the node that scheduled them, then in the order in which that node did. So it does not depend on
+ *    how the work of different nodes is interleaved.
  * 3. There is one seed, and every purpose draws from a stream of its own, forked by a label (random.ts).
  * 4. Only arrays, Map and Set are iterated, and output is sorted.
  * 5. log, exp, sin and cos are used in distributions.ts only, and pow nowhere: its last digit differs between engines.
@@ -57,21 +59,22 @@ export class Scheduler {
     return this.#executed;
   }
 
-  /** Runs `action` `delay` nanoseconds from now, after everything scheduled earlier for that moment. */
-  schedule(delay: Duration, action: () => void): Timer {
-    return this.scheduleAt(this.#now + delay, action);
+  /** Runs `action` `delay` nanoseconds from now, after everything that this node has scheduled earlier for that moment. */
+  schedule(delay: Duration, action: () => void, nodeId = noNode): Timer {
+    return this.scheduleAt(this.#now + delay, action, nodeId);
   }
 
-  scheduleAt(time: Time, action: () => void): Timer {
+  scheduleAt(time: Time, action: () => void, nodeId = noNode): Timer {
     const timer = new Timer(action);
-    this.post(time, timer);
+    this.post(time, timer, nodeId);
     return timer;
   }
 
   /** Fires `event` at `time`. It must not be posted already; once it has fired it can be posted again. */
-  post(time: Time, event: Event): void {
+  post(time: Time, event: Event, nodeId = noNode): void {
     // Not `assert`: a closure for its message would cost an allocation for each event.
     if (event.isPosted || !(Number.isSafeInteger(time) && time >= this.#now)) this.#refuse(time, event);
+    event.nodeId = nodeId;
     this.#queue.push(time, event);
   }
 

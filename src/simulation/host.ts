@@ -187,7 +187,7 @@ export class Host implements Environment, Observer, StreamHost {
   wakeUp(task: () => void): void {
     const delay = this.wakeDelay();
     if (delay === 0) this.perform(task);
-    else this.scheduler.schedule(delay, () => this.perform(task));
+    else this.scheduler.schedule(delay, () => this.perform(task), this.id);
   }
 
   /** Runs `task` as soon as the processor is free and has spent `cost` on it. */
@@ -202,7 +202,7 @@ export class Host implements Environment, Observer, StreamHost {
     const duration = Math.round(stream * factor);
     // A machine of its own has another core for it; the node's lock is free meanwhile.
     if (duration === 0 || this.options.settings.processor === "shared") this.#setUpStep(duration, task);
-    else this.scheduler.schedule(Math.round(duration * this.slowness), () => this.perform(task));
+    else this.scheduler.schedule(Math.round(duration * this.slowness), () => this.perform(task), this.id);
   }
 
   #setUpStep(rest: Duration, task: () => void): void {

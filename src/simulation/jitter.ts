@@ -1,7 +1,7 @@
 import {
+  boundedLognormalFactor,
   exponentialFactor,
   jitterFactor,
-  lognormalFactor,
   normalFactor,
   paretoFactor,
   quantileFactor,
@@ -19,7 +19,7 @@ export function jitterOf(settings: JitterSettings): Jitter | null {
     case "normal":
       return settings.deviation === 0 ? null : (random) => normalFactor(random, settings);
     case "lognormal":
-      return settings.sigma === 0 ? null : (random) => lognormalFactor(random, settings.sigma);
+      return settings.sigma === 0 ? null : (random) => boundedLognormalFactor(random, settings.sigma);
     case "exponential":
       return settings.share === 0 ? null : (random) => exponentialFactor(random, settings.share);
     case "pareto":

@@ -61,7 +61,7 @@ export class ActivityJob extends Activity implements Job, Alarmed {
   wake(): void {
     const delay = this.host.wakeDelay();
     if (delay === 0) this.submit();
-    else this.host.scheduler.schedule(delay, this.submit.bind(this));
+    else this.host.scheduler.schedule(delay, this.submit.bind(this), this.host.id);
   }
 
   /** Runs as soon as the processor is free, on the thread that calls this. */
@@ -74,7 +74,7 @@ export class ActivityJob extends Activity implements Job, Alarmed {
     const { scheduler } = this.host;
     this.clearTimer();
     this.#timer ??= new Alarm(this);
-    scheduler.post(scheduler.now + delay, this.#timer);
+    scheduler.post(scheduler.now + delay, this.#timer, this.host.id);
   }
 
   /** A timer that is cancelled stays in the event queue until its time: the next one is another object. */

@@ -95,7 +95,7 @@ export class SingleCore implements Processor, Alarmed {
         const cost = host.slowness === 1 ? job.cost : Math.round(job.cost * host.slowness);
         this.#current = job;
         this.busy += cost;
-        this.#scheduler.post(this.#scheduler.now + cost, this.#done);
+        this.#scheduler.post(this.#scheduler.now + cost, this.#done, host.id);
         return;
       }
       job.run();

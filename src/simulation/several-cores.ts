@@ -139,7 +139,7 @@ class Core implements Alarmed {
 
   begin(job: Job, scheduler: Scheduler, cost: Duration): void {
     this.#job = job;
-    scheduler.post(scheduler.now + cost, this.#done);
+    scheduler.post(scheduler.now + cost, this.#done, job.host.id);
   }
 
   alarm(): void {

@@ -270,18 +270,17 @@ export class World implements Publishers, MachineOwner {
     );
     const [here, there] = [machine.endpoint, holder?.endpoint];
     if (there === undefined || !network.passes(here, there) || !network.passes(there, here)) {
-      scheduler.schedule(second, () => this.#requestId(machine, host));
+      scheduler.schedule(second, () => this.#requestId(machine, host), machine.id);
       return;
     }
     const { ids } = this.#scenario.cluster.start;
     const wait = typeof ids === "number" ? ids : network.latency(here, there) + network.latency(there, here);
-    scheduler.schedule(wait, () =>
-      host.perform(() => {
-        machine.join();
-        this.#startWork(machine, host);
-        this.#announceConnected(machine);
-      }),
-    );
+    const join = () => {
+      machine.join();
+      this.#startWork(machine, host);
+      this.#announceConnected(machine);
+    };
+    scheduler.schedule(wait, () => host.perform(join), machine.id);
   }
 
   #announceConnected({ id }: Machine): void {

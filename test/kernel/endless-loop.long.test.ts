@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Event } from "../../src/kernel/event-queue.ts";
+import { Event } from "../../src/kernel/event.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
 
 test("a loop of events that take no time is stopped", () => {

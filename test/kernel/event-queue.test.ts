@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { Event, EventQueue } from "../../src/kernel/event-queue.ts";
+import { Event } from "../../src/kernel/event.ts";
+import { EventQueue } from "../../src/kernel/event-queue.ts";
 import fc, { cases } from "../property.ts";
 
 /** Of the slots of each level. */
@@ -15,7 +16,7 @@ class SortedList {
 
   push(time: number, event: Event): void {
     this.waiting.push({ time, event });
-    this.waiting.sort((a, b) => a.time - b.time);
+    this.waiting.sort((a, b) => a.time - b.time || a.event.nodeId - b.event.nodeId);
   }
 
   pop(until: number): Event | null {
@@ -32,10 +33,12 @@ class Pair {
   readonly list = new SortedList();
   readonly idle: Event[] = [];
   now = 0;
+  pushed = 0;
 
   push(time: number): void {
     if (time < this.now || time > Number.MAX_SAFE_INTEGER) return;
     const event = this.idle.pop() ?? new Nothing();
+    event.nodeId = ((++this.pushed * 7919) % 11) % 4;
     this.queue.push(time, event);
     this.list.push(time, event);
     expect(event.isPosted).toBe(true);
@@ -132,7 +135,7 @@ const operation = fc.oneof(
   { weight: 1, arbitrary: popMany },
 );
 
-test("behaves like a sorted list, with equal times in insertion order", () => {
+test("behaves like a sorted list, with equal times by node, then in insertion order", () => {
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 80 }), (operations) => {
       const pair = new Pair();
@@ -167,6 +170,18 @@ describe("many events", () => {
     }
     while (queue.size > 0) popped.push(queue.pop(5e9));
     expect(popped.every((event, i) => event === events[i])).toBe(true);
+  });
+
+  test("at one moment are ordered by node, and wait for their time", () => {
+    const pair = new Pair();
+    for (let i = 0; i < 200; i++) pair.push(5e9);
+    pair.push(5e9 + 1);
+    for (let i = 0; i < 100; i++) {
+      pair.pop(5e9);
+      expect([pair.queue.peek(5e9), pair.queue.pop(5e9 - 1)]).toEqual([5e9, null]);
+      pair.push(5e9 + (i % 2));
+    }
+    pair.drain();
   });
 
   test("that are inserted one by one between pending ones stay in order", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { InvariantError } from "../../src/kernel/assert.ts";
-import { Event } from "../../src/kernel/event-queue.ts";
+import { Event } from "../../src/kernel/event.ts";
 import { Scheduler, type Timer } from "../../src/kernel/scheduler.ts";
 import fc from "../property.ts";
 
@@ -35,6 +35,22 @@ describe("order", () => {
     scheduler.schedule(5, () => ran.push("b"));
     scheduler.run(5);
     expect(ran).toEqual(["a", "b", "c"]);
+  });
+
+  // So few that they stay in the lists of a slot, and so many that they go into a heap.
+  test.each([3, 300])("of %d nodes at one moment does not depend on which node scheduled first", (count) => {
+    const ids = Array.from({ length: count }, (_, index) => index + 1);
+    for (const turns of [ids, ids.toReversed()]) {
+      const scheduler = new Scheduler();
+      const ran: string[] = [];
+      for (const id of turns) {
+        scheduler.schedule(5, () => scheduler.schedule(0, () => ran.push(`${id}b`), id), id);
+        scheduler.schedule(5, () => ran.push(`${id}a`), id);
+      }
+      scheduler.schedule(5, () => ran.push("no node"));
+      scheduler.run(5);
+      expect(ran).toEqual(["no node", ...ids.flatMap((id) => [`${id}a`, `${id}b`])]);
+    }
   });
 
   test("an event can cancel another at its own moment", () => {

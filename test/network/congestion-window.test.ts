@@ -22,6 +22,7 @@ function flights(count: number, events: readonly Event[], first = 10_000): numbe
     scheduler.scheduleAt(arrival, () => window.arrived(bytes, arrival + latency));
   };
   const window = new CongestionWindow(scheduler, {
+    senderId: 1,
     latency: () => latency,
     returnLatency: () => latency,
     launch: (packet) => leave(packet.bytes),

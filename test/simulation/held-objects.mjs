@@ -5,7 +5,7 @@ import { queryObjects } from "node:v8";
 import { Client } from "../../dist/gossip/client.js";
 import { Gossip } from "../../dist/gossip/gossip.js";
 import { InfoRecord } from "../../dist/gossip/info.js";
-import { Event } from "../../dist/kernel/event-queue.js";
+import { Event } from "../../dist/kernel/event.js";
 import { Connection } from "../../dist/network/tcp/connection.js";
 import { Stream } from "../../dist/network/tcp/stream.js";
 import { parseScenario } from "../../dist/scenario/parse.js";

@@ -7,7 +7,7 @@ import { ArrivalOrder } from "../../src/simulation/run-queue.ts";
 it("measures its busy time and its longest busy period", () => {
   const scheduler = new Scheduler();
   const processor = new SingleCore(scheduler, new ArrivalOrder());
-  const host = { isSuspended: false, slowness: 2, defer: () => {} };
+  const host = { id: 1, isSuspended: false, slowness: 2, defer: () => {} };
   const job = (cost: number): Job => ({ host, cost, strand: null, next: null, run: () => {} });
   scheduler.scheduleAt(100, () => {
     processor.submit(job(10));

@@ -3,7 +3,7 @@ import { Random } from "../../src/kernel/random.ts";
 import type { Job, Worker } from "../../src/simulation/job.ts";
 import { ArrivalOrder, GoOrder, type RunQueue } from "../../src/simulation/run-queue.ts";
 
-const host: Worker = { isSuspended: false, slowness: 1, defer: () => {} };
+const host: Worker = { id: 1, isSuspended: false, slowness: 1, defer: () => {} };
 
 class Named implements Job {
   readonly host = host;

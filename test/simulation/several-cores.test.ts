@@ -13,7 +13,7 @@ function machine(
 ) {
   const scheduler = new Scheduler();
   const processor = make(scheduler);
-  const host = { isSuspended: false, slowness: 1, defer: () => {} };
+  const host = { id: 1, isSuspended: false, slowness: 1, defer: () => {} };
   /** When each job was done. */
   const done: string[] = [];
   const job = (name: string, cost: number, strand: object | null = null, effect = () => {}): Job => ({

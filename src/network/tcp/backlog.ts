@@ -10,6 +10,7 @@ const maxTimeout: Duration = 60 * second;
 
 /** A direction of a connection on which nothing gets through. */
 export interface BlockedLink {
+  readonly senderId: number;
   /** The handshake is done. */
   readonly isUp: boolean;
   /** Does a packet that leaves now get through? */
@@ -51,7 +52,7 @@ export class Backlog {
   }
 
   #retryLater(): Timer {
-    const timer = this.#scheduler.schedule(this.#delay, () => this.#retry());
+    const timer = this.#scheduler.schedule(this.#delay, () => this.#retry(), this.#link.senderId);
     this.#delay = Math.min(2 * this.#delay, maxTimeout);
     return timer;
   }

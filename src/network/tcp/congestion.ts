@@ -17,6 +17,7 @@ const minVariation: Duration = 200 * millisecond;
 
 /** The direction of a connection whose sender keeps to a window. */
 export interface WindowedLink {
+  readonly senderId: number;
   /** Mean latency now, from sender to receiver and back. */
   latency(): Duration;
   returnLatency(): Duration;
@@ -193,6 +194,10 @@ export class CongestionWindow implements Alarmed {
     if (this.#waiting.length === 0 || this.#acknowledgements.isEmpty) return;
     this.#alarm ??= new Alarm(this);
     if (!this.#alarm.isPosted)
-      this.#scheduler.post(Math.max(this.#acknowledgements.nextTime, this.#scheduler.now), this.#alarm);
+      this.#scheduler.post(
+        Math.max(this.#acknowledgements.nextTime, this.#scheduler.now),
+        this.#alarm,
+        this.#link.senderId,
+      );
   }
 }

@@ -32,7 +32,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     this.#forward.reverse = this.#reverse;
     this.#reverse.reverse = this.#forward;
     dialer.addSocket(this.#forward);
-    this.#connectTimer = network.scheduler.schedule(network.connectTimeout, () => this.#connectTimedOut());
+    this.#connectTimer = network.scheduler.schedule(network.connectTimeout, () => this.#connectTimedOut(), dialer.id);
     this.#shakeHands(0);
   }
 
@@ -59,7 +59,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     const stream = new Stream(this);
     stream.ends[0].handler = handler;
     this.#streams = this.#streams.concat(stream);
-    if (this.#isUp) this.#network.scheduler.schedule(0, () => stream.ends[0].announceOpen());
+    if (this.#isUp) this.#network.scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
     return stream.ends[0];
   }
 
@@ -86,7 +86,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   checkAfter(delay: Duration, end: StreamEnd): void {
-    this.#network.scheduler.schedule(delay, () => end.check());
+    this.#network.scheduler.schedule(delay, () => end.check(), this.from(end.side).senderId);
   }
 
   accept(end: StreamEnd): StreamHandler | null {
@@ -99,7 +99,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     const { overhead, scheduler } = this.#network;
     const roundTrip = overhead.handshake[step];
     if (roundTrip === undefined) {
-      scheduler.schedule(0, () => this.#comeUp());
+      scheduler.schedule(0, () => this.#comeUp(), this.dialer.id);
       return;
     }
     this.#transmit(0, roundTrip.there, () => {
@@ -139,7 +139,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     this.#connectTimer = null;
     this.watch(0);
     this.#beatLater();
-    for (const stream of this.#streams) scheduler.schedule(0, () => stream.ends[0].announceOpen());
+    for (const stream of this.#streams) scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
   }
 
   #connectTimedOut(): void {
@@ -173,7 +173,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   #beatLater(): void {
     const { scheduler, heartbeatInterval } = this.#network;
     this.#heartbeat ??= new Alarm(this);
-    scheduler.post(scheduler.now + heartbeatInterval, this.#heartbeat);
+    scheduler.post(scheduler.now + heartbeatInterval, this.#heartbeat, this.dialer.id);
   }
 
   watch(side: Side): void {

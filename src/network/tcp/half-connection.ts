@@ -53,6 +53,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   readonly side: Side;
   readonly from: Endpoint;
   readonly to: Endpoint;
+  readonly senderId: number;
   /** The other direction. */
   reverse!: HalfConnection;
   isAlive = true;
@@ -61,7 +62,6 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   readonly #at = slabs.take(3);
   readonly #times = slabs.current;
   readonly #network: Transport;
-  readonly #fromId: number;
   readonly #toId: number;
   readonly #onWaypoint: NetworkObserver["messageReached"];
   /** Do packets wait in the queue of the sender's host, and in that of the receiver's? */
@@ -101,7 +101,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.#times[this.#at + lastReceivedAt] = network.scheduler.now;
     this.#times[this.#at + lastPayloadAt] = Number.NEGATIVE_INFINITY;
     this.#network = network;
-    this.#fromId = from.id;
+    this.senderId = from.id;
     this.#toId = to.id;
     this.#onWaypoint = network.observer?.messageReached ?? null;
     this.#queuesUp = from !== to && !from.up.isUnlimited;
@@ -139,7 +139,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   }
 
   passes(): boolean {
-    return this.#network.rules.passes(this.#fromId, this.#toId);
+    return this.#network.rules.passes(this.senderId, this.#toId);
   }
 
   latency(): Duration {
@@ -209,6 +209,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     scheduler.post(
       this.#random === null ? departure + this.#latency : this.#drawArrival(departure, this.#random),
       packet,
+      this.senderId,
     );
   }
 
@@ -254,12 +255,12 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     while (packet.hop < path.length) {
       const arrival = path.arrival(packet.hop, departure, this.#random);
       if (arrival > scheduler.now) {
-        scheduler.post(arrival, packet);
+        scheduler.post(arrival, packet, this.senderId);
         return;
       }
       departure = this.#pass(packet, path);
     }
-    scheduler.post(path.arrival(path.length, departure, this.#random), packet);
+    scheduler.post(path.arrival(path.length, departure, this.#random), packet, this.senderId);
     // There may be room for the next message, which is to arrive after this one.
     if (path.length > 0 && packet instanceof MessagePacket) packet.sender.check();
   }
@@ -345,7 +346,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (end === now && this.#waiting === 0) return now;
     this.#waiting++;
     packet.isWaiting = true;
-    scheduler.post(end, packet);
+    scheduler.post(end, packet, this.#toId);
     return end;
   }
 
@@ -405,7 +406,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   /** The sender will check, at `time`, whether the other side has fallen silent. */
   checkSilenceAt(time: Time): void {
     this.#silenceAlarm ??= new Alarm(this);
-    this.#network.scheduler.post(time, this.#silenceAlarm);
+    this.#network.scheduler.post(time, this.#silenceAlarm, this.senderId);
   }
 
   alarm(): void {
@@ -456,7 +457,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (observer === null) return;
     const parts = packet.parts(overhead);
     const { opening } = parts;
-    observer.messageSent(scheduler.now, this.#fromId, parts);
+    observer.messageSent(scheduler.now, this.senderId, parts);
     if (opening > 0) this.#count("handshake", opening);
     if (observer.packets === null) return;
     const { message } = packet;
@@ -483,7 +484,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   #count(component: TransportComponent, bytes: number): void {
     const { observer, scheduler } = this.#network;
-    observer?.transportSent(scheduler.now, this.#fromId, component, bytes);
+    observer?.transportSent(scheduler.now, this.senderId, component, bytes);
   }
 
   /**
@@ -542,7 +543,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     const { observer, overhead } = this.#network;
     this.#ackPending = false;
     if (overhead.acknowledgement === 0) return;
-    observer?.transportSent(time, this.#fromId, "acknowledgements", overhead.acknowledgement);
+    observer?.transportSent(time, this.senderId, "acknowledgements", overhead.acknowledgement);
     observer?.packets?.packetSent(time, this, { type: "acknowledgement" }, overhead.acknowledgement);
   }
 }

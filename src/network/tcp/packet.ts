@@ -1,5 +1,5 @@
 import { notNull } from "../../kernel/assert.ts";
-import { Event } from "../../kernel/event-queue.ts";
+import { Event } from "../../kernel/event.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Path } from "../fabric/path.ts";
 import type { MessageParts, TransportComponent } from "../observer.ts";

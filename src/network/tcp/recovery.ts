@@ -14,6 +14,7 @@ const duplicates = 3;
 
 /** The direction of a connection that loses segments. */
 export interface LossyLink {
+  readonly senderId: number;
   /** The handshake is done. */
   readonly isUp: boolean;
   /** Does the sender still take the connection for alive, and the receiver? */
@@ -216,7 +217,7 @@ export class Recovery {
   #sendAgainAt(packet: Packet, gap: Gap, time: Time): void {
     gap.timer?.cancel();
     gap.due = time;
-    gap.timer = this.#scheduler.scheduleAt(time, () => this.#sendAgain(packet, gap));
+    gap.timer = this.#scheduler.scheduleAt(time, () => this.#sendAgain(packet, gap), this.#link.senderId);
   }
 
   #sendAgain(packet: Packet, gap: Gap): void {

@@ -26,7 +26,9 @@ export const jitterSchema = oneOf(
     }),
     lognormal: mapping({
       kind: enumOf("lognormal").describe("Log-normal."),
-      sigma: real(0, 3).describe("Deviation of the logarithm of the factor, whose mean is 1."),
+      sigma: real(0, 3).describe(
+        "Deviation of the logarithm of the factor, whose mean is 1. The factor is cut off four sigma below its median: with sigma 0.1, it is at least 0.667.",
+      ),
     }),
     exponential: mapping({
       kind: enumOf("exponential").describe("A fixed part, and an exponential one on top of it."),

@@ -120,9 +120,9 @@ export class Background implements Workload {
     const next = () => {
       if (this.#publishers.life(node) !== life) return;
       this.#publish(node, [this.#info(`table-stat-added:${1 + Math.floor(random.uniform() * tables)}`, 0)]);
-      scheduler.schedule(wait(), next);
+      scheduler.schedule(wait(), next, node);
     };
-    scheduler.schedule(wait(), next);
+    scheduler.schedule(wait(), next, node);
   }
 
   /** Keys without expiry that removed nodes and dropped tables left behind before the run. */
@@ -163,9 +163,9 @@ export class Background implements Workload {
     const next = () => {
       if (this.#publishers.life(node) !== life) return;
       action();
-      scheduler.schedule(every, next);
+      scheduler.schedule(every, next, node);
     };
-    scheduler.schedule(first, next);
+    scheduler.schedule(first, next, node);
   }
 }
 

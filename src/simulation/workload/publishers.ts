@@ -12,7 +12,8 @@ export interface Publication {
 /** The clock of a workload: the scheduler of a run, or the timers of a process. */
 export interface Timetable {
   readonly now: Time;
-  schedule(delay: Duration, action: () => void): void;
+  /** `nodeId` is the node whose timer it is; it orders simultaneous events. */
+  schedule(delay: Duration, action: () => void, nodeId?: number): void;
   scheduleAt(time: Time, action: () => void): void;
 }
 

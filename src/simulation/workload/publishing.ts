@@ -38,18 +38,18 @@ export function publishing(item: Custom, random: Random, publishers: Publishers)
       const next = () => {
         publish();
         const { count, spacing } = burst ?? { count: 1, spacing: 0 };
-        for (let more = 1; more < count; more++) scheduler.schedule(more * spacing, publish);
+        for (let more = 1; more < count; more++) scheduler.schedule(more * spacing, publish, node);
         if (every === null) return;
         const drawn = draw(intervals, every, Number.MAX_SAFE_INTEGER);
         const wait = jitter === 0 ? drawn : Math.round(drawn * jitterFactor(stream, jitter));
-        scheduler.schedule(Math.max(1, wait), next);
+        scheduler.schedule(Math.max(1, wait), next, node);
       };
       const share = of === null ? 0 : Math.floor((interval * index) / of.length);
       // Those of one node stay apart also where they have to wait for its start.
-      const first = () => (share === 0 ? next() : scheduler.schedule(share, next));
+      const first = () => (share === 0 ? next() : scheduler.schedule(share, next, node));
       scheduler.scheduleAt(begin, () => {
         if (publishers.hasStarted(node)) first();
-        else waiting.set(node, [...(waiting.get(node) ?? []), () => scheduler.schedule(begin, first)]);
+        else waiting.set(node, [...(waiting.get(node) ?? []), () => scheduler.schedule(begin, first, node)]);
       });
     }
   }

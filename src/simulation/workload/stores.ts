@@ -92,9 +92,10 @@ export class Stores {
     let wait = 0;
     for (let changes = 0; changes < needed; changes++) wait += storeChangeInterval * exponential(this.#random);
     const { version } = store;
-    this.#publishers.scheduler.schedule(Math.max(1, storeSpacing, Math.round(wait)), () => {
+    const publish = () => {
       if (store.version === version && this.#isAlive()) this.#publish([store]);
-    });
+    };
+    this.#publishers.scheduler.schedule(Math.max(1, storeSpacing, Math.round(wait)), publish, this.#node);
   }
 
   /** Draws new loads, and publishes the stores whose load is far from what the others know. */
@@ -118,8 +119,8 @@ export class Stores {
     const next = () => {
       if (!this.#isAlive()) return;
       action();
-      scheduler.schedule(every, next);
+      scheduler.schedule(every, next, this.#node);
     };
-    scheduler.schedule(first, next);
+    scheduler.schedule(first, next, this.#node);
   }
 }
