@@ -129,9 +129,8 @@ export class EventQueue {
 
   /** The next event, if its time is not after `until`. */
   pop(until: Time): Event | null {
-    if (this.#filledLists === 0 && this.#moment.isEmpty && !this.#advance(until)) return null;
+    if (this.#filledLists === 0 && !this.#advance(until)) return this.#popFromMoment(until);
     const filled = this.#filledLists;
-    if (filled === 0) return this.#start > until ? null : this.#release(this.#moment.pop(), this.#start);
     const list = lowestBit(filled);
     const at = this.#firsts[list]!;
     const time = this.#times[at]!;
@@ -139,12 +138,18 @@ export class EventQueue {
     const next = this.#next[at]!;
     this.#firsts[list] = next;
     this.#filledLists = filled ^ (Number(next === 0) << list);
-    return this.#release(this.#take(at)!, time);
-  }
-
-  #release(event: Event, time: Time): Event {
     this.#size--;
     this.#now = time;
+    const event = this.#take(at)!;
+    event.isPosted = false;
+    return event;
+  }
+
+  #popFromMoment(until: Time): Event | null {
+    if (this.#moment.isEmpty || this.#start > until) return null;
+    this.#size--;
+    this.#now = this.#start;
+    const event = this.#moment.pop();
     event.isPosted = false;
     return event;
   }
@@ -179,11 +184,11 @@ export class EventQueue {
     else this.#link(at, 1);
   }
 
-  /** Sorts the next events; false when there is none until then. Opens no slot that begins later, since an earlier event may still be pushed. */
+  /** Sorts the next events; false when there is none until then, or they are in the heap. Opens no slot that begins later, since an earlier event may still be pushed. */
   #advance(until: Time): boolean {
     for (let block = lastBlock(this.#end); block !== 0; ) block = this.#giveBlock(block);
     this.#end = 0;
-    while (this.#size > 0) {
+    while (this.#size > 0 && this.#moment.isEmpty) {
       const slot = this.#firstOccupied();
       let level = this.#lowest;
       while (level.above !== null && slot >= level.above.firstSlot) level = level.above;
@@ -194,12 +199,11 @@ export class EventQueue {
       this.#limit = start + level.width;
       this.#end = this.#vacate(slot);
       if (level.below === null) this.#pushAgain();
-      else if (!this.#isCrowded()) this.#sort();
+      else if (this.#isCrowded()) this.#spread();
       else {
-        this.#spread();
-        continue;
+        this.#sort();
+        return true;
       }
-      return true;
     }
     return false;
   }
@@ -232,10 +236,7 @@ export class EventQueue {
     const list = ((time - this.#start) * this.#lowest.inverseWidth * lists) | 0;
     let before = 0;
     let after = this.#firsts[list]!;
-    while (
-      after !== 0 &&
-      (times[after]! < time || (times[after] === time && this.#nodeOf(after) < this.#nodeOf(at) + lead))
-    ) {
+    while (after !== 0 && (times[after]! < time || (times[after] === time && this.#yieldsTo(at, after, lead)))) {
       before = after;
       after = next[after]!;
     }
@@ -245,8 +246,9 @@ export class EventQueue {
     this.#filledLists |= 1 << list;
   }
 
-  #nodeOf(at: number): number {
-    return this.#events[at]!.nodeId;
+  /** Whether an entry comes after another one with the same time. */
+  #yieldsTo(at: number, other: number, lead: 0 | 1): boolean {
+    return this.#events[other]!.nodeId < this.#events[at]!.nodeId + lead;
   }
 
   /** Moves the events of the opened slot into the level below. */
