@@ -113,7 +113,7 @@ describe("a replayed window of a run", () => {
       "
              98   0.032393836 s  1          accepts 2
               2   0.000243625 s  4          dials node00001:26257 (bootstrap)
-          3,029   2.003608000 s  2          rejects 4: duplicate connection
+          3,140   2.003676000 s  2          rejects 4: duplicate connection
              61   0.016568914 s  1          hangs up on 1 at node00001:26257: loopback
           1,396   1.020001192 s  1          loses 3
             263   0.209372376 s  1          refuses 5, forwards it to 2
