@@ -161,3 +161,7 @@
 - file: src/kernel/event-queue.ts
   line: "#events = noEvents(64 * blockSize);"
   why: An array that is too short grows when it is written to.
+- file: src/kernel/simultaneous-events.ts
+  code: keys[parent]! < key
+  to: keys[parent]! <= key
+  why: No two keys are equal.

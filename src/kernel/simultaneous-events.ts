@@ -44,7 +44,9 @@ export class SimultaneousEvents {
     const keys = this.#keys;
     const events = this.#events;
     let at = gap;
-    for (let parent = (at - 1) >> 1; at > 0 && keys[parent]! > key; parent = (at - 1) >> 1) {
+    while (at > 0) {
+      const parent = (at - 1) >> 1;
+      if (keys[parent]! < key) break;
       keys[at] = keys[parent]!;
       events[at] = events[parent]!;
       at = parent;
