@@ -21,7 +21,7 @@ simulation at the same number: a third of the recorded clients that were refused
     },
   },
   {
-    text: `**The 50 seeds of this page happen to let 27 nodes join slowly.** Eight sets of 50 seeds had medians of 140 to 167 ms and 815 to 1,165 messages, and
+    text: `**With the 50 seeds of this page, 27 nodes happen to join slowly.** Eight sets of 50 seeds had medians of 140 to 167 ms and 815 to 1,165 messages, and
 this set had the highest. All 400 have medians of 151 ms and 970 messages, within the recorded range.`,
     rows: { "joining 27": ["ms to all node keys", "messages"] },
   },

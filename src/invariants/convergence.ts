@@ -82,8 +82,8 @@ function hasSeen(node: NodeRecord, { info }: LedgerEntry): boolean {
 }
 
 /**
- * Whether the network delays a version: a node that has it is sending to one that lacks it, and no delta that could contain it has arrived yet. A connection
- * with more to carry than it can, such as a long one with loss, takes any amount of time.
+ * Whether the network delays a version: a node that has it is sending to one that lacks it, and no delta that could contain it has arrived yet. An overloaded
+ * connection, such as one with high latency and loss, can delay it without limit.
  */
 function isUnderWay({ nodes, streams }: Ledger, version: LedgerEntry): boolean {
   const carries = (from: number, to: number, { inFlight, deliveredUntil }: StreamDirection) => {

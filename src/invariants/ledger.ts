@@ -98,7 +98,7 @@ export class Ledger {
   /** By origin, in order of their stamps. */
   readonly published = new Map<number, LedgerEntry[]>();
   readonly versions = new Map<string, LedgerEntry[]>();
-  /** All that ever carried a message. */
+  /** Every stream that has carried a message. */
   readonly streams = new Map<TracedStreamEnd["stream"], StreamRecord>();
   readonly #lives = new Map<number, number>();
   readonly #skew: number;
@@ -188,7 +188,7 @@ export class StreamDirection {
   received = 0;
   receivedAt = Number.NEGATIVE_INFINITY;
   deltas = 0;
-  /** When the last delta that has arrived was sent. */
+  /** Send time of the most recently received delta. */
   deliveredUntil = Number.NEGATIVE_INFINITY;
   /** The sender's stamps, as far as it has sent them. */
   readonly told = new Map<number, number>();

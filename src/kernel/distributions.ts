@@ -14,7 +14,7 @@ export function lognormalFactor(random: Random, sigma: number): number {
   return Math.exp(sigma * normal(random) - (sigma * sigma) / 2);
 }
 
-/** The same, but never more than four sigma below the median: 3 draws in 100,000 are raised to that. This adds less than 0.001 % times sigma to the mean. */
+/** Like `lognormalFactor`, but clamped at four sigma below the median. That affects 3 draws in 100,000, so the mean is still practically 1. */
 export function boundedLognormalFactor(random: Random, sigma: number): number {
   return Math.exp(sigma * Math.max(-4, normal(random)) - (sigma * sigma) / 2);
 }

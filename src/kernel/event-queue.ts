@@ -93,7 +93,7 @@ export class EventQueue {
   /** The first entry of each list, and a bit for each list that is not empty. */
   readonly #firsts = new Int32Array(lists);
   #filledLists = 0;
-  /** Instead of entries and lists, if the opened slot is of the lowest level. */
+  /** Holds the events of an opened slot of the lowest level, which all have the same time. */
   readonly #moment = new SimultaneousEvents();
 
   /** The time of the event that is being put or inserted. As an argument of a call that is not inlined, it would be allocated on the heap. */
@@ -184,7 +184,7 @@ export class EventQueue {
     else this.#link(at, 1);
   }
 
-  /** Sorts the next events; false when there is none until then, or they are in the heap. Opens no slot that begins later, since an earlier event may still be pushed. */
+  /** Opens the next slot, and returns whether the lists now hold events. A slot that begins after `until` stays closed, since an earlier event may still be pushed. */
   #advance(until: Time): boolean {
     for (let block = lastBlock(this.#end); block !== 0; ) block = this.#giveBlock(block);
     this.#end = 0;

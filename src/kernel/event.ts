@@ -1,4 +1,4 @@
-/** Stands for a node id in events of the whole run: starts, faults, changes of links, the stop condition. They are the first of their moment. */
+/** The node id of events that belong to no node, such as starts, faults and the stop condition. They fire before other events with the same time. */
 export const noNode = 0;
 
 /** Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object. */

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { Event } from "./event.ts";
 
-/** More than the events of one moment, and small enough that keys are exact for 2^21 nodes. */
+/** How many sequence numbers each node has in a key: more than one moment can use, and few enough that keys are exact for 2^21 nodes. */
 const numbers = 0x1_0000_0000;
 
 /** Any number of events with the same time: a binary heap by node, then by order of pushing. */
@@ -19,7 +19,7 @@ export class SimultaneousEvents {
     this.#raise(this.#events.length, event.nodeId * numbers + this.#pushed++, event);
   }
 
-  /** There must be one. */
+  /** The heap must not be empty. */
   pop(): Event {
     const keys = this.#keys;
     const events = this.#events;
@@ -27,7 +27,7 @@ export class SimultaneousEvents {
     const key = keys.pop()!;
     const last = events.pop()!;
     if (this.isEmpty) return first;
-    // The gap sinks to the bottom, and the last event rises from there, seldom far.
+    // Sifting down to a leaf and then up saves comparisons, since the last event usually belongs near the bottom.
     let gap = 0;
     for (let child = 1; child < keys.length; child = 2 * gap + 1) {
       if (child + 1 < keys.length && keys[child + 1]! < keys[child]!) child++;
