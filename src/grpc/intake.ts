@@ -1,7 +1,7 @@
 import { FieldReader } from "../gossip/field-reader.ts";
 import type { Info } from "../gossip/info.ts";
 import { knownKey, systemConfigKey } from "../gossip/keys.ts";
-import { WireError } from "../gossip/proto.ts";
+import { malformed } from "../gossip/proto.ts";
 import { later, nanosecondsSince1970, type Stamp } from "../gossip/stamp.ts";
 import { integerTag, lengthTag } from "../gossip/varint.ts";
 import type { Log } from "./log.ts";
@@ -59,7 +59,7 @@ export class Intake {
     kind: "request" | "response",
     decode: (bytes: Uint8Array) => Message,
   ): Message {
-    const { keys, nodes } = scan(bytes, fieldsOf[kind]);
+    const { keys, nodes } = scan(bytes, kind);
     this.#admitNodes(nodes);
     this.#admitKeys(keys);
     this.#admitBytes(bytes.length);
@@ -118,14 +118,15 @@ const maxKeyLength = 1024;
 /** By how much the clocks of a cluster may differ, in nanoseconds: CockroachDB's default. */
 const maxOffset = 500_000_000;
 
-/** The tags of the fields that can make a message expensive. */
+/** For each message, its name and the tags of the fields that can make it expensive. */
 const fieldsOf = {
-  request: { stamps: lengthTag(3), delta: lengthTag(4) },
-  response: { stamps: lengthTag(6), delta: lengthTag(5) },
-};
+  request: { name: "cockroach.gossip.Request", stamps: lengthTag(3), delta: lengthTag(4) },
+  response: { name: "cockroach.gossip.Response", stamps: lengthTag(6), delta: lengthTag(5) },
+} as const;
 
 /** The keys of all infos in a message, and the nodes of its stamps. */
-function scan(message: Uint8Array, fields: { stamps: number; delta: number }): { keys: string[]; nodes: number[] } {
+function scan(message: Uint8Array, kind: "request" | "response"): { keys: string[]; nodes: number[] } {
+  const fields = fieldsOf[kind];
   const keys: string[] = [];
   const nodes: number[] = [];
   const reader = new FieldReader(message);
@@ -146,7 +147,7 @@ function scan(message: Uint8Array, fields: { stamps: number; delta: number }): {
       reader.leave(outer);
     }
   } catch (cause) {
-    throw new WireError(`malformed message: ${(cause as Error).message}`, { cause });
+    throw malformed(fields.name, cause);
   }
   return { keys, nodes };
 }

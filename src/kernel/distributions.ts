@@ -9,14 +9,9 @@ export function normal(random: Random): number {
   return radius * Math.cos(2 * Math.PI * random.uniform());
 }
 
-/** Log-normal with mean 1, `sigma` the standard deviation of its logarithm. */
-export function lognormalFactor(random: Random, sigma: number): number {
-  return Math.exp(sigma * normal(random) - (sigma * sigma) / 2);
-}
-
-/** Like `lognormalFactor`, but clamped at four sigma below the median. That affects 3 draws in 100,000, so the mean is still practically 1. */
-export function boundedLognormalFactor(random: Random, sigma: number): number {
-  return Math.exp(sigma * Math.max(-4, normal(random)) - (sigma * sigma) / 2);
+/** Log-normal with mean 1, `sigma` the standard deviation of its logarithm. It is clamped at `cutOff` sigma below the median, which raises the mean slightly. */
+export function lognormalFactor(random: Random, sigma: number, cutOff = Number.POSITIVE_INFINITY): number {
+  return Math.exp(sigma * Math.max(-cutOff, normal(random)) - (sigma * sigma) / 2);
 }
 
 /** Uniform in [1 - width, 1 + width). */

@@ -198,7 +198,7 @@ export class EventQueue {
       this.#start = start;
       this.#limit = start + level.width;
       this.#end = this.#vacate(slot);
-      if (level.below === null) this.#pushAgain();
+      if (level.below === null) this.#moveTo("heap");
       else if (this.#isCrowded()) this.#spread();
       else {
         this.#sort();
@@ -254,13 +254,12 @@ export class EventQueue {
   /** Moves the events of the opened slot into the level below. */
   #spread(): void {
     this.#descend();
-    this.#pushAgain();
+    this.#moveTo("wheel");
   }
 
-  /** Empties the entries of the opened slot, beginning with the first pushed: into the heap if the slot is one moment, otherwise into the wheel. */
-  #pushAgain(): void {
+  /** Moves all events out of the opened slot, beginning with the first pushed. */
+  #moveTo(target: "heap" | "wheel"): void {
     const end = this.#end;
-    const isMoment = this.#limit > this.#start;
     this.#end = 0;
     for (let block = this.#turnRound(lastBlock(end)); block !== 0; block = this.#giveBlock(block)) {
       const first = block << blockBits;
@@ -269,7 +268,7 @@ export class EventQueue {
         const event = this.#take(at);
         this.#due = this.#times[at]!;
         if (event === null) continue;
-        if (isMoment) this.#moment.push(event);
+        if (target === "heap") this.#moment.push(event);
         else this.#put(event);
       }
     }

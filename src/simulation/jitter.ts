@@ -1,13 +1,16 @@
 import {
-  boundedLognormalFactor,
   exponentialFactor,
   jitterFactor,
+  lognormalFactor,
   normalFactor,
   paretoFactor,
   quantileFactor,
 } from "../kernel/distributions.ts";
 import type { Jitter } from "../network/fabric/topology.ts";
 import type { JitterSettings } from "../scenario/network/settings.ts";
+
+/** In sigma below the median. It gives latencies a lower bound, and affects 3 draws in 100,000. */
+const lognormalCutOff = 4;
 
 /** How a scenario's jitter is drawn; null where latencies are always the same. */
 export function jitterOf(settings: JitterSettings): Jitter | null {
@@ -19,7 +22,7 @@ export function jitterOf(settings: JitterSettings): Jitter | null {
     case "normal":
       return settings.deviation === 0 ? null : (random) => normalFactor(random, settings);
     case "lognormal":
-      return settings.sigma === 0 ? null : (random) => boundedLognormalFactor(random, settings.sigma);
+      return settings.sigma === 0 ? null : (random) => lognormalFactor(random, settings.sigma, lognormalCutOff);
     case "exponential":
       return settings.share === 0 ? null : (random) => exponentialFactor(random, settings.share);
     case "pareto":
