@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { bounds } from "./engine/bounds.mjs";
 import { findPeers, ours } from "./engine/peers.mjs";
 import { compareWithModel } from "./gossip/against-model.mjs";
-import { wholeNumber } from "./options.mjs";
+import { wholeNumber, words } from "./options.mjs";
 
 const { values: options } = parseArgs({
   options: {
@@ -35,9 +35,9 @@ const workloads = options.small
       { title: "rumor, 100,000 nodes", args: ["rumor", 100_000, 4] },
     ];
 
-const wanted = (
-  options.peers ?? (options.check ? "model,cpp,naive" : "model,cpp,naive,ns3,simgrid,simpy,simpy-callbacks")
-).split(",");
+const checkedPeers = ["model", "cpp", "naive"];
+const allPeers = [...checkedPeers, "ns3", "simgrid", "simpy", "simpy-callbacks"];
+const wanted = words("peers", options.peers ?? (options.check ? checkedPeers : allPeers).join(), allPeers);
 const { peers, missing, folder } = findPeers(wanted);
 for (const line of missing) console.log(line);
 let failed = false;
