@@ -49,8 +49,8 @@ const noAddresses: Addresses = { identity: null, alternate: null };
  *     | 5           | u32        | that of the infos                                           | bytes |
  *     | 6           | i32        | that of all stamps                                          | bytes |
  *     | 7           | i32        | number of all stamps                                        |       |
- *     | 8           | n × 3 i32  | `InfoId`; the peer from which the sender has it; its length | bytes |
- *     | 8 + 3n      | c × 3 i32  | node id and changed stamp; the stamp is at the even offset  | ns    |
+ *     | 8           | n × 2 i32  | `InfoId`; the peer from which the sender has it             |       |
+ *     | 8 + 2n      | c × 3 i32  | node id and changed stamp; the stamp is at the even offset  | ns    |
  *
  * The addresses in a first Request and in a forward are in a side table.
  *
@@ -74,7 +74,7 @@ export class MessageRecords {
   /** A new message. The caller has to set its infos, stamps and sizes, and to release it. */
   create(kind: Kind, nodeId: number, infoCount: number, changeCount: number): MessageId {
     const arena = this.#arena;
-    const message = arena.allocate(rowAt(infoCount + changeCount));
+    const message = arena.allocate(changeRow(infoCount, changeCount));
     let code = 0;
     while (kinds[code] !== kind) code++;
     arena.setInt(message, stateAt, oneReference + code);
@@ -100,15 +100,13 @@ export class MessageRecords {
 
   /** Takes over a reference to the info. Returns the encoded length of its entry. */
   setInfo(message: MessageId, place: number, info: InfoId, peerId: number): number {
-    const length = this.#infos.entryLengthOf(info, peerId);
-    this.#arena.setInt(message, rowAt(place), info);
-    this.#arena.setInt(message, rowAt(place) + 1, peerId);
-    this.#arena.setInt(message, rowAt(place) + 2, length);
-    return length;
+    this.#arena.setInt(message, infoRow(place), info);
+    this.#arena.setInt(message, infoRow(place) + 1, peerId);
+    return this.#infos.entryLengthOf(info, peerId);
   }
 
   setChange(message: MessageId, place: number, nodeId: number, stamp: Stamp): void {
-    const row = rowAt(this.infoCountOf(message) + place);
+    const row = changeRow(this.infoCountOf(message), place);
     this.#arena.setStamp(message, stampIn(row), stamp);
     this.#arena.setInt(message, nodeIdIn(row), nodeId);
   }
@@ -143,7 +141,7 @@ export class MessageRecords {
     const count = this.infoCountOf(message);
     for (let place = 0; place < count; place++) this.#infos.release(this.infoAt(message, place));
     if ((state & hasAddresses) !== 0) this.#addresses.delete(message);
-    this.#arena.free(message, rowAt(count + this.changeCountOf(message)));
+    this.#arena.free(message, changeRow(count, this.changeCountOf(message)));
   }
 
   kindOf(message: MessageId): Kind {
@@ -183,32 +181,37 @@ export class MessageRecords {
   }
 
   infoAt(message: MessageId, place: number): InfoId {
-    return this.#arena.int(message, rowAt(place)) as InfoId;
+    return this.#arena.int(message, infoRow(place)) as InfoId;
   }
 
   peerAt(message: MessageId, place: number): number {
-    return this.#arena.int(message, rowAt(place) + 1);
+    return this.#arena.int(message, infoRow(place) + 1);
   }
 
   entryLengthAt(message: MessageId, place: number): number {
-    return this.#arena.int(message, rowAt(place) + 2) >>> 0;
+    return this.#infos.entryLengthOf(this.infoAt(message, place), this.peerAt(message, place));
   }
 
   changedStampAt(message: MessageId, place: number): Stamp {
-    return this.#arena.stamp(message, stampIn(rowAt(this.infoCountOf(message) + place)));
+    return this.#arena.stamp(message, stampIn(changeRow(this.infoCountOf(message), place)));
   }
 
   changedNodeAt(message: MessageId, place: number): number {
-    return this.#arena.int(message, nodeIdIn(rowAt(this.infoCountOf(message) + place)));
+    return this.#arena.int(message, nodeIdIn(changeRow(this.infoCountOf(message), place)));
   }
 }
 
 /** A frame of gRPC states its length in 32 bits. */
 const maxLength = 0xffff_ffff;
 
-/** The offset of a row. Infos come first, then changed stamps; the offset after the last row is the length of the record. */
-function rowAt(place: number): number {
-  return headWords + 3 * place;
+/** The offset of an info. Waiting infos are most of the memory of an overloaded cluster, so a row holds nothing that can be computed. */
+function infoRow(place: number): number {
+  return headWords + 2 * place;
+}
+
+/** The offset of a changed stamp. The offset after the last one is the length of the record. */
+function changeRow(infoCount: number, place: number): number {
+  return infoRow(infoCount) + 3 * place;
 }
 
 // A stamp has to begin at an even word.
