@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { hopsLimit } from "../../src/gossip/info.ts";
 import type { GossipMessage } from "../../src/gossip/messages.ts";
-import { Arena, blockLength, lineWords } from "../../src/gossip/records/arena.ts";
+import { Arena, ArenaFullError, blockLength, lineWords } from "../../src/gossip/records/arena.ts";
 import { CheckedArena } from "../../src/gossip/records/checked-arena.ts";
 import { Records } from "../../src/gossip/records/records.ts";
 import type { Stamp } from "../../src/gossip/stamp.ts";
@@ -42,6 +42,13 @@ test("a block wastes less than a third of its lines, and the one freed last is r
   const ids = [arena.allocate(16), arena.allocate(16)];
   for (const id of ids) arena.free(id, 16);
   expect([arena.allocate(1), arena.allocate(1)]).toEqual(ids.toReversed());
+});
+
+test("an arena refuses a record beyond its limit, and stays usable", () => {
+  const arena = new Arena<number>();
+  const first = arena.allocate(1);
+  expect(() => arena.allocate(2 ** 31 - 1)).toThrow(ArenaFullError);
+  expect(arena.allocate(1)).toBe(first + lineWords);
 });
 
 describe("a checked arena", () => {

@@ -29,7 +29,7 @@ export class Arena<Id extends number> {
     return this.#size;
   }
 
-  /** A record of at least one word. It holds whatever was there before. */
+  /** A record of at least one word. It holds whatever was there before. Throws an `ArenaFullError` if there is no room. */
   allocate(words: number): Id {
     const sizeClass = classOf(words);
     let offset = this.#free[sizeClass]!;
@@ -89,9 +89,9 @@ export class Arena<Id extends number> {
 
   #extend(words: number): number {
     const offset = this.#end;
+    if (offset + words > maxWords) throw new ArenaFullError("the records of the nodes need more than 8 GiB");
     this.#end += words;
     if (this.#end <= this.#words.length) return offset;
-    if (this.#end > maxWords) throw new RangeError("the records of the nodes need more than 8 GiB");
     const buffer = new ArrayBuffer(padding + 4 * Math.min(2 * this.#end, maxWords));
     const longer = new Int32Array(buffer, padding);
     longer.set(this.#words);
@@ -99,6 +99,11 @@ export class Arena<Id extends number> {
     this.#doubles = new Float64Array(buffer, padding);
     return offset;
   }
+}
+
+/** The records in use exceed what handles can address. */
+export class ArenaFullError extends RangeError {
+  override readonly name = "ArenaFullError";
 }
 
 export type ArenaClass = new <Id extends number>() => Arena<Id>;

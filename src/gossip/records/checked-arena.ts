@@ -1,4 +1,4 @@
-import { Arena, lineWords } from "./arena.ts";
+import { Arena, ArenaFullError, lineWords } from "./arena.ts";
 
 /** A handle has the offset in its lower bits, and the generation in the four above them. */
 const offsetBits = 27;
@@ -27,7 +27,8 @@ export class CheckedArena<Id extends number> extends Arena<Id> {
 
   override allocate(words: number): Id {
     const offset = super.allocate(words);
-    if (offset > offsetMask) throw new RangeError("records that are checked need more than 512 MiB");
+    if (offset > offsetMask)
+      throw new ArenaFullError("with `expect.invariants`, the records of the nodes must fit into 512 MiB");
     const line = offset / lineWords;
     const generation = (((this.#handles[line] ?? 0) >> offsetBits) + 1) % generations;
     const id = ((generation << offsetBits) | offset) as Id;
