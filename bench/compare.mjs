@@ -60,12 +60,10 @@ async function measure(program) {
     ...[process.execPath, "--require", fileURLToPath(new URL("print-usage.cjs", import.meta.url)), program, ...command],
     ...(command[0] === "run" ? ["--out", folder] : []),
   ];
-  try {
-    const { stdout, stderr } = await promisify(execFile)(file, parameters);
-    return { ...JSON.parse(stderr.trim().split("\n").at(-1)), fingerprints: stdout.match(/fingerprint +\w+/g)?.join() };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  const { stdout, stderr } = await promisify(execFile)(file, parameters)
+    .finally(() => rmSync(folder, { recursive: true, force: true }))
+    .catch((error) => fail(`${program} failed:\n${error.stderr?.replace(/\s*\{"cpu".*\s*$/, "") || error.message}`));
+  return { ...JSON.parse(stderr.trim().split("\n").at(-1)), fingerprints: stdout.match(/fingerprint +\w+/g)?.join() };
 }
 
 function fail(message) {
