@@ -1,4 +1,4 @@
-// Sweeps every study in scenarios/studies and writes docs/studies.md with its pictures; needs a built dist/. Takes about an hour on two
+// Sweeps every study in scenarios/studies and writes docs/studies.md with its pictures; needs a built dist/. Takes half an hour on two
 // cores; the journals stay in reports/, so that it goes on where it was interrupted, and runs again only what a change has made another run.
 //
 //   npm run studies
