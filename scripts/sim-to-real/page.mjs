@@ -109,7 +109,7 @@ export function pageOf(results) {
   return `${[
     "# The simulation beside real servers",
     `The same clusters, simulated and as gRPC servers on one machine ([run --real](commands.md#a-scenario-on-real-servers)): the same code of the protocol and the same network, but real processors, timers and sockets. Time until membership is complete, protobuf bytes and messages differ by at most ${calm} %, and by at most ${faulty} % where there is a fault.`,
-    `Each number is the median of three seeds, real ones also have their range. The error is that of the simulation. Made by \`npm run sim-to-real\` with Node.js ${process.versions.node.split(".")[0]} on ${availableParallelism()} cores; another machine gives other numbers. On a shared host that was about half as fast, the errors in time until membership is complete, bytes and messages were up to 5 %, or 18 % with a fault, and infos took up to a third longer than simulated with 27 nodes or fewer.`,
+    `Each number is the median of three seeds, real ones also have their range. The error is that of the simulation. Made by \`npm run sim-to-real\` with Node.js ${process.versions.node.split(".")[0]} on ${availableParallelism()} cores; another machine gives other numbers. On a shared host that was about half as fast, the two errors above were 5 % and 18 %. There, infos took up to a third longer than simulated in clusters of up to 27 nodes, and the host could not keep up with 50.`,
     "## Where they differ, and why",
     [
       `- **Dissemination is slower on real servers.** A message takes a node of CockroachDB some 60 µs, which is what the simulation charges, and a node here longer, since it runs in JavaScript on Node.js' HTTP/2. With \`host.processing.message=400us\` the last column remains.`,

@@ -101,7 +101,7 @@ export class Arena<Id extends number> {
   }
 }
 
-/** The records in use exceed what handles can address. */
+/** An arena has reached the largest size that its handles can address. */
 export class ArenaFullError extends RangeError {
   override readonly name = "ArenaFullError";
 }
