@@ -8,6 +8,7 @@ import { recorder } from "../measure/recording/recorder.ts";
 import type { MetricName } from "../metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
+import { withinHeapLimit } from "./out-of-memory.ts";
 
 /** Questions about a run, and their answers: plain data that threads can exchange. */
 export type Question =
@@ -50,7 +51,7 @@ type OnProgress = NonNullable<RunOptions["onProgress"]>;
 /** Runs the scenario once more with a probe for the question: a run is a pure function, so this tells what happened in any other run of that seed. */
 export function explain<Asked extends Question>(job: ExplainJob<Asked>, onProgress: OnProgress): Answer<Asked>;
 export function explain({ scenario, seed, question }: ExplainJob, onProgress: OnProgress): Answer {
-  const options = { seed, onProgress };
+  const options = { seed, onProgress, onGrowth: withinHeapLimit(scenario) };
   switch (question.about) {
     case "key": {
       const probe = spreadProbe(scenario, question);

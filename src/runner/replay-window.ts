@@ -7,6 +7,7 @@ import {
 } from "../measure/event-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
+import { withinHeapLimit } from "./out-of-memory.ts";
 
 /** Runs a scenario once more, up to the end of the window. */
 export function replayWindow(
@@ -17,7 +18,7 @@ export function replayWindow(
 ): ReplayedWindow {
   const probe = windowProbe(scenario, window);
   try {
-    run(scenario, { seed, wire, probes: [probe] });
+    run(scenario, { seed, wire, probes: [probe], onGrowth: withinHeapLimit(scenario) });
   } catch (error) {
     if (error !== windowIsOver) throw error;
   }

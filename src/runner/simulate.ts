@@ -5,6 +5,7 @@ import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
 import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
+import { withinHeapLimit } from "./out-of-memory.ts";
 import type { OnProgress, RunSummary, SimulationJob, SimulationResult } from "./simulator.ts";
 
 /** What writes files while a run goes on. */
@@ -33,9 +34,10 @@ export function observed(
   const measured = measure(scenario);
   const recording = isRecorded && scenario.cluster.nodes.length <= maxRecordedNodes ? recorder(scenario, seed) : null;
   const probes = recording === null ? measured.probes : [...measured.probes, recording];
+  const onGrowth = withinHeapLimit(scenario);
   const inspection = statuses === null ? {} : { inspection: statuses };
   return {
-    options: { seed, wire, probes: [...probes, ...exporters], onProgress, ...inspection },
+    options: { seed, wire, probes: [...probes, ...exporters], onProgress, onGrowth, ...inspection },
     result: (events) => ({
       run: {
         seed,

@@ -1,5 +1,4 @@
 import { SystemError, UserError } from "../files/user-error.ts";
-import { ArenaFullError } from "../gossip/records/arena.ts";
 
 /** A `UserError` on its way to another thread, where its class would be lost. */
 interface SentUserError {
@@ -7,11 +6,8 @@ interface SentUserError {
   readonly isSystemError: boolean;
 }
 
-const advice = "messages pile up in an overloaded cluster, so try fewer nodes or a shorter duration";
-
-/** What to send or throw to another thread instead of the error. A full arena is a limit of the program, not a defect, and is reported in one line. */
+/** What to send or throw to another thread instead of the error. */
 export function toThread(error: unknown): unknown {
-  if (error instanceof ArenaFullError) return toThread(new SystemError(`out of memory: ${error.message}; ${advice}`));
   if (!(error instanceof UserError)) return error;
   return { userError: error.lines, isSystemError: error instanceof SystemError } satisfies SentUserError;
 }

@@ -5,6 +5,7 @@ import { measure } from "../measure/measure.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
 import { endEstimate } from "./end-estimate.ts";
+import { withinHeapLimit } from "./out-of-memory.ts";
 import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
 
 /** Milliseconds since some moment. */
@@ -42,7 +43,7 @@ function trial({ scenario, seed, wire }: SimulationJob, deadline: number, clock:
     if (now >= deadline && time > 0) throw new DeadlineReached();
   };
   try {
-    run(scenario, { seed, wire, probes, onProgress });
+    run(scenario, { seed, wire, probes, onProgress, onGrowth: withinHeapLimit(scenario) });
   } catch (error) {
     if (error instanceof DeadlineReached) return extrapolate(scenario, samples);
     throw error;

@@ -1,10 +1,9 @@
 import { totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { Piscina } from "piscina";
-import { SystemError } from "../files/user-error.ts";
 import type { ReplayedWindow } from "../measure/event-window.ts";
-import type { Scenario } from "../scenario/scenario.ts";
 import { heapLimit } from "./heap-limit.ts";
+import { outOfMemory } from "./out-of-memory.ts";
 import type { WorkerProgress, WorkerTask } from "./simulation-worker.ts";
 import type { OnProgress, RunEstimate, RunSummary, SimulationResult, Simulator, Threads } from "./simulator.ts";
 import { fromThread } from "./thread-error.ts";
@@ -74,11 +73,4 @@ function roomFor(threads: number): { maxOldGenerationSizeMb?: number } {
 
 function isOutOfMemory(error: unknown): boolean {
   return (error as NodeJS.ErrnoException).code === "ERR_WORKER_OUT_OF_MEMORY";
-}
-
-function outOfMemory({ cluster }: Scenario): SystemError {
-  const nodes = cluster.nodes.length;
-  return new SystemError(
-    `out of memory with ${nodes} ${nodes === 1 ? "node" : "nodes"}; give each run more with --jobs 1 or NODE_OPTIONS=--max-old-space-size=8192 (MiB)`,
-  );
 }

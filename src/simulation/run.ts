@@ -17,6 +17,8 @@ export interface RunOptions {
   readonly wire?: "counted" | "encoded";
   /** Called every few thousand events with the virtual time and the share of membership known; it cannot change the run. */
   readonly onProgress?: (time: Time, membership: number) => void;
+  /** Called before the typed arrays for messages, infos and stamps grow, with the bytes that they will take. It may throw to end the run. */
+  readonly onGrowth?: (bytes: number) => void;
   readonly inspection?: Inspection;
 }
 
@@ -45,12 +47,12 @@ export interface BegunRun {
 
 /** Prepares a run. `outside` replaces what a simulation does itself. */
 export function begin(scenario: Scenario, options: RunOptions, outside: Outside | null = null): BegunRun {
-  const { seed, probes, wire = "counted", onProgress } = options;
+  const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length);
   const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
   const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);
-  const world = new World(scenario, { seed, trace, encodes: wire === "encoded", outside });
+  const world = new World(scenario, { seed, trace, encodes: wire === "encoded", outside, onGrowth });
   const { scheduler, network } = world;
 
   const finishInspection = scheduleInspection(world, options.inspection);

@@ -1,6 +1,6 @@
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/descriptors.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
-import { Records } from "../gossip/records/records.ts";
+import { Records, type RecordsOptions } from "../gossip/records/records.ts";
 import { Codec } from "../gossip/wire.ts";
 import { present } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
@@ -42,6 +42,7 @@ export interface WorldOptions {
   /** Whether messages are really encoded and decoded on their way. */
   readonly encodes: boolean;
   readonly outside?: Outside | null;
+  readonly onGrowth?: RecordsOptions["onGrowth"];
 }
 
 /** Everything that exists in one run: the network, a machine for each node, and the workloads that make nodes publish. */
@@ -81,11 +82,11 @@ export class World implements Publishers, MachineOwner {
   /** The processor of all nodes; null when each has its own. */
   readonly #sharedProcessor: Processor | null;
 
-  constructor(scenario: Scenario, { seed, trace, encodes, outside = null }: WorldOptions) {
+  constructor(scenario: Scenario, { seed, trace, encodes, outside = null, onGrowth }: WorldOptions) {
     const { cluster, network, protocol, host } = scenario;
     this.#scenario = scenario;
     this.random = new Random(`seed ${seed}`);
-    this.records = new Records({ isChecked: scenario.invariants !== null });
+    this.records = new Records({ isChecked: scenario.invariants !== null, onGrowth });
     this.trace = trace;
     this.descriptors = cluster.descriptors;
     this.#release = clusterRelease(protocol, scenario.workload);

@@ -271,6 +271,23 @@ describe("several runs at a time", () => {
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
   });
 
+  test("the waiting messages of an overloaded cluster count towards the heap limit", async () => {
+    // Its objects fit into the limit, but its messages take three times as much.
+    const overloaded = `name: overloaded
+duration: 3 s
+cluster: { nodes: 300, start: { ids: at-start } }
+network: { sites: { latency: 0.5 ms } }
+protocol: { preset: cockroach-2.0 }
+workload: [{ use: { version: cockroach-2.0 } }]
+`;
+    const folder = folderWith({ "overloaded.yaml": overloaded, "tiny.yaml": tiny });
+    const args = ["run", "overloaded.yaml", "tiny.yaml", "--no-charts", "--no-html", "-j", "1"];
+    const { code, err } = await outcome(start(folder, args, "--max-old-space-size=128"));
+    expect(code).toBe(4);
+    expect(err).toMatch(/^gossipsim: overloaded, seed 1: out of memory with 300 nodes; give each run more .*$/m);
+    expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
+  });
+
   test.each(["1", "2"])("a thread that ends costs its seed only: %s at a time", async (jobs) => {
     const folder = folderWith({
       "tiny.yaml": tiny,

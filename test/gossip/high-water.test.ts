@@ -70,7 +70,7 @@ describe("a map of stamps", () => {
   test("is a map whose values only increase, and ignores node 0 (S8)", () => {
     fc.assert(
       fc.property(fc.array(fc.record({ nodeId, stamp })), (raises) => {
-        const maps = new StampMaps(CheckedArena);
+        const maps = new StampMaps(() => new CheckedArena());
         const map = maps.create();
         const model: Model = new Map();
         for (const { nodeId, stamp } of raises) {
@@ -91,7 +91,7 @@ describe("a map of stamps", () => {
     const ids = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 100, maxLength: 400 });
     fc.assert(
       fc.property(ids, fc.array(fc.nat(399)), (ids, again) => {
-        const maps = new StampMaps(CheckedArena);
+        const maps = new StampMaps(() => new CheckedArena());
         const map = maps.create();
         const model: Model = new Map();
         for (const [time, id] of [...ids, ...again.map((at) => ids[at % ids.length]!)].entries()) {

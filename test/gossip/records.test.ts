@@ -51,6 +51,27 @@ test("an arena refuses a record beyond its limit, and stays usable", () => {
   expect(arena.allocate(1)).toBe(first + lineWords);
 });
 
+test("records announce their total size before they grow, and stay usable if that is refused", () => {
+  const limit = 1_000_000;
+  const totals: number[] = [];
+  const { messages, stampMaps } = new Records({
+    onGrowth(bytes) {
+      if (bytes > limit) throw new Error("no room");
+      totals.push(bytes);
+    },
+  });
+  // 64 bytes each.
+  const maps = Array.from({ length: 4000 }, () => stampMaps.create());
+  const ofMaps = Math.max(...totals);
+  expect(ofMaps).toBeGreaterThan(64 * maps.length);
+  expect(ofMaps).toBeLessThanOrEqual(2 * 64 * (maps.length + 1));
+
+  // This message would fit by itself: 8 bytes an info, and as much again to grow into.
+  expect(() => messages.create("request-delta", 1, 49_000, 0)).toThrow("no room");
+  expect(messages.infoCountOf(messages.create("request-delta", 1, 1000, 0))).toBe(1000);
+  expect(totals.at(-1)).toBeGreaterThan(ofMaps + 8 * 1000);
+});
+
 describe("a checked arena", () => {
   test("rejects each use of a freed record, even when its block has been reused", () => {
     const arena = new CheckedArena<number>();

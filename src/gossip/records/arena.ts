@@ -23,6 +23,12 @@ export class Arena<Id extends number> {
   /** By size class: the offset of the first free block, whose first word has that of the next; 0 for none. */
   readonly #free = new Int32Array(64);
   readonly #largeStamps = new Map<number, bigint>();
+  readonly #onGrowth: (bytes: number) => void;
+
+  /** `onGrowth` is told how many more bytes the arena is about to take. If it throws, the arena stays as it was. */
+  constructor(onGrowth: (bytes: number) => void = () => {}) {
+    this.#onGrowth = onGrowth;
+  }
 
   /** How many records are in use. */
   get size(): number {
@@ -89,15 +95,20 @@ export class Arena<Id extends number> {
 
   #extend(words: number): number {
     const offset = this.#end;
-    if (offset + words > maxWords) throw new ArenaFullError("the records of the nodes need more than 8 GiB");
+    if (offset + words > this.#words.length) this.#grow(offset + words);
     this.#end += words;
-    if (this.#end <= this.#words.length) return offset;
-    const buffer = new ArrayBuffer(padding + 4 * Math.min(2 * this.#end, maxWords));
+    return offset;
+  }
+
+  #grow(least: number): void {
+    if (least > maxWords) throw new ArenaFullError("the records of the nodes need more than 8 GiB");
+    const length = Math.min(2 * least, maxWords);
+    this.#onGrowth(4 * (length - this.#words.length));
+    const buffer = new ArrayBuffer(padding + 4 * length);
     const longer = new Int32Array(buffer, padding);
     longer.set(this.#words);
     this.#words = longer;
     this.#doubles = new Float64Array(buffer, padding);
-    return offset;
   }
 }
 
@@ -106,7 +117,7 @@ export class ArenaFullError extends RangeError {
   override readonly name = "ArenaFullError";
 }
 
-export type ArenaClass = new <Id extends number>() => Arena<Id>;
+export type CreateArena = <Id extends number>() => Arena<Id>;
 
 /** Handles are stored in words themselves. */
 const maxWords = 0x7fff_fff0;

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { entryLengthOf, hopsLimit, Info, type InfoRecord } from "../info.ts";
 import type { Stamp } from "../stamp.ts";
-import { type Arena, type ArenaClass, type Handle, lineWords } from "./arena.ts";
+import { type Arena, type CreateArena, type Handle, lineWords } from "./arena.ts";
 
 type FactId = Handle<"fact">;
 
@@ -44,8 +44,8 @@ export class Infos {
   readonly #facts: Arena<FactId>;
   readonly #records: (InfoRecord | null)[] = [null];
 
-  constructor(arena: ArenaClass) {
-    this.#facts = new arena();
+  constructor(createArena: CreateArena) {
+    this.#facts = createArena();
   }
 
   /** How many facts are held. */

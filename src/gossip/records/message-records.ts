@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { GossipMessage, MessageContent, RequestKind, ResponseKind } from "../messages.ts";
 import type { Stamp } from "../stamp.ts";
-import type { Arena, ArenaClass, Handle } from "./arena.ts";
+import type { Arena, CreateArena, Handle } from "./arena.ts";
 import type { InfoId, Infos } from "./infos.ts";
 
 export type MessageId = Handle<"message">;
@@ -61,8 +61,8 @@ export class MessageRecords {
   readonly #infos: Infos;
   readonly #addresses = new Map<MessageId, Addresses>();
 
-  constructor(arena: ArenaClass, infos: Infos) {
-    this.#arena = new arena();
+  constructor(createArena: CreateArena, infos: Infos) {
+    this.#arena = createArena();
     this.#infos = infos;
   }
 

@@ -1,10 +1,17 @@
 import type { GossipMessage, Request, Response } from "../messages.ts";
-import { Arena } from "./arena.ts";
+import { Arena, type CreateArena } from "./arena.ts";
 import { CheckedArena } from "./checked-arena.ts";
 import { Infos } from "./infos.ts";
 import { type MessageId, MessageRecords } from "./message-records.ts";
 import { type MessageSender, MessageView } from "./message-view.ts";
 import { StampMaps } from "./stamp-maps.ts";
+
+export interface RecordsOptions {
+  /** Using a record after it was freed throws. By default nothing is checked. */
+  readonly isChecked?: boolean;
+  /** Called before the arrays grow, with the bytes that all of them will take. It may throw to prevent that. */
+  readonly onGrowth?: ((bytes: number) => void) | undefined;
+}
 
 /**
  * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer, and hold each fact once.
@@ -18,12 +25,16 @@ export class Records {
   readonly #isChecked: boolean;
   #view: MessageView;
 
-  /** `isChecked`: using a record after it was freed throws. Otherwise nothing is checked. */
-  constructor({ isChecked = false } = {}) {
-    const arena = isChecked ? CheckedArena : Arena;
-    this.infos = new Infos(arena);
-    this.messages = new MessageRecords(arena, this.infos);
-    this.stampMaps = new StampMaps(arena);
+  constructor({ isChecked = false, onGrowth }: RecordsOptions = {}) {
+    let total = 0;
+    const count = (bytes: number) => {
+      onGrowth?.(total + bytes);
+      total += bytes;
+    };
+    const createArena: CreateArena = () => (isChecked ? new CheckedArena(count) : new Arena(count));
+    this.infos = new Infos(createArena);
+    this.messages = new MessageRecords(createArena, this.infos);
+    this.stampMaps = new StampMaps(createArena);
     this.#isChecked = isChecked;
     this.#view = new MessageView(this.messages, this.infos);
   }

@@ -1,5 +1,5 @@
 import { type Stamp, unset } from "../stamp.ts";
-import { Arena, type ArenaClass, blockLength, type Handle, lineWords } from "./arena.ts";
+import { Arena, blockLength, type CreateArena, type Handle, lineWords } from "./arena.ts";
 import type { IntList } from "./int-list.ts";
 
 export type StampMapId = Handle<"stamp map">;
@@ -32,9 +32,9 @@ export class StampMaps {
   /** The most cells that any row has needed. The others will soon need as many. */
   #widest = 0;
 
-  constructor(arena: ArenaClass = Arena) {
-    this.heads = new arena();
-    this.#rows = new arena();
+  constructor(createArena: CreateArena = () => new Arena()) {
+    this.heads = createArena();
+    this.#rows = createArena();
   }
 
   /** How many heads and rows are in use. */
