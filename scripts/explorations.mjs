@@ -1,11 +1,11 @@
 // Writes docs/explorations.md: the worst that ten built-in scenarios can do, beside the worst of as many runs with other seeds alone; needs a built dist/.
-// Sixteen runs of each kind take about five minutes of one core, and the search learns from each sixteen; the journals stay in reports/, so that it goes on
+// It takes 20 to 30 minutes on two cores. The search learns after every sixteen runs; the journals stay in reports/, so that it goes on
 // where it was interrupted, or with more runs.
 //
-//   npm run explorations [-- --runs 64 --jobs 1]
+//   npm run explorations [-- --runs 128 --jobs 1]
 
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -33,7 +33,7 @@ const root = fileURLToPath(new URL("../", import.meta.url));
 const target = join(root, "docs/explorations.md");
 const pictures = join(root, "docs/explorations");
 const { runs, jobs } = parseArgs({
-  options: { runs: { type: "string", default: "16" }, jobs: { type: "string" } },
+  options: { runs: { type: "string", default: "64" }, jobs: { type: "string" } },
 }).values;
 
 const found = explored.map(([name, metric]) => {
@@ -54,9 +54,11 @@ const found = explored.map(([name, metric]) => {
   };
 });
 const surprising = [...found].sort((a, b) => b.times - a.times).slice(0, shown);
+for (const { name, metric } of surprising) explore(name, metric, "search", []);
+// The old pictures may be of other scenarios.
+rmSync(pictures, { recursive: true, force: true });
 mkdirSync(pictures, { recursive: true });
-const smallest = surprising.map(({ name, metric }) => {
-  explore(name, metric, "search", []);
+const smallest = surprising.map(({ name }) => {
   const folder = join(root, "reports/explorations/search", `${name}-explore`);
   copyFileSync(join(folder, "search.png"), join(pictures, `${name}.png`));
   const scenario = readFileSync(join(folder, "worst.yaml"), "utf8");
