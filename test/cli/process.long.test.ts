@@ -272,7 +272,7 @@ describe("several runs at a time", () => {
   });
 
   test("the waiting messages of an overloaded cluster count towards the heap limit", async () => {
-    // Its objects fit into the limit, but its messages take three times as much.
+    // Its objects fit into the limit, but its messages do not.
     const overloaded = `name: overloaded
 duration: 3 s
 cluster: { nodes: 300, start: { ids: at-start } }
