@@ -1,7 +1,7 @@
 import { parentPort } from "node:worker_threads";
 import type { ReplayedWindow, ReplayJob } from "../measure/event-window.ts";
 import type { Answer, ExplainJob } from "./explain.ts";
-import { explainFullArena } from "./out-of-memory.ts";
+import { fullArenaAsOutOfMemory } from "./out-of-memory.ts";
 import { summarizeRun } from "./simulate.ts";
 import { simulateJob } from "./simulate-job.ts";
 import type { OnProgress, RunEstimate, RunSummary, SimulationJob, SimulationResult } from "./simulator.ts";
@@ -32,7 +32,7 @@ export default async function (task: WorkerTask): Promise<WorkerResult> {
   try {
     return await perform(task);
   } catch (error) {
-    throw toThread(explainFullArena(error, task.job.scenario));
+    throw toThread(fullArenaAsOutOfMemory(error, task.job.scenario));
   }
 }
 

@@ -1,12 +1,22 @@
 import { getHeapStatistics } from "node:v8";
 import { expect, test } from "vitest";
 import { SystemError } from "../../src/files/user-error.ts";
-import { ArenaFullError } from "../../src/gossip/records/arena.ts";
-import { explainFullArena, withinHeapLimit } from "../../src/runner/out-of-memory.ts";
+import { Arena } from "../../src/gossip/records/arena.ts";
+import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../src/runner/out-of-memory.ts";
+import { fromThread, toThread } from "../../src/runner/thread-error.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { tiny } from "./support.ts";
 
 const scenario = parseScenario({ file: "tiny.yaml", text: tiny, read: () => "" });
+
+/** The error of `action` as the main thread gets it from a worker. */
+function received(action: () => unknown): unknown {
+  try {
+    return action();
+  } catch (error) {
+    return fromThread(structuredClone(toThread(fullArenaAsOutOfMemory(error, scenario))));
+  }
+}
 
 test("records share the heap limit with the objects of the thread", () => {
   const onGrowth = withinHeapLimit(scenario);
@@ -15,14 +25,17 @@ test("records share the heap limit with the objects of the thread", () => {
 });
 
 test("a full arena is reported in one line, without the advice to add memory", () => {
-  const error = explainFullArena(new ArenaFullError("too many records"), scenario);
+  const error = received(() => new Arena().allocate(2 ** 31 - 1));
   expect(error).toBeInstanceOf(SystemError);
   expect(error).toMatchObject({
-    lines: ["out of memory with 2 nodes; too many records, so try fewer nodes or a shorter duration"],
+    lines: [
+      "out of memory with 2 nodes; the records of the nodes need more than 8 GiB, so try fewer nodes or a shorter duration",
+    ],
   });
 });
 
 test("any other RangeError is still an internal error", () => {
   const error = new RangeError("invalid array length");
-  expect(explainFullArena(error, scenario)).toBe(error);
+  expect(fullArenaAsOutOfMemory(error, scenario)).toBe(error);
+  expect(received(() => new Array(-1))).toBeInstanceOf(RangeError);
 });

@@ -23,11 +23,11 @@ export class Arena<Id extends number> {
   /** By size class: the offset of the first free block, whose first word has that of the next; 0 for none. */
   readonly #free = new Int32Array(64);
   readonly #largeStamps = new Map<number, bigint>();
-  readonly #onGrowth: (bytes: number) => void;
+  readonly #reserve: (bytes: number) => void;
 
-  /** `onGrowth` is told how many more bytes the arena is about to take. If it throws, the arena stays as it was. */
-  constructor(onGrowth: (bytes: number) => void = () => {}) {
-    this.#onGrowth = onGrowth;
+  /** `reserve` is called with the additional bytes before the arena grows. If it throws, the arena stays as it was. */
+  constructor(reserve: (bytes: number) => void = () => {}) {
+    this.#reserve = reserve;
   }
 
   /** How many records are in use. */
@@ -103,7 +103,7 @@ export class Arena<Id extends number> {
   #grow(least: number): void {
     if (least > maxWords) throw new ArenaFullError("the records of the nodes need more than 8 GiB");
     const length = Math.min(2 * least, maxWords);
-    this.#onGrowth(4 * (length - this.#words.length));
+    this.#reserve(4 * (length - this.#words.length));
     const buffer = new ArrayBuffer(padding + 4 * length);
     const longer = new Int32Array(buffer, padding);
     longer.set(this.#words);

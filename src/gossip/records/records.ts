@@ -27,11 +27,11 @@ export class Records {
 
   constructor({ isChecked = false, onGrowth }: RecordsOptions = {}) {
     let total = 0;
-    const count = (bytes: number) => {
+    const reserve = (bytes: number) => {
       onGrowth?.(total + bytes);
       total += bytes;
     };
-    const createArena: CreateArena = () => (isChecked ? new CheckedArena(count) : new Arena(count));
+    const createArena: CreateArena = () => (isChecked ? new CheckedArena(reserve) : new Arena(reserve));
     this.infos = new Infos(createArena);
     this.messages = new MessageRecords(createArena, this.infos);
     this.stampMaps = new StampMaps(createArena);
