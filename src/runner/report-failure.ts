@@ -1,6 +1,7 @@
 import { packageVersion } from "../files/package-folder.ts";
 import { SystemError, UserError } from "../files/user-error.ts";
 import { visibleLine, visibleText } from "../report/safe-text.ts";
+import { ScenarioError } from "../scenario/scenario-error.ts";
 import { exitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 
@@ -14,7 +15,7 @@ export interface Failed {
 /** Reports an error on standard error: a mistake of the user in one line, an internal error with its stack. Returns the exit code. */
 export function reportFailure(error: unknown, { what, command }: Failed, { err }: Pick<Io, "err">): number {
   const subject = what === null ? "" : `${what}: `;
-  if (error instanceof UserError) {
+  if (error instanceof UserError || error instanceof ScenarioError) {
     for (const line of error.lines) err(`gossipsim: ${visibleLine(subject + line, maxLine)}\n`);
     return error instanceof SystemError ? exitCode.systemError : exitCode.userError;
   }
