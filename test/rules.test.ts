@@ -46,10 +46,6 @@ describe("the rules of the protocol", () => {
       .filter((rule) => ofCode.test(rule) && holders(rule).length === 0);
     expect(homeless).toEqual([inTestsOnly]);
   });
-
-  test("docs/protocol-rules.md is up to date: `npm run rules` writes it", async () => {
-    await expect(page()).toMatchFileSnapshot(join(root, "docs/protocol-rules.md"));
-  });
 });
 
 describe("reading titles", () => {
@@ -132,44 +128,6 @@ function filesIn(folder: string, ending: string): string[] {
     .sort();
 }
 
-function page(): string {
-  const sections: readonly (readonly [title: string, of: RegExp])[] = [
-    ["Rules", ofCode],
-    ["Golden vectors", /^G/],
-    ["Test catalogue", /^D\./],
-    ["Known behaviours", /^E/],
-    ["Versions", /^F$/],
-  ];
-  return [
-    "# Rules, files and tests",
-    "",
-    "Where each rule of [the protocol](protocol.md) is implemented, and how many tests check it. `npm run rules` writes this page from the heads of the",
-    'files in `src` and the titles of the tests. `grep -rn "V4.1" test` finds the tests of a rule.',
-    ...sections.flatMap(([title, of]) => [
-      "",
-      `## ${title}`,
-      "",
-      ...table(rules.filter(({ number }) => of.test(number))),
-    ]),
-    "",
-  ].join("\n");
-}
-
-function table(of: typeof rules): string[] {
-  const rows = of.map(({ number, title, anchor }) => [
-    `[${number}](protocol.md#${anchor})`,
-    title,
-    holders(number).map(linked).join(", "),
-    String(testsOf(number)),
-  ]);
-  const hasHolders = rows.some(([, , files]) => files !== "");
-  const head = ["rule", "text", "files", "tests"];
-  return [head, ["---", "---", "---", "--:"], ...rows].map((row) => {
-    const cells = hasHolders ? row : row.filter((_, i) => i !== 2);
-    return `| ${cells.join(" | ")} |`;
-  });
-}
-
 function holders(rule: string): string[] {
   if (rule === inTestsOnly) return [];
   return heads.filter(({ cites }) => cites.includes(rule) || cites.includes(ruleOf(rule))).map(({ file }) => file);
@@ -179,10 +137,3 @@ function holders(rule: string): string[] {
 function ruleOf(rule: string): string {
   return rule.replace(/^([A-Z]\d+)\.\d+$/, "$1");
 }
-
-/** A table of cases counts as one test a row where its rows have names. */
-function testsOf(rule: string): number {
-  return tests.filter(({ cites }) => cites.includes(rule)).length;
-}
-
-const linked = (file: string) => `[${file.replace(/^src\/(?:gossip\/)?|\.ts$/g, "")}](../${file})`;

@@ -34,10 +34,6 @@ function crossings() {
 
 export const resending = {
   number: 3,
-  title: "The same info crosses a stream several times",
-  original:
-    "Without the per-stream ratchet (`resend: replace`) the same info is sent several times over one stream [#30106]; the receive/send ratio of " +
-    "a client then grows far beyond one, with the ratchet it stays near one.",
   settings: [
     { name: "ratchet", file: "e03-ratchet.yaml" },
     { name: "replace", file: "e03-replace.yaml" },
@@ -47,16 +43,4 @@ export const resending = {
     const crossed = crossings();
     return { probes: [crossed], metrics: () => crossed.metrics() };
   },
-  rows: [
-    { label: "crossings of an info over one stream, mean", metric: "mean", format: "number" },
-    { label: "crossings of an info over one stream, max", metric: "most", format: "count" },
-    { label: "infos that clients received per info they sent", metric: "ratio", format: "number" },
-  ],
-  finding:
-    "Reproduced: with the ratchet no info ever crosses a stream twice. The ratio is not near one in small clusters, where a leaf " +
-    "of the tree sends its own infos and receives those of all others; it gets there when tightening has made the graph dense. " +
-    "Without the ratchet it grows, and in version 2.0, whose clients have nothing to send for seconds, by orders of magnitude. At " +
-    "128 nodes the picture reverses in version 2.0: so much is sent again that processors fall behind, acknowledgements arrive " +
-    "late, and the clients repeat themselves. With processors that cost almost nothing (`--set host.processing.message=1us --set " +
-    "host.processing.info=0us`) they do not.",
 };

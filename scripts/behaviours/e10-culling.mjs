@@ -37,9 +37,6 @@ function bridges() {
 
 export const culling = {
   number: 10,
-  title: "Culling cuts a bridge",
-  original:
-    "Culling removes the connection that contributes fewest origins, and that can be the only bridge between two halves [#133381].",
   settings: [
     { name: "two slots", file: "e10-two-slots.yaml" },
     { name: "usual slots", file: "e10-usual-slots.yaml" },
@@ -48,16 +45,4 @@ export const culling = {
     const watched = bridges();
     return { probes: [watched], metrics: () => watched.metrics() };
   },
-  rows: [
-    { label: "culled", metric: "culled", format: "count" },
-    { label: "of these, the only bridge", metric: "cut", format: "count" },
-    { label: "nodes of the smaller part, max", metric: "largest", format: "count" },
-    { label: "time apart, max (s)", metric: "longest", format: "seconds" },
-  ],
-  finding:
-    "Reproduced where the graph is thin; rare with the usual slots. What counts is for how many origins a connection is the first " +
-    "to deliver infos. A bridge to a small part delivers few and is closed first, while one between two equal halves delivers half " +
-    "of all origins and is safe. The part without a sentinel misses it after at most 4.5 s, looks for other nodes and finds them, " +
-    "but the new bridge has contributed least of all and is soon closed again. scenarios/bridge-culled.yaml shows what that costs " +
-    "with the usual interval.",
 };

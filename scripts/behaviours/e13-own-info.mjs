@@ -4,10 +4,6 @@ const victim = 2;
 
 export const ownInfo = {
   number: 13,
-  title: "A node's own infos do not come back",
-  original:
-    "An info whose originator is this node, arriving from elsewhere with an older stamp than the node's own newest, is not pulled [#34494]: a known " +
-    "limitation, kept.",
   settings: [{ name: "version 2.1", file: "e13-own-info.yaml" }],
   watch(scenario) {
     const [crash] = scenario.faults;
@@ -29,13 +25,4 @@ export const ownInfo = {
       }),
     };
   },
-  rows: [
-    { label: "nodes that hold `own` at the end", metric: "holders", format: "count" },
-    { label: "is node 2 among them (1: yes)", metric: "own", format: "count" },
-    { label: "from its return until it holds `other` (ms)", metric: "other", format: "milliseconds" },
-  ],
-  finding:
-    "Reproduced. The node receives what others had published within milliseconds, and never what it had published itself. Before " +
-    "it dials anyone it publishes its descriptor again, and the stamp of that tells its peers that it has everything of its own up " +
-    "to now.",
 };

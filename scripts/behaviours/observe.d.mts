@@ -17,4 +17,3 @@ export declare function observe(
   nodes: number,
   seed: number,
 ): Metrics;
-export declare function seedsOf(nodes: number): number[];

@@ -27,8 +27,3 @@ export function scenarioOf({ parseScenario }, { file, set = [], adjust = (scenar
   const scenario = parseScenario({ file: path, text: read(path), read, overrides: [`cluster.nodes=${nodes}`, ...set] });
   return adjust(scenario);
 }
-
-/** The seeds that a size is run with: fewer where a run takes long. */
-export function seedsOf(nodes) {
-  return Array.from({ length: nodes > 64 ? 3 : 5 }, (_, index) => index + 1);
-}

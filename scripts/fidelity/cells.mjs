@@ -1,4 +1,4 @@
-/** A row of a table of recorded and simulated metrics; `verdict` is what fidelity.test.ts reads back. */
+/** A row of a table of recorded and simulated metrics. */
 export function comparedCells({ name, recorded, simulated, rule, fits }) {
   const percentiles = simulated === null ? "–" : `${number(simulated.low)}–${number(simulated.high)}`;
   return [name, rangeCell(recorded), rangeCell(simulated), percentiles, verdict(rule, fits, recorded, simulated)];

@@ -11,21 +11,3 @@ export function withSamples(scenario, { count, size, from, pace }, random) {
   }));
   return { ...scenario, workload: [...scenario.workload, ...published] };
 }
-
-/** Milliseconds from the publication of each of the infos to each of the other nodes, ascending. */
-export function arrivals(count) {
-  const published = [];
-  /** By info: when it first came to each node. */
-  const firsts = Array.from({ length: count }, () => new Map());
-  const probe = {
-    stored(time, node, { key, hops }) {
-      if (!key.startsWith("test:")) return;
-      const index = Number(key.slice("test:".length));
-      if (hops === 0) published[index] = time;
-      else if (!firsts[index].has(node)) firsts[index].set(node, time);
-    },
-  };
-  // In order of arrival, as the map keeps them.
-  const samples = () => firsts.map((times, index) => [...times.values()].map((at) => (at - published[index]) / 1e6));
-  return { probe, samples };
-}

@@ -3,7 +3,7 @@ import { joiningMetrics, steadyMetrics } from "./metrics.mjs";
 import { fits, spread } from "./verdict.mjs";
 
 /**
- * What is compared, one section a table: recorded and simulated runs side by side. `results` are those of run-cases.mjs; cases without any are
+ * What is compared, one section a table: recorded and simulated runs side by side. `results` are the runs by case; cases without any are
  * left out.
  */
 export function comparedSections(recordings, results) {
@@ -55,32 +55,4 @@ function compared(metrics, recorded, simulated, isTree) {
     return { name, recorded: was, simulated: is, rule: applied, fits: was && is && fits(applied, was, is) };
   });
   return { recordedRuns: recorded.length, simulatedRuns: simulated.length, rows };
-}
-
-/** Time to reach half and all of the nodes, over the infos of a run, and over runs. */
-export function disseminationRows(recording, runs) {
-  // The origin counts among the nodes, and is the first.
-  const reach = (share) => (sample) => sample[Math.ceil(share * recording.nodes) - 2];
-  return [
-    ["t50, ms", reach(0.5)],
-    ["t90 = t100, ms", reach(1)],
-  ].map(([name, of]) => {
-    const recorded = spread(recording.samples.map(of));
-    const simulated = spread(runs.map((samples) => spread(samples.map(of)).median));
-    return { name, recorded, simulated, rule: "inside", fits: fits("inside", recorded, simulated) };
-  });
-}
-
-/** Simulated metrics for what was not recorded. */
-export function predictions(cases, results) {
-  return cases.map((one) => {
-    const runs = results[one.id];
-    const joined = runs.map((run) => run.joining).filter((run) => run !== null);
-    return {
-      ...one,
-      joined: joined.length,
-      joining: joiningMetrics.map(({ of }) => spread(joined.map(of))),
-      steady: steadyMetrics.map(({ of }) => spread(runs.map((run) => of(run.steady)))),
-    };
-  });
 }

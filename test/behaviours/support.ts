@@ -6,12 +6,12 @@ import { run } from "../../src/simulation/run.ts";
 
 export const simulator: Simulator = { parseScenario, run, measure };
 
-/** Sizes and seeds that a test can afford; docs/known-behaviours.md has more. */
+/** Sizes and seeds that a test can afford. */
 export const small: readonly (readonly [nodes: number, seed: number])[] = [9, 27].flatMap((nodes) =>
   [1, 2, 3].map((seed) => [nodes, seed] as const),
 );
 
-/** Runs one setting of a behaviour, named as on the page, and gives the metrics that are asked for. */
+/** Runs one setting of a behaviour and gives the metrics that are asked for. */
 export function metrics<Name extends string>(
   number: number,
   setting: string,

@@ -49,7 +49,7 @@ its own, and the fault \`upgrade\` restarts nodes as another release.
 ${names.map((name) => `| \`${name}\` | ${coversOf(name)} |`).join("\n")}
 | \`greatdb\` | GreatDB, whose gossip is CockroachDB's of March 2017 to August 2018: the same as \`cockroach-2.0\` |
 
-Below is what each release changed; [ladder.md](ladder.md) shows what that did to bytes and time. *Sure* says how far a change is backed: **A** was read in the code of that time, **B** is stated by the change
+Below is what each release changed; ladder.md shows what that did to bytes and time. *Sure* says how far a change is backed: **A** was read in the code of that time, **B** is stated by the change
 itself, **C** is inferred, as from dates or from the releases around it. Numbers are pull requests and issues of cockroachdb/cockroach. A test runs
 every difference (\`test/simulation/presets.test.ts\` and \`releases.long.test.ts\`).
 

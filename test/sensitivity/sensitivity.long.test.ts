@@ -1,8 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { attribute } from "../../src/report/compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../src/report/compare/comparison.ts";
-import { attributionInWords } from "../../src/report/compare/comparison-text.ts";
-import { markdownTable } from "../../src/report/markdown-table.ts";
 import type { Recorded } from "../../src/report/run/record.ts";
 import { type ProgramChange, programChanges } from "./changes.ts";
 import { Workshop } from "./program.ts";
@@ -60,6 +58,7 @@ describe("with a hundred seeds each", () => {
     };
     results.set(change.name, result);
     expect(result.caught).toBe(seeds.length);
+    expect(result.named).toBe(seeds.length);
     // What is in a message or around it shows with every seed; how a network grows has its ups and downs.
     if (change.area !== "overlay") expect(result.moved).toBe(seeds.length);
     const metric = whole.changes.find((found) => isAsExpected(found, change))!;
@@ -77,10 +76,6 @@ describe("with a hundred seeds each", () => {
     );
     expect(pairs.map(({ before, after }) => after! - before!)).toEqual(sent);
   });
-
-  it("docs/sensitivity.md is up to date", async () => {
-    await expect(page()).toMatchFileSnapshot("../../docs/sensitivity.md");
-  });
 });
 
 function isAsExpected({ metric, direction }: Change, expected: ProgramChange): boolean {
@@ -95,26 +90,4 @@ function names(comparison: Comparison, { area, components }: ProgramChange): boo
 
 function together(records: readonly Recorded[]): Recorded {
   return { ...records[0]!, runs: records.flatMap(({ runs }) => runs) };
-}
-
-function page(): string {
-  const rows = programChanges.map((change) => {
-    const { caught, moved, named, whole } = results.get(change.name)!;
-    const { parts, ...area } = attribute(whole).find(({ area }) => area === change.area)!;
-    const shown = parts.filter((part, index) => index < 2 || isAsExpected(part, change));
-    const said = attributionInWords({ ...area, parts: shown });
-    return [change.name, `\`${change.metric}\``, `${caught}`, `${moved}`, `${named}`, said];
-  });
-  return `# What a check notices
-
-The tests in \`test/sensitivity\` make small, realistic changes to the built program, run a scenario with sixteen nodes and ${seeds.length} seeds before and after,
-and compare the runs seed by seed as \`gossipsim check\` does.
-
-- **caught**: seeds for which the change was reported;
-- **moved**: seeds for which the metric that has to move did so, in the right direction;
-- **named**: seeds for which its component was named first;
-- **said**: what a check of all seeds says about that area: means of the paired differences with their 95 % confidence intervals.
-
-${markdownTable("llrrrl", ["change", "has to move", "caught", "moved", "named", "said"], [...rows, ["none", "", "0", "0", "0", ""]])}
-`;
 }

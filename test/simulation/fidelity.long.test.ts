@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import recordings from "../../scenarios/reference/recordings.json" with { type: "json" };
 import { recordedCases } from "../../scripts/fidelity/cases.mjs";
@@ -7,17 +5,31 @@ import { comparedCells } from "../../scripts/fidelity/cells.mjs";
 import { recorder } from "../../scripts/fidelity/recorder.mjs";
 import { comparedSections } from "../../scripts/fidelity/sections.mjs";
 import { run } from "../../src/simulation/run.ts";
-import { reference, root } from "./reference.ts";
+import { reference } from "./reference.ts";
 
 /*
- * The small version of docs/fidelity-one-process.md. What fits there must fit here; what does not is explained there, and is not asked for. Whoever changes what
- * comes out makes the page anew: npm run fidelity:one-process.
+ * Against recordings of CockroachDB 2.1 with all nodes in one process, without latency (docs/fidelity.md). Every metric must fit, by the
+ * rules of scripts/fidelity/verdict.mjs, but for the known misses.
  */
 
-/** What the page says: by title of the section and name of the metric, the cells of its row. */
-const page = tablesOf(readFileSync(join(root, "docs/fidelity-one-process.md"), "utf8"));
+/** By section, the metrics that are known not to fit. */
+const knownMisses: Readonly<Record<string, readonly string[]>> = {
+  // Join time is bimodal, and these 50 seeds happen to be slow: the medians of 400 lie within the recorded range.
+  "joining 27": ["ms to all node keys", "messages"],
+  // Two of the three recorded runs have a ninth edge, and a quarter of the simulated ones.
+  "steady 9": ["messages/s", "Response(delta)/s", "bytes/s", "fresh/s", "mean hops"],
+  // The one recorded tree is deeper than nearly all simulated ones.
+  "steady 9, 8 edges": ["infos per delta message", "mean hops"],
+  // The recorded process had two threads, so more copies of an info overtook each other on a cycle.
+  "steady 9, 9 edges": ["Request(delta)/s", "Response(ack)/s", "infos received/s", "fresh/s", "mean hops"],
+  // 1.3 % too large, for an unknown reason.
+  "steady 27": ["bytes per Request(delta)"],
+  // The three recorded runs are so alike that a median half a per cent away is outside their range.
+  "steady 9-staggered": ["Response(delta)/s", "infos received/s", "fresh/s", "infos per delta message"],
+  "steady 9-staggered, 8 edges": ["infos per delta message"],
+};
 
-/** As on the page but for 27 nodes, of which a second costs much: but as many runs, as they join in one of two ways. */
+/** A second of 27 nodes costs much, so their window is short; they need as many seeds, as they join in one of two ways. */
 const small: Readonly<Record<string, { readonly seeds: number; readonly window: number }>> = {
   "3": { seeds: 50, window: 60 },
   "9": { seeds: 50, window: 60 },
@@ -60,21 +72,14 @@ interface Spread {
   readonly max: number;
 }
 
-describe.each(sections)("$title", ({ id, title, rows }) => {
-  const said = page.get(title);
+describe.each(sections)("$title", ({ id, rows }) => {
   const isShort = id === "steady 27";
   // A short window of few runs tells the bytes of a message, and nothing of what comes once a minute.
   const asked = rows.filter(({ rule, recorded }) => recorded !== null && (!isShort || rule === "1 %"));
 
-  test("the page has all its metrics", () => {
-    expect([...(said?.keys() ?? [])]).toEqual(rows.map(({ name }) => name));
-  });
-
-  test.each(asked)("$name: fits if the page says so", (row) => {
-    const verdict = said!.get(row.name)!.at(-1)!;
-    const fitsThere = !verdict.startsWith("**");
+  test.each(asked)("$name: fits, or is a known miss", (row) => {
     expect(row.simulated).not.toBeNull();
-    if (!fitsThere) return;
+    if (knownMisses[id]?.includes(row.name)) return;
     const { recorded, simulated, rule } = row;
     if (rule === "inside") {
       expect(simulated!.median).toBeGreaterThanOrEqual(recorded!.min);
@@ -85,7 +90,6 @@ describe.each(sections)("$title", ({ id, title, rows }) => {
   });
 });
 
-/** Whatever the page says. */
 describe("the achieved fit is kept", () => {
   const all = sections.flatMap(({ id, rows }) => rows.map((row) => ({ id, row })));
   const failing = (of: (one: { id: string; row: Row }) => boolean) =>
@@ -117,28 +121,3 @@ describe("the achieved fit is kept", () => {
     expect(failing(({ id, row }) => ["joining 3", "joining 9"].includes(id) && asked.includes(row.name))).toEqual([]);
   });
 });
-
-describe("the page is up to date", () => {
-  test.each(sections.filter(({ id }) => !id.endsWith(" 27")))("$title", ({ title, rows }) => {
-    expect([...page.get(title)!.values()]).toEqual(rows.map(comparedCells));
-  });
-});
-
-/** The tables of a page, by the heading above and the first cell of the row. */
-function tablesOf(text: string): Map<string, Map<string, string[]>> {
-  const tables = new Map<string, Map<string, string[]>>();
-  let rows = new Map<string, string[]>();
-  for (const line of text.split("\n")) {
-    if (line.startsWith("### ")) {
-      rows = new Map();
-      tables.set(line.slice("### ".length), rows);
-    } else if (line.startsWith("| ") && !line.startsWith("| metric ") && !line.startsWith("| ---")) {
-      const cells = line
-        .slice(1, -1)
-        .split(" | ")
-        .map((cell) => cell.trim());
-      rows.set(cells[0]!, cells);
-    }
-  }
-  return tables;
-}

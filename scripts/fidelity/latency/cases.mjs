@@ -162,37 +162,6 @@ export function scenarioOf(id) {
   return { file, set, endsWhenJoined };
 }
 
-export const seeds = 50;
-
-/**
- * Joins at full speed once more, with all nodes on two cores as in the recording. What each end of a new connection takes of them was measured without latency
- * (scenarios/reference/base.yaml).
- */
-export const joinsOnTwoCores = ["in-phase-9", "no-wait-9", "no-markers-9", "in-phase-27"].map((id) => ({
-  id,
-  set: ["host.processor=shared", "host.processing.stream=600 us", "host.processing.streamSpread=50 %"],
-  seeds: 200,
-}));
-
-/** Each with a variant and what it is held against, the same nodes but for the option: when joining, and in the steady state. */
-export const options = [
-  {
-    title: "clients do not wait for the first reply (`firstSend: at-once`)",
-    joining: { with: "no-wait-staggered-9-thirtyfold", without: "staggered-9-thirtyfold" },
-    steady: { with: "no-wait-9-dilated", without: "in-phase-9-dilated" },
-  },
-  {
-    title: "the first delta does not repeat node descriptors (`startMarkers: false`)",
-    joining: { with: "no-markers-staggered-9-dilated", without: "staggered-9-dilated" },
-    steady: { with: "no-markers-9-dilated", without: "in-phase-9-dilated" },
-  },
-  {
-    title: "senders remember what they sent (`resend: ratchet`, change #30106)",
-    joining: { with: "after-ratchet-staggered-9-dilated", without: "before-ratchet-staggered-9-dilated" },
-    steady: { with: "after-ratchet-9-dilated", without: "before-ratchet-9-dilated" },
-  },
-];
-
 /** Recorded faults: `at` and `downFor` in seconds. The victim is the node other than 1 with the most clients. */
 export const faultCases = [
   {
@@ -239,43 +208,4 @@ export const faultCases = [
     downFor: null,
     title: "9 nodes, slowed down: a machine is lost",
   },
-];
-
-/** Not recorded, or not in the recordings at hand: what the same settings predict. `set` as with `--set`. */
-export const predictedCases = [
-  ...[5, 16, 50, 100].flatMap((nodes) => [
-    predicted(`${nodes} nodes, 10 ms, together`, nodes, "in-phase-9", [startsOver(nodes)]),
-    predicted(`${nodes} nodes, 10 ms, within 2 s`, nodes, "staggered-9"),
-    predicted(`${nodes} nodes, three regions, together`, nodes, "regions-9", [startsOver(nodes)]),
-  ]),
-  ...[5, 20, 100].map((milliseconds) =>
-    predicted(`9 nodes, ${milliseconds} ms, together`, 9, "in-phase-9", [
-      `network.sites.latency=${milliseconds + network.loopback / 1e6} ms`,
-    ]),
-  ),
-  predicted("9 nodes, 10 ms, 2 % loss, together", 9, "in-phase-9", ["network.loss=2 %"]),
-  predicted("27 nodes, 10 ms, 2 % loss, together", 27, "in-phase-27", ["network.loss=2 %"]),
-];
-
-/** 0.04 ms after each other, as in the recordings. */
-function startsOver(nodes) {
-  return `cluster.start.within=${0.04 * nodes} ms`;
-}
-
-function predicted(title, nodes, file, set = []) {
-  // Runs of many nodes take long.
-  const [seeds, window] = nodes <= 16 ? [50, 60] : nodes <= 27 ? [20, 20] : nodes <= 50 ? [8, 10] : [3, 5];
-  return { id: title, title, nodes, file, set: [`cluster.nodes=${nodes}`, ...set], seeds, window };
-}
-
-export const predictedFaults = [
-  {
-    id: "crash-27",
-    nodes: 27,
-    kind: "crash",
-    at: [20],
-    downFor: 25,
-    title: "27 nodes: a process is killed, and restarted after 25 s",
-  },
-  { id: "silent-27", nodes: 27, kind: "powerOff", at: [20], downFor: null, title: "27 nodes: a machine is lost" },
 ];
