@@ -2,10 +2,11 @@ import { closeSync, readdirSync, readSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { fileError, UnsuitableFile } from "./file-error.ts";
+import { inflated } from "./inflated.ts";
 import type { Source } from "./piped.ts";
 import { decodedText, openRegularFile, readRegularFile, sizeLimit } from "./read-file.ts";
 import { isFolder } from "./scenario-files.ts";
-import { inflated, openZip } from "./zip-file.ts";
+import { openZip } from "./zip-file.ts";
 
 export interface BundledText {
   /** For messages. */
@@ -38,7 +39,7 @@ const maxTotal = 1024 * 1024 * 1024;
  * Reads a file, a folder or a zip archive, one file at a time; gzip and UTF-16 too. Of a support bundle, only what nodes tell of gossip is read. Throws
  * `UserError` when what was named cannot be read.
  */
-export function* readBundle(path: string, { cwd, piped }: Source): Generator<BundlePart, undefined> {
+export async function* readBundle(path: string, { cwd, piped }: Source): AsyncGenerator<BundlePart, undefined> {
   const full = resolve(cwd, path);
   const text = piped?.get(path);
   try {
@@ -54,7 +55,7 @@ export function* readBundle(path: string, { cwd, piped }: Source): Generator<Bun
 interface BundledFile {
   /** For messages, the bundle's included. */
   readonly name: string;
-  readonly read: () => Buffer;
+  readonly read: () => Buffer | Promise<Buffer>;
 }
 
 function filesIn(folder: string, shown: string): BundledFile[] {
@@ -67,8 +68,8 @@ function filesIn(folder: string, shown: string): BundledFile[] {
   }));
 }
 
-function* readArchive(path: string, shown: string): Generator<BundlePart, undefined> {
-  const { entries, close } = openZip(path);
+async function* readArchive(path: string, shown: string): AsyncGenerator<BundlePart, undefined> {
+  const { entries, close } = await openZip(path);
   try {
     yield* readFiles(
       entries.map(({ name, read }) => ({ name: `${shown}/${name}`, read: () => read(sizeLimit.observation) })),
@@ -78,7 +79,7 @@ function* readArchive(path: string, shown: string): Generator<BundlePart, undefi
   }
 }
 
-function* readFiles(files: readonly BundledFile[]): Generator<BundlePart, undefined> {
+async function* readFiles(files: readonly BundledFile[]): AsyncGenerator<BundlePart, undefined> {
   const known = files.filter(({ name }) => gossipFile.test(name));
   const wanted = known.length > 0 ? known : files.filter(({ name }) => anyText.test(name));
   let total = 0;
@@ -89,7 +90,7 @@ function* readFiles(files: readonly BundledFile[]): Generator<BundlePart, undefi
     }
     let part: BundledText | BundledCapture;
     try {
-      part = partOf(name, read(), false);
+      part = partOf(name, await read(), false);
     } catch (error) {
       yield { problem: fileError(error, name).message };
       continue;

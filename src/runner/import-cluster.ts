@@ -32,9 +32,9 @@ export interface ImportRequest {
 }
 
 /** Makes a scenario from the gossip data of a real cluster, or prints the data. */
-export function importCluster(request: ImportRequest, io: Io): number {
+export async function importCluster(request: ImportRequest, io: Io): Promise<number> {
   const { what, out, force } = request;
-  const cluster = readCluster(request.files, io);
+  const cluster = await readCluster(request.files, io);
   if (what !== "scenario") {
     io.out(what === "json" ? clusterJson(cluster) : clusterInFull(cluster));
     return exitCode.ok;
@@ -56,19 +56,19 @@ export function importCluster(request: ImportRequest, io: Io): number {
   return exitCode.ok;
 }
 
-function readCluster(files: readonly string[], io: Io): ObservedCluster {
+async function readCluster(files: readonly string[], io: Io): Promise<ObservedCluster> {
   const observer = new ClusterObserver({ isContinuous: false });
-  for (const file of files) readInto(observer, file, io);
+  for (const file of files) await readInto(observer, file, io);
   const cluster = observer.cluster();
   if (cluster.nodes.length === 0 && cluster.infos.length === 0)
     throw new UserError(`${files.join(", ")}: no node and no info in it`);
   return cluster;
 }
 
-function readInto(observer: ClusterObserver, file: string, io: Io): void {
+async function readInto(observer: ClusterObserver, file: string, io: Io): Promise<void> {
   const problems: string[] = [];
   let hasGossip = false;
-  for (const part of readBundle(file, io)) {
+  for await (const part of readBundle(file, io)) {
     if ("problem" in part) problems.push(part.problem);
     else if ("capture" in part) hasGossip = observeCapture(part.capture, observer) || hasGossip;
     else if (part.isNamed) hasGossip = asUserError(file, () => observeText(part.text, observer)) !== null;

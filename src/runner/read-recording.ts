@@ -2,9 +2,9 @@ import { dirname, join } from "node:path";
 import { inflateSync } from "node:zlib";
 import * as z from "zod";
 import { fileError, UnsuitableFile } from "../files/file-error.ts";
+import { inflated } from "../files/inflated.ts";
 import { readRegularFile } from "../files/read-file.ts";
 import { recordingFile } from "../files/report-parts.ts";
-import { inflated } from "../files/zip-file.ts";
 import { unpackColumns } from "../measure/recording/columns.ts";
 import type { RecordingHeader } from "../measure/recording/recording.ts";
 

@@ -14,18 +14,22 @@ import { parse } from "../scenario/support.ts";
 
 const dumps = fileURLToPath(new URL("dumps", import.meta.url));
 
-function clusterIn(...files: readonly string[]) {
+async function clusterIn(...files: readonly string[]) {
   const observer = new ClusterObserver({ isContinuous: false });
   for (const file of files) {
-    for (const part of readBundle(file, { cwd: dumps })) observeText("text" in part ? part.text : "", observer);
+    for await (const part of readBundle(file, { cwd: dumps })) observeText("text" in part ? part.text : "", observer);
   }
   return observer.cluster();
 }
 
 const statuses = ["n1-1.json.gz", "n1-2.json.gz", "n2-1.json.gz", "n2-2.json.gz"];
 
-test("two snapshots of real nodes yield the intervals of their infos", () => {
-  const kinds = keyKinds(clusterIn(...statuses)).map(({ pattern, count, interval }) => [pattern, count, interval]);
+test("two snapshots of real nodes yield the intervals of their infos", async () => {
+  const kinds = keyKinds(await clusterIn(...statuses)).map(({ pattern, count, interval }) => [
+    pattern,
+    count,
+    interval,
+  ]);
   expect(kinds).toEqual([
     ["cluster-id", 1, 2.25 * second],
     ["distsql-draining:*", 5, null],
@@ -39,8 +43,8 @@ test("two snapshots of real nodes yield the intervals of their infos", () => {
   ]);
 });
 
-test("the output of debug gossip-values has the same nodes, connections and infos", () => {
-  const [text, json] = [clusterIn("gossip-values-n1.txt"), clusterIn("n1-2.json.gz")];
+test("the output of debug gossip-values has the same nodes, connections and infos", async () => {
+  const [text, json] = [await clusterIn("gossip-values-n1.txt"), await clusterIn("n1-2.json.gz")];
   expect(text.nodes).toEqual(json.nodes);
   expect(text.connections).toEqual(json.connections);
   expect(text.infos.map(({ key }) => key)).toEqual(json.infos.map(({ key }) => key));
@@ -53,8 +57,8 @@ function sentBytes(file: string): number {
   return [server, ...connections].reduce((sum, { metrics }) => sum + Number(metrics.bytesSent), 0);
 }
 
-test("a scenario made from real nodes sends as many bytes per second as they did", () => {
-  const scenario = parse(scenarioText(clusterIn(...statuses), { name: "real", source: "dumps", rtt: null }));
+test("a scenario made from real nodes sends as many bytes per second as they did", async () => {
+  const scenario = parse(scenarioText(await clusterIn(...statuses), { name: "real", source: "dumps", rtt: null }));
   const measured = measure(scenario);
   run(scenario, { seed: 1, probes: measured.probes });
   const [simulated = 0] = measured.measurements().bytes.sentPerNode;

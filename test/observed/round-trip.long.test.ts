@@ -44,22 +44,22 @@ const scenarios = fc
   );
 
 /** Imports what each node knew every 2 s. */
-function statusesOf(scenario: Scenario): ObservedCluster {
+async function statusesOf(scenario: Scenario): Promise<ObservedCluster> {
   const archive = new StatusArchive(scenario, 2 * second);
   run(scenario, { seed: 1, probes: [], inspection: archive });
   const observer = new ClusterObserver({ isContinuous: false });
-  for (const part of readBundle("status.zip", { cwd: folderWith({ "status.zip": archive.finish() }) })) {
+  for await (const part of readBundle("status.zip", { cwd: folderWith({ "status.zip": archive.finish() }) })) {
     expect(part).toHaveProperty("text");
     if ("text" in part) observeText(part.text, observer);
   }
   return observer.cluster();
 }
 
-test("the status of a simulated cluster is imported with the same nodes, keys, sizes and intervals", () => {
-  fc.assert(
-    fc.property(scenarios, (text) => {
+test("the status of a simulated cluster is imported with the same nodes, keys, sizes and intervals", async () => {
+  await fc.assert(
+    fc.asyncProperty(scenarios, async (text) => {
       const original = parse(text);
-      const observed = statusesOf(original);
+      const observed = await statusesOf(original);
       expect(observed.skipped).toEqual([]);
       const imported = parse(scenarioText(observed, { name: "made-up", source: "a test", rtt: null }));
       const placesOf = ({ cluster, network }: Scenario) => cluster.nodes.map(({ site }) => network.sites[site]);
