@@ -36,6 +36,7 @@ const { output } = await build({
   platform: "node",
   // Native code, packages that look for files of their own, and what is optional.
   external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
+  plugins: [{ name: "canvas", transform: withPrebuiltCanvas }],
   transform: { define: { bundledEngine: JSON.stringify(digestOf(`${root}src/`)) } },
   output: {
     dir: folder,
@@ -62,6 +63,20 @@ function chunkOf(id, context) {
   const names = modulesOf.filter(({ ids }) => ids.has(id)).map(({ name }) => name);
   const name = names.join("-");
   return name === "" || name === "library" ? null : `for-${name}`;
+}
+
+/**
+ * chartjs-node-canvas looks for `canvas` at run time, where the override of package.json does not reach: overrides only hold in the root project.
+ *
+ * @param {string} code
+ * @param {string} id
+ * @returns {string | null}
+ */
+function withPrebuiltCanvas(code, id) {
+  if (!id.endsWith("chartJSNodeCanvasBase.js")) return null;
+  const request = "(0, freshRequire_1.freshRequire)('canvas')";
+  if (!code.includes(request)) throw new Error(`${id} no longer loads canvas with ${request}`);
+  return code.replace(request, "require('@napi-rs/canvas')");
 }
 
 /** Of all sources, so that builds of different code never pass for the same engine. */

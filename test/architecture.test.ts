@@ -41,7 +41,7 @@ const allowed: Record<string, readonly string[]> = {
     "protobufjs",
     "zod",
   ],
-  charts: ["kernel", "metrics", "chart.js", "@napi-rs/canvas"],
+  charts: ["kernel", "metrics", "chart.js", "chartjs-node-canvas", "@napi-rs/canvas"],
   report: [
     "kernel",
     "metrics",
@@ -58,7 +58,7 @@ const allowed: Record<string, readonly string[]> = {
   explore: ["kernel", "metrics", "scenario", "simulation", "measure", "charts", "report"],
   // Runs in a browser.
   web: ["kernel", "measure", "report", "chart.js", "fflate"],
-  files: ["kernel", "metrics", "scenario", "report", "type:measure", "zod", "node"],
+  files: ["kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
   grpc: ["compression", "gossip", "protobufjs", "crc-32", "node"],
   runner: [
     "kernel",

@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
-import type { ChartConfiguration, ChartItem } from "chart.js";
+import type { Chart, ChartConfiguration, ChartItem } from "chart.js";
+import { present } from "../kernel/assert.ts";
 import { pageConfig } from "./page.ts";
 import type { Picture } from "./picture.ts";
 import { fontFamily, pictureSize } from "./style.ts";
@@ -64,27 +65,31 @@ function load(): Promise<Renderer> {
 
 async function loadRenderer(): Promise<Renderer> {
   try {
-    const [{ createCanvas, GlobalFonts, SvgExportFlag }, { Chart }] = await Promise.all([
+    // chartjs-node-canvas asks for `canvas`, and gets @napi-rs/canvas, which needs no install script: see `overrides` in package.json.
+    const [{ createCanvas, GlobalFonts, SvgExportFlag }, { default: library }] = await Promise.all([
       import("@napi-rs/canvas"),
-      import("chart.js/auto"),
+      import("chartjs-node-canvas"),
     ]);
     // gossipsim has its own fonts, so that text looks the same on every machine.
     for (const file of ["DejaVuSans.ttf", "DejaVuSans-Bold.ttf"]) {
       const path = fileURLToPath(new URL(`../../fonts/${file}`, import.meta.url));
       if (GlobalFonts.registerFromPath(path, fontFamily) === null) throw new Error(`no font in ${path}`);
     }
-    Chart.defaults.font.family = fontFamily;
     const { width, height } = pictureSize;
-    /** Chart.js needs no more of a canvas than its context. */
-    const draw = (canvas: unknown, config: ChartConfiguration) => new Chart(canvas as ChartItem, config);
-    return {
-      png: (config) => {
-        const canvas = createCanvas(width, height);
-        const chart = draw(canvas, config);
-        const png = canvas.toBuffer("image/png");
-        chart.destroy();
-        return new Uint8Array(png);
+    let chartClass: typeof Chart | undefined;
+    const service = new library.ChartJSNodeCanvas({
+      width,
+      height,
+      chartCallback: (loaded) => {
+        loaded.defaults.font.family = fontFamily;
+        chartClass = loaded;
       },
+    });
+    /** The service cannot get SVG out of this canvas, so its Chart.js draws that directly. It needs no more of a canvas than its context. */
+    const draw = (canvas: unknown, config: ChartConfiguration) =>
+      new (present(chartClass))(canvas as ChartItem, config);
+    return {
+      png: (config) => new Uint8Array(service.renderToBufferSync(config, "image/png")),
       svg: (config) => {
         const canvas = createCanvas(width, height, SvgExportFlag.NoPrettyXML);
         // Its content is complete once the chart is gone.

@@ -219,7 +219,12 @@ describe("only the modules that are needed are loaded", () => {
     // report.html holds compressed data.
     const withPage = [...needed, "fflate"].sort();
     expect(await loaded("run", "tiny.yaml", "--no-charts")).toEqual(withPage);
-    expect(await loaded("run", "tiny.yaml")).toEqual(["@napi-rs/canvas", "chart.js", ...withPage]);
+    expect(await loaded("run", "tiny.yaml")).toEqual([
+      "@napi-rs/canvas",
+      "chart.js",
+      "chartjs-node-canvas",
+      ...withPage,
+    ]);
   });
 });
 
