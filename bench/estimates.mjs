@@ -1,5 +1,5 @@
 // npm run bench:estimates [-- scenarios/hundreds.yaml …]
-// How well `validate` estimates the processor time of a run, and the values of `settledCost` in src/runner/trial.ts that it depends on. Takes some minutes.
+// How well `validate` estimates the processor time of a run, and the values of `settledCost` in src/runner/extrapolate.ts that it depends on. Takes some minutes.
 import { runNode } from "./gossip/run-case.mjs";
 
 const usual = ["slow-node", "partition", "thin-links", "stores-200", "cold-start-200", "thirteen-regions", "hundreds"];

@@ -4,7 +4,7 @@ import { parseReporters } from "../runner/check/reporter-choice.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";
-import { setOption } from "./scenario-arguments.ts";
+import { setOption, yesOption } from "./scenario-arguments.ts";
 
 /** `check`: runs scenarios and checks them against their expectations and recorded baselines. */
 export const check: Command = {
@@ -31,6 +31,7 @@ export const check: Command = {
       alias: "j",
       describe: "Runs at a time (default: as many as there are cores); same results",
     },
+    yes: yesOption,
     quiet: { type: "boolean", alias: "q", describe: "Print no table and no progress, only errors" },
   },
   examples: [
@@ -70,6 +71,7 @@ function readRequest(given: Arguments): CheckRequest {
     reporters: parseReporters(given.list("reporter")),
     html: !given.flag("no-html"),
     quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
     jobs: readJobs(jobs),
   };
 }

@@ -4,7 +4,7 @@ import { withSimulator } from "../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";
-import { setOption } from "./scenario-arguments.ts";
+import { setOption, yesOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
 
 /** `compare`: two reports, or two scenarios, seed by seed. */
@@ -23,6 +23,7 @@ export const compare: Command = {
     real: { type: "boolean", describe: "Run the second, or the only scenario, in real time over gRPC on this machine" },
     ...chartOptions,
     "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    yes: yesOption,
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
@@ -65,6 +66,7 @@ function readRequest(given: Arguments): CompareRequest {
     charts: readCharts(given),
     html: !given.flag("no-html"),
     quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
     jobs: isReal ? 1 : readJobs(jobs),
     isReal,
   };

@@ -6,7 +6,7 @@ import { withSimulator } from "../runner/with-simulator.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readTime } from "./read-time.ts";
-import { setOption } from "./scenario-arguments.ts";
+import { setOption, yesOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
 
 /** `explain`: why something happened in a run. */
@@ -27,6 +27,7 @@ export const explain: Command = {
     set: setOption,
     picture: { type: "string", describe: "Draw a space-time diagram into this file (.png or .svg)" },
     json: { type: "boolean", describe: "Print everything as JSON, with times in nanoseconds" },
+    yes: yesOption,
     quiet: { type: "boolean", alias: "q", describe: "Show no progress" },
   },
   examples: [
@@ -66,6 +67,7 @@ function readRequest(given: Arguments): ExplainRequest {
     json: given.flag("json"),
     picture,
     quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
   };
 }
 

@@ -8,7 +8,7 @@ import { readReportFormats, reportOptions } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
 import { exportOptions, readExports } from "./exports.ts";
 import { readJobs } from "./jobs.ts";
-import { requireFiles, setOption } from "./scenario-arguments.ts";
+import { requireFiles, setOption, yesOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
 
 /** `run`: simulates scenarios and reports on them. */
@@ -47,6 +47,7 @@ export const run: Command = {
       type: "boolean",
       describe: "Run the nodes as gRPC servers on this machine, in real time, through the scenario's network",
     },
+    yes: yesOption,
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
@@ -85,6 +86,7 @@ function readRequest(given: Arguments): RunRequest {
     html,
     open,
     quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
     exports: readExports(given),
     wire: readWire(given.text("wire") ?? "counted"),
     jobs: isReal ? 1 : readJobs(given.text("jobs")),

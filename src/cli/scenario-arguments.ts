@@ -9,6 +9,11 @@ export const setOption: Options = {
   describe: "Replace one value of the scenarios, as in protocol.maxHops=4; may be repeated",
 };
 
+export const yesOption: Options = {
+  type: "boolean",
+  describe: "Start even a run that needs several times this machine's memory",
+};
+
 export function requireFiles(given: Arguments, command: string): readonly string[] {
   const files = given.list("files");
   if (files.length > 0) return files;

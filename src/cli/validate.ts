@@ -73,7 +73,8 @@ interface CheckedFile {
 async function check({ file, scenario, study }: LoadedScenario, trialTime: number): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../report/format.ts");
   const { replayInWords } = await import("../report/run/replay-in-words.ts");
-  const { runCost } = await import("../runner/run-cost.ts");
+  const { costInWords } = await import("../runner/run-cost.ts");
+  const { triedCost } = await import("../runner/trial.ts");
   const { reportedReplay } = await import("../report/run/reported-scenario.ts");
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
@@ -89,7 +90,13 @@ async function check({ file, scenario, study }: LoadedScenario, trialTime: numbe
     name,
     error: study === null ? null : invalidPoint(study),
     size: size.join(", "),
-    remarks: [...network.remarks, ...scenario.remarks, ...replays, ...points, runCost(scenario, trialTime)],
+    remarks: [
+      ...network.remarks,
+      ...scenario.remarks,
+      ...replays,
+      ...points,
+      costInWords(scenario, triedCost(scenario, trialTime)),
+    ],
   };
 }
 

@@ -15,6 +15,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { exitCode } from "./exit-code.ts";
 import type { Answer, Question } from "./explain.ts";
 import { explainMetric } from "./explain-metric.ts";
+import { refuseHopeless } from "./hopeless.ts";
 import type { Io } from "./io.ts";
 import { createProgress } from "./progress.ts";
 import type { Simulator } from "./simulator.ts";
@@ -33,6 +34,8 @@ export interface ExplainRequest {
   /** A PNG or SVG file for a space-time diagram; null for none. */
   readonly picture: string | null;
   readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
 }
 
 /** Explains what happened in a run. Returns the exit code. */
@@ -49,6 +52,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);
   }
   if (picture !== null) checkReportFile(resolve(io.cwd, picture), picture);
+  if (!request.yes) refuseHopeless([scenario]);
 
   const ask = async <Asked extends Question>(asked: Asked): Promise<Answer<Asked>> => {
     const progress = createProgress(io, { runs: [scenario], jobs: 1, quiet: request.quiet });

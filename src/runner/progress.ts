@@ -1,6 +1,8 @@
 import { present } from "../kernel/assert.ts";
 import { formatMetric } from "../report/format.ts";
+import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { noticeOfCost } from "./cost-notice.ts";
 import { endEstimate } from "./end-estimate.ts";
 import type { Io } from "./io.ts";
 import type { OnProgress } from "./simulator.ts";
@@ -107,6 +109,22 @@ export function createProgress(
     ].join(", ");
   };
 
+  const clear = (): void => {
+    if (visible) io.err("\r\x1b[K");
+    visible = false;
+  };
+
+  /** One estimate for each scenario is enough. */
+  const estimated = new Set<Scenario>();
+  const estimateOnce = (scenario: Scenario): OnProgress | null => {
+    if (estimated.has(scenario)) return null;
+    estimated.add(scenario);
+    return noticeOfCost(scenario, io.now, (estimate) => {
+      clear();
+      io.err(visibleText(`gossipsim: ${scenario.name}: ${estimate}\n`));
+    });
+  };
+
   return {
     begin(scenario, seed) {
       const startTime = io.now();
@@ -123,8 +141,10 @@ export function createProgress(
       underWay.add(run);
       const end = endEstimate(scenario);
       const left = timeLeft(io.now);
+      const estimate = estimateOnce(scenario);
       return {
         onProgress(time, membership) {
+          estimate?.(time, membership);
           const now = io.now();
           run.time = time;
           run.membership = membership;
@@ -143,10 +163,7 @@ export function createProgress(
         },
       };
     },
-    clear() {
-      if (visible) io.err("\r\x1b[K");
-      visible = false;
-    },
+    clear,
   };
 }
 

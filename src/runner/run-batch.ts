@@ -5,6 +5,7 @@ import { countOf, formatMetric } from "../report/format.ts";
 import type { FailedRun, Run } from "../report/run/report.ts";
 import { exitCode } from "./exit-code.ts";
 import type { ExportFile } from "./export-files.ts";
+import { refuseHopeless } from "./hopeless.ts";
 import type { Io } from "./io.ts";
 import { createProgress } from "./progress.ts";
 import { type Failed, firstLine, reportFailure } from "./report-failure.ts";
@@ -37,6 +38,8 @@ export interface BatchRequest {
   readonly statusInterval?: Duration | undefined;
   /** No progress and no engine statistics. */
   readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
   /** Whether to run it in real time; such runs need the machine for themselves, so `jobs` should be 1. */
   readonly isReal?: (loaded: LoadedScenario) => boolean;
   /** The shell command that repeats runs of a scenario. */
@@ -58,10 +61,11 @@ export interface Console {
 
 /**
  * Runs every scenario with each of its seeds. A failed run, or a failed `onDone`, is reported at once and does not stop the others.
- * Returns the exit code that the failures ask for; rejects when interrupted.
+ * Returns the exit code that the failures ask for; rejects when interrupted, and with `UserError` before the first run when one is hopeless.
  */
 export async function runBatch(request: BatchRequest, simulator: Simulator, io: Io): Promise<number> {
   const { scenarios, quiet, reproduction } = request;
+  if (!request.yes) refuseHopeless(scenarios.map(({ scenario }) => scenario));
   const allRuns = scenarios.flatMap(({ scenario }) => scenario.seeds.map(() => scenario));
   const total = allRuns.length;
   const jobs = Math.min(request.jobs ?? io.cores, total);

@@ -1,18 +1,16 @@
 import { millisecond } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { estimate } from "./trial.ts";
+import type { RunEstimate } from "./simulator.ts";
 
-/**
- * The estimated processor time and memory of one run of a scenario, in words. Tries the run for `patience` milliseconds of processor time, unless it is
- * too large even for that.
- */
-export function runCost(scenario: Scenario, patience: number): string {
-  const seed = scenario.seeds[0] ?? 1;
-  const isTried = scenario.cluster.nodes.length <= maxTried;
-  const { milliseconds, found } = isTried
-    ? estimate({ scenario, seed, wire: "counted" }, patience, processorTime)
-    : { milliseconds: untriedTime(scenario), found: "untried" };
+/** The processor time of one run. `untried`: a lower bound from the number of nodes alone. */
+export interface TimeCost {
+  readonly milliseconds: number;
+  readonly found: RunEstimate["found"] | "untried";
+}
+
+/** The estimated processor time and memory of one run of a scenario. */
+export function costInWords(scenario: Scenario, { milliseconds, found }: TimeCost): string {
   const bytes = memoryOf(scenario);
   const time =
     milliseconds < quick
@@ -21,10 +19,9 @@ export function runCost(scenario: Scenario, patience: number): string {
   return `a run takes ${time} and ${bytes < small ? `less than ${formatBytes(small)}` : `about ${formatBytes(bytes)}`}`;
 }
 
-/** What else the machine does hardly matters to it. */
-function processorTime(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+/** Null for a cluster that is small enough to be tried. */
+export function untriedCost(scenario: Scenario): TimeCost | null {
+  return scenario.cluster.nodes.length <= maxTried ? null : { milliseconds: untriedTime(scenario), found: "untried" };
 }
 
 /** With more nodes than this, even building the cluster takes too long for a trial. */
@@ -40,7 +37,7 @@ const small = 256 * mebibyte;
  * Bytes, after docs/performance.md: where all nodes know each other, what they hold grows with the square of their number (319 MiB for 300,
  * 1,057 MiB for 1,000); where they do not, with the number (1,529 MiB for 100,000).
  */
-function memoryOf({ cluster: { nodes, descriptors } }: Scenario): number {
+export function memoryOf({ cluster: { nodes, descriptors } }: Scenario): number {
   const count = nodes.length;
   return roughly(100 + (descriptors ? 0.6 * count + 0.0004 * count * count : 0.015 * count)) * mebibyte;
 }

@@ -39,6 +39,8 @@ export interface RunRequest {
   /** Whether to open it when it is written. */
   readonly open: boolean;
   readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
   readonly wire: SimulationJob["wire"];
   /** Files to write during the run of the first seed, and the part of the run that they cover; null: to its end. */
   readonly exports: Selection & {

@@ -36,6 +36,8 @@ export interface CheckRequest {
   /** Whether to write the results as a page, where no reporter does. */
   readonly html: boolean;
   readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
   /** Parallel runs; null: one per core. */
   readonly jobs: number | null;
 }
@@ -63,6 +65,7 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
       jobs,
       wire: "counted",
       quiet,
+      yes: request.yes,
       reproduction: ({ file }, seed) => runCommand(file, seed, overrides),
       async onDone({ loaded: { file, scenario }, index, runs, failed }, { out }) {
         const check = present(inOrder[index]);

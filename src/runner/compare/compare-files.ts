@@ -45,6 +45,8 @@ export interface CompareRequest {
   /** Whether to write the interactive report. */
   readonly html: boolean;
   readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
   /** Parallel runs; null: one per core. */
   readonly jobs: number | null;
   /** Run `after` in real time. */
@@ -131,7 +133,7 @@ function namesOf(before: ComparedSide, after: ComparedSide, overrides: readonly 
 /** The report and the recording of each side, undefined when all its runs failed, and the exit code that the failures ask for. */
 async function reportsOf(
   sides: readonly ComparedSide[],
-  { jobs, quiet, overrides, both, html, out, isReal }: CompareRequest,
+  { jobs, quiet, yes, overrides, both, html, out, isReal }: CompareRequest,
   simulator: Simulator,
   io: Io,
 ): Promise<{ code: number; reports: (Report | undefined)[]; recordings: Recordings }> {
@@ -145,6 +147,7 @@ async function reportsOf(
       jobs,
       wire: "counted",
       quiet,
+      yes,
       isReal: (loaded) => isReal && loaded === toRun.at(-1)?.loaded,
       isRecorded: html && out !== null,
       reproduction: (loaded, seed) =>

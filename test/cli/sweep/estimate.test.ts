@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { extrapolate, settledCost } from "../../../src/runner/extrapolate.ts";
 import { createInlineSimulator } from "../../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/simulator.ts";
 import {
@@ -8,7 +9,6 @@ import {
   isKnown,
   type TrialRun,
 } from "../../../src/runner/sweep/estimate.ts";
-import { extrapolate, settledCost } from "../../../src/runner/trial.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
 import { tiny } from "../support.ts";

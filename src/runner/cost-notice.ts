@@ -1,0 +1,31 @@
+import type { Scenario } from "../scenario/scenario.ts";
+import { extrapolate, type Sample } from "./extrapolate.ts";
+import { costInWords, type TimeCost, untriedCost } from "./run-cost.ts";
+import type { OnProgress } from "./simulator.ts";
+
+/** Milliseconds of a run from which the rest is extrapolated: as long as `validate` tries it. */
+const observed = 3000;
+/** Milliseconds. Shorter runs need no warning. */
+const long = 60_000;
+
+/**
+ * Gives `tell` the estimate of `validate` if a run will take more than a minute. The run's own first moments serve as the trial, so that short runs
+ * pay nothing for it; clusters that are too large for a trial are estimated at once.
+ */
+export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estimate: string) => void): OnProgress {
+  const judge = (cost: TimeCost): void => {
+    if (cost.milliseconds > long) tell(costInWords(scenario, cost));
+  };
+  const untried = untriedCost(scenario);
+  if (untried !== null) judge(untried);
+  let isJudged = untried !== null;
+  const startedAt = now();
+  const samples: Sample[] = [{ passed: 0, time: 0, membership: 0 }];
+  return (time, membership) => {
+    if (isJudged) return;
+    const passed = now() - startedAt;
+    samples.push({ passed, time, membership });
+    isJudged = passed >= observed && time > 0;
+    if (isJudged) judge(extrapolate(scenario, samples));
+  };
+}

@@ -1,0 +1,77 @@
+import { describe, expect, it } from "vitest";
+import { noticeOfCost } from "../../src/runner/cost-notice.ts";
+import { refuseHopeless } from "../../src/runner/hopeless.ts";
+import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
+import { parseScenario } from "../../src/scenario/parse.ts";
+import { folderWith, gossipsim } from "./support.ts";
+
+const text = (nodes: number, duration = "5 s") =>
+  `name: small\nduration: ${duration}\ncluster: { nodes: ${nodes} }\nnetwork: { sites: { latency: 1 ms } }\n`;
+const scenarioOf = (nodes: number, duration?: string) =>
+  parseScenario({ file: "small.yaml", text: text(nodes, duration), read: () => "" });
+const gibibyte = 2 ** 30;
+
+describe("a run that needs several times the machine's memory", () => {
+  const commands = [
+    ["run", "small.yaml"],
+    ["check", "small.yaml", "--no-baselines"],
+    ["compare", "small.yaml", "--set", "duration=1s"],
+    ["explain", "small.yaml", "--key", "node:1"],
+  ];
+  /** Notes that a run was asked for, instead of making it. */
+  const refusing = (started: string[]) => {
+    const start = async () => {
+      started.push("run");
+      throw new Error("not in this test");
+    };
+    return { createSimulator: async () => ({ ...createInlineSimulator(), simulate: start, explain: start }) };
+  };
+
+  it.for(commands)("is refused by %s with its estimate", { tags: "slow" }, async (command) => {
+    const started: string[] = [];
+    const { code, err } = await gossipsim(folderWith({ "small.yaml": text(200_000) }), command, refusing(started));
+    expect(err).toMatch(
+      /^gossipsim: small: a run takes at least .* and about 15.* TiB, and this machine has .*--yes\n$/,
+    );
+    expect({ code, started }).toEqual({ code: 2, started: [] });
+  });
+
+  it("starts with --yes, after its estimate", { tags: "slow" }, async () => {
+    const started: string[] = [];
+    const folder = folderWith({ "small.yaml": text(200_000) });
+    const { err } = await gossipsim(folder, ["run", "small.yaml", "--yes", "--no-charts"], refusing(started));
+    expect(err).toMatch(/^gossipsim: small: a run takes at least .* TiB\n/);
+    expect(started).toEqual(["run"]);
+  });
+
+  it("is judged by the machine", () => {
+    const scenario = scenarioOf(5000);
+    expect(() => refuseHopeless([scenario], 2 * gibibyte)).toThrow("this machine has 2");
+    expect(() => refuseHopeless([scenario], 8 * gibibyte)).not.toThrow();
+  });
+});
+
+describe("the estimate at the start of a run", () => {
+  /** What is told of a run in which a virtual second takes 100 ms. */
+  function told(duration: string): string[] {
+    const lines: string[] = [];
+    let now = 0;
+    const onProgress = noticeOfCost(
+      scenarioOf(5, duration),
+      () => now,
+      (line) => lines.push(line),
+    );
+    for (now = 100; now <= 5000; now += 100) onProgress(now * 1e7, 1);
+    return lines;
+  }
+
+  it("is told once when it is above a minute", () => {
+    expect(told("1 h")).toEqual([
+      expect.stringMatching(/^a run takes about .* of processor time and less than 256 MiB$/),
+    ]);
+  });
+
+  it("is not told of a shorter run", () => {
+    expect(told("5 min")).toEqual([]);
+  });
+});
