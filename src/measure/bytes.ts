@@ -14,7 +14,15 @@ export interface BytesSoFar {
   readonly wire: number;
 }
 
-type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "changedStamps">;
+/** Protobuf bytes, those of them between sites, bytes on the wire, and messages. */
+export interface Traffic {
+  readonly total: number;
+  readonly crossSite: number;
+  readonly wire: number;
+  readonly messages: number;
+}
+
+type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "steadyBeforeFaults" | "changedStamps">;
 
 /** Counts every byte at its sender: by kind of message, by component, by key, by node, over time. */
 export function bytesProbe(options: {
@@ -29,7 +37,7 @@ export function bytesProbe(options: {
   /** Of what left by now all is in it, in the end: an acknowledgement that is told of later is added. */
   soFar(now: Time): BytesSoFar;
   /** Over [from, to), which must lie on bin boundaries. */
-  between(from: Time, to: Time): { readonly total: number; readonly wire: number; readonly messages: number };
+  between(from: Time, to: Time): Traffic;
   measurement(): Measured;
 } {
   const { places, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
@@ -42,12 +50,15 @@ export function bytesProbe(options: {
   const sentPerNode = new Float64Array(nodes);
   const receivedPerNode = new Float64Array(nodes);
   const links = new PairTraffic(nodes);
+  const sites = Int32Array.from(places, ({ site }) => site);
+  let crossSite = 0;
   let wholeBins = 0;
   const series = new BinnedSums<keyof Sums>(bin, {
     infos: 0,
     stamps: 0,
     identity: 0,
     envelope: 0,
+    crossSite: 0,
     wire: 0,
     messages: 0,
   });
@@ -66,6 +77,10 @@ export function bytesProbe(options: {
       addTo(component, lengths);
       addTo(sums, lengths);
       sums.messages++;
+      if (sites[node - 1] !== sites[to - 1]) {
+        crossSite += length;
+        sums.crossSite += length;
+      }
       sentPerNode[node - 1] = (sentPerNode[node - 1] ?? 0) + length;
       links.add(node, to, length);
       for (let place = 0; place < infoCount; place++) {
@@ -105,7 +120,7 @@ export function bytesProbe(options: {
     between(from, to) {
       const sum = (name: keyof Sums) => series.sum(name, from, to);
       const total = components.reduce((bytes, name) => bytes + sum(name), 0);
-      return { total, wire: sum("wire"), messages: sum("messages") };
+      return { total, crossSite: sum("crossSite"), wire: sum("wire"), messages: sum("messages") };
     },
     measurement() {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
@@ -114,6 +129,7 @@ export function bytesProbe(options: {
       return {
         total: total(),
         messages: byKind.reduce((sum, { messages }) => sum + messages, 0),
+        crossSite,
         byKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])) as Measured["byKind"],
         byComponent: { ...component },
         infosByKey: groups
@@ -169,7 +185,7 @@ const kinds: readonly MessageKind[] = [
   "response-forward",
 ];
 
-type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "wire" | "messages", number>;
+type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "crossSite" | "wire" | "messages", number>;
 
 /** Several sums for each bin of time. */
 class BinnedSums<Name extends string> {

@@ -234,9 +234,13 @@ export function disseminationProbe(options: {
     },
     measurement() {
       const all = groups.all().sort((a, b) => (a.key < b.key ? -1 : 1));
+      const lacking = [...openKeys].flatMap(({ open }) => open).filter(({ group }) => group !== null);
       return {
         published: all.reduce((sum, group) => sum + group.published, 0),
         complete,
+        incomplete: lacking.length,
+        deliveries: arrivals.total,
+        undelivered: lacking.reduce((sum, { eligible, reached }) => sum + eligible - reached, 0),
         overtaken,
         t50: times[0].summary(),
         t90: times[1].summary(),

@@ -84,6 +84,7 @@ export function measure(scenario: Scenario): {
       bytesPerSecond: perSecond(sums.total),
       wireBytesPerSecond: perSecond(sums.wire),
       bytesPerSecondPerNode: perSecond(sums.total) / nodes,
+      crossSiteBytesPerSecond: perSecond(sums.crossSite),
       messagesPerSecond: perSecond(sums.messages),
     };
   };
@@ -121,7 +122,7 @@ export function measure(scenario: Scenario): {
         endTime,
         nodes,
         membership: record.membership,
-        settled: settled.measurement(),
+        settled: { ...settled.measurement(), beforeFaults: null },
         dissemination: dissemination.measurement(),
         age: age.measurement(),
         bytes: {
@@ -129,6 +130,7 @@ export function measure(scenario: Scenario): {
           changedStamps: stamps.changedShare(),
           coldStart: coldStart === null ? null : { ...coldStart, perNode: coldStart.total / nodes },
           steady: steady(),
+          steadyBeforeFaults: null,
         },
         infos: { sent, ...counts.received() },
         callbacks: counts.callbacks(),

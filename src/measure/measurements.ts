@@ -8,8 +8,7 @@ export interface Measurements {
   readonly endTime: Time;
   readonly nodes: number;
   readonly membership: MembershipMeasurement;
-  /** First time after which no connection was opened, closed or refused for the settle span. */
-  readonly settled: { readonly time: Time | null };
+  readonly settled: SettledMeasurement;
   readonly dissemination: DisseminationMeasurement;
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of the version that it
@@ -45,12 +44,20 @@ export interface Measurements {
   readonly invariants?: BrokenInvariant | null;
 }
 
+/** Times after which no connection was opened, closed or refused for the settle span. */
+export interface SettledMeasurement {
+  /** The first after the last fault began or ended. Null as well where the live nodes are split at the end. */
+  readonly time: Time | null;
+  /** The first before any fault; null as well in a run without faults. */
+  readonly beforeFaults: Time | null;
+}
+
 /**
  * The value of a metric over a part of the run. Without one, why: the run had `ended` before that part of it, there was `nothing` to
  * measure, or it `never` came to it.
  */
 export type ExpectedValue =
-  | { readonly value: number }
+  | { readonly value: number; readonly censored?: true }
   | { readonly value: null; readonly why: "ended" | "nothing" | "never" };
 
 /** A fault as it happened. */
@@ -123,6 +130,11 @@ export interface DisseminationMeasurement {
   readonly published: number;
   /** Of those: every node that was live throughout got it or a newer one. */
   readonly complete: number;
+  /** Of those: a live node lacks it at the end, and it is not merely under way. Each is a censored sample. */
+  readonly incomplete: number;
+  /** Pairs of a version and a node that it, or a newer one, reached; and those of incomplete versions that it did not. */
+  readonly deliveries: number;
+  readonly undelivered: number;
   /** Versions that at least one node never held, because a newer one came first. */
   readonly overtaken: number;
   /**
@@ -149,6 +161,8 @@ export interface BytesMeasurement {
   /** Protobuf bytes sent, and messages. */
   readonly total: number;
   readonly messages: number;
+  /** Of `total`: sent to a node at another site. */
+  readonly crossSite: number;
   readonly byKind: Readonly<
     Record<MessageKind, { readonly messages: number; readonly bytes: number; readonly infos: number }>
   >;
@@ -213,15 +227,21 @@ export interface BytesMeasurement {
     readonly perNode: number;
     readonly time: Time;
   } | null;
-  /** The settled state (see steady.ts): per second over [from, to). */
-  readonly steady: {
-    readonly from: Time;
-    readonly to: Time;
-    readonly bytesPerSecond: number;
-    readonly wireBytesPerSecond: number;
-    readonly bytesPerSecondPerNode: number;
-    readonly messagesPerSecond: number;
-  } | null;
+  /** The steady state in which the run ends, after its faults (see steady-span.ts). */
+  readonly steady: SteadyTraffic | null;
+  /** The steady state before the first fault; null as well in a run without faults. */
+  readonly steadyBeforeFaults: SteadyTraffic | null;
+}
+
+/** Per second over [from, to). */
+export interface SteadyTraffic {
+  readonly from: Time;
+  readonly to: Time;
+  readonly bytesPerSecond: number;
+  readonly wireBytesPerSecond: number;
+  readonly bytesPerSecondPerNode: number;
+  readonly crossSiteBytesPerSecond: number;
+  readonly messagesPerSecond: number;
 }
 
 export type MessageKind =

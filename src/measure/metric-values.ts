@@ -5,6 +5,35 @@ import { rankOf, type Summary } from "./statistics.ts";
 /** The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing to measure. */
 export type MetricValues = Readonly<Record<string, number | null>>;
 
+/** The metrics of a run, and which of them are only lower bounds. */
+export interface RunMetrics {
+  /** By name. */
+  readonly metrics: MetricValues;
+  /** The names of those that depend on something that had not happened when the run ended: each is at least its value. Absent: none. */
+  readonly censored?: readonly string[];
+}
+
+export function runMetrics(measurements: Omit<Measurements, "expected">): RunMetrics {
+  const censored = censoredIn(measurements);
+  return { metrics: metricValues(measurements), ...(censored.length === 0 ? {} : { censored }) };
+}
+
+export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: string): boolean {
+  return censored?.includes(name) ?? false;
+}
+
+function censoredIn({ dissemination, detection, bound }: Omit<Measurements, "expected">): string[] {
+  const { t50, t90, t99, t999, t100 } = dissemination;
+  const { connections, liveness, returned } = detection;
+  const of = (name: string, summaries: Record<string, Summary<number>>) =>
+    Object.entries(summaries).flatMap(([key, { censored = [] }]) => censored.map((one) => `${name}.${key}.${one}`));
+  return [
+    ...of("dissemination", { t50, t90, t99, "t99.9": t999, t100 }),
+    ...of("detection", { connections, liveness, returned }),
+    ...of("bound", { stretch: bound.stretch }),
+  ];
+}
+
 export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
   const found = valuesIn(measurements);
   return Object.fromEntries(
@@ -17,7 +46,7 @@ export function metricValues(measurements: Omit<Measurements, "expected">): Metr
 }
 
 function valuesIn(m: Omit<Measurements, "expected">): Values {
-  const { coldStart, steady } = m.bytes;
+  const { coldStart, steady, steadyBeforeFaults } = m.bytes;
   const { overlay } = m.connections;
   return {
     "membership.time": m.membership.time,
@@ -33,6 +62,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "steady.bytesPerSecond": steady?.bytesPerSecond ?? null,
     "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
     "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,
+    "steady.crossSiteBytesPerSecond": steady?.crossSiteBytesPerSecond ?? null,
     "steady.messagesPerSecond": steady?.messagesPerSecond ?? null,
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
@@ -45,6 +75,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...statisticsOf("detection.returned", m.detection.returned),
     "detection.undetected": m.detection.undetected,
     ...recoveryValues(m.faults),
+    "recovery.bytes": ratio(steady?.bytesPerSecond, steadyBeforeFaults?.bytesPerSecond),
     ...hopsValues(m.hops),
     ...connectionsValues(m.connections),
     "overlay.edges": overlay.edges.length,
@@ -60,9 +91,10 @@ type Values = Record<string, number | null>;
 // The metrics that can be measured over a part of a run too.
 
 export function disseminationValues(measured: Measurements["dissemination"]): Values {
-  const { t50, t90, t99, t999, t100, published, complete, overtaken } = measured;
+  const { t50, t90, t99, t999, t100, published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
   return {
-    ...named("dissemination", { published, complete, overtaken }),
+    ...named("dissemination", { published, complete, incomplete, overtaken }),
+    "dissemination.delivered": ratio(deliveries, deliveries + undelivered),
     ...Object.assign(
       {},
       ...Object.entries({ t50, t90, t99, "t99.9": t999, t100 }).map(([share, times]) =>
@@ -80,11 +112,14 @@ export function ageValues(age: Measurements["age"]): Values {
   return statisticsOf("age", age);
 }
 
-export function bytesValues(bytes: Omit<Measurements["bytes"], "coldStart" | "steady" | "changedStamps">): Values {
+export function bytesValues(
+  bytes: Omit<Measurements["bytes"], "coldStart" | "steady" | "steadyBeforeFaults" | "changedStamps">,
+): Values {
   const { total, messages, wire, byComponent, byKind } = bytes;
   const values: Values = {
     "bytes.total": total,
     "bytes.wire": wire.total,
+    "bytes.crossSite": bytes.crossSite,
     "bytes.messages": messages,
     ...named("bytes", byComponent),
     ...statisticsOf("bytes.perNode", bytes.perNode),
@@ -185,6 +220,10 @@ function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number
 function named(name: string, record: object): Values {
   const numbers = Object.entries(record).filter(([, value]) => value === null || typeof value === "number");
   return Object.fromEntries(numbers.map(([key, value]) => [`${name}.${key}`, value]));
+}
+
+function ratio(part: number | undefined, whole: number | undefined): number | null {
+  return part === undefined || whole === undefined || whole === 0 ? null : part / whole;
 }
 
 function most(values: readonly number[]): number {

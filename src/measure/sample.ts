@@ -29,9 +29,12 @@ export class Sample {
 
   summary(): Summary<number> {
     if (this.#histogram === null) return summarize(this.#values);
-    const { count, ...rest } = this.#histogram.summary();
-    const scaled = Object.entries(rest).map(([name, value]) => [name, value === null ? null : value * this.#unit]);
-    return { count, ...(Object.fromEntries(scaled) as typeof rest) };
+    const { count, mean, min, p50, p90, p99, max } = this.#histogram.summary();
+    const scaled = Object.entries({ mean, min, p50, p90, p99, max }).map(([name, value]) => [
+      name,
+      value === null ? null : value * this.#unit,
+    ]);
+    return { count, ...Object.fromEntries(scaled) };
   }
 
   /** By nearest rank; null for an empty sample. */

@@ -1,3 +1,5 @@
+import type { Statistic } from "../metrics/catalog.ts";
+
 /** Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred. */
 export interface Summary<T extends number> {
   readonly count: number;
@@ -7,13 +9,34 @@ export interface Summary<T extends number> {
   readonly p90: T | null;
   readonly p99: T | null;
   readonly max: T | null;
+  /** The statistics that are only lower bounds, because they depend on a censored sample. Absent: none. */
+  readonly censored?: readonly Statistic[];
+}
+
+/** A value, or with `censored` a lower bound of it. */
+export interface Observation {
+  readonly value: number;
+  readonly censored?: boolean;
+}
+
+/**
+ * Nearest-rank quantile of a sample in which censored observations rank above all others, since what they wait for may never happen. If it falls on one,
+ * the result is a lower bound. Null for an empty sample, and for a rank among the `missing` observations, which rank last of all.
+ */
+export function observedQuantile(sample: readonly Observation[], percent: number, missing = 0): Observation | null {
+  const ascending = (some: readonly Observation[]) => Float64Array.from(some, ({ value }) => value).sort();
+  const index = rankOf(percent, sample.length + missing) - 1;
+  const exact = ascending(sample.filter(({ censored }) => censored !== true))[index];
+  if (exact !== undefined) return { value: exact };
+  const value = ascending(sample)[index];
+  return value === undefined ? null : { value, censored: true };
 }
 
 /**
  * Nearest-rank quantile: the lowest value that is not below `percent` % of the sample. It always
  * occurred; of an even number of values the median is the lower of the two in the middle. Null for an empty sample.
  */
-export function quantile<T extends number | null>(ascending: ArrayLike<T>, percent: number): T | null {
+export function quantile<T>(ascending: ArrayLike<T>, percent: number): T | null {
   return ascending[rankOf(percent, ascending.length) - 1] ?? null;
 }
 
@@ -45,15 +68,17 @@ export interface Replicated {
   readonly mean: number;
   /** A run without a value counts as worse than any other; null where the median is one of those. */
   readonly median: number | null;
-  /** Of the mean, 95 % (Student's t); null for fewer than two values. */
+  /** Of the mean, 95 % (Student's t); null for fewer than two values, and for a censored mean. */
   readonly interval: readonly [number, number] | null;
   /** The first of the highest, or of the lowest. */
   readonly worst: { readonly seed: number; readonly value: number };
+  /** Those that are only lower bounds, because the value of a run is. Absent: none. */
+  readonly censored?: readonly ("mean" | "median" | "worst")[];
 }
 
 /** `missing`: how many runs have no value. */
 export function replicate(
-  runs: readonly { readonly seed: number; readonly value: number }[],
+  runs: readonly (Observation & { readonly seed: number })[],
   { worse = "higher", missing = 0 }: { readonly worse?: "higher" | "lower"; readonly missing?: number } = {},
 ): Replicated | null {
   if (runs.length === 0) return null;
@@ -61,11 +86,17 @@ export function replicate(
   const count = values.length;
   const mean = values.reduce((sum, value) => sum + value, 0) / count;
   const absent = new Array<null>(missing).fill(null);
-  const median = quantile(worse === "lower" ? [...absent, ...values] : [...values, ...absent], 50);
+  const middle = observedQuantile(runs, 50, missing);
+  const median = worse === "lower" ? quantile([...absent, ...values], 50) : (middle?.value ?? null);
   const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
   const half = count < 2 ? 0 : (studentT975(count - 1) * Math.sqrt(squares / (count - 1))) / Math.sqrt(count);
-  const worst = runs.reduce((a, b) => ((worse === "lower" ? b.value < a.value : b.value > a.value) ? b : a));
-  return { count, mean, median, interval: count < 2 ? null : [mean - half, mean + half], worst };
+  const { seed, value } = runs.reduce((a, b) => ((worse === "lower" ? b.value < a.value : b.value > a.value) ? b : a));
+  const worst = { seed, value };
+  if (!runs.some(({ censored }) => censored)) {
+    return { count, mean, median, interval: count < 2 ? null : [mean - half, mean + half], worst };
+  }
+  const censored = middle?.censored ? (["mean", "median", "worst"] as const) : (["mean", "worst"] as const);
+  return { count, mean, median, interval: null, worst, censored };
 }
 
 /**

@@ -24,6 +24,7 @@ export interface Metric<Name extends string = string> {
 
 /** The statistics of a distribution. */
 export const statistics = ["mean", "p50", "p90", "p99", "max"] as const;
+export type Statistic = (typeof statistics)[number];
 
 const kinds = [
   "request-first",
@@ -51,8 +52,10 @@ const list = [
           [metric("dissemination.published", "count", "info versions published", { worse: "neither" })],
         ),
         metric("dissemination.complete", "count", "versions that reached every node", { worse: "lower" }),
+        metric("dissemination.incomplete", "count", "versions that did not reach every node"),
         metric("dissemination.overtaken", "count", "versions overtaken somewhere"),
       ]),
+      metric("dissemination.delivered", "share", "delivery ratio", { worse: "lower" }),
       ...(["t50", "t90", "t99", "t99.9", "t100"] as const).flatMap((share) =>
         distribution(`dissemination.${share}`, "ns", `${share.slice(1)} % of nodes reached`, {
           mean: "mean of versions",
@@ -72,6 +75,7 @@ const list = [
       ...always([
         metric("bytes.total", "B", "protobuf bytes sent"),
         metric("bytes.wire", "B", "bytes on the wire"),
+        metric("bytes.crossSite", "B", "protobuf bytes sent between sites"),
         metric("bytes.messages", "count", "messages sent"),
         ...by(["keys", "nodes", "window"], [metric("bytes.infos", "B", "infos")]),
         metric("bytes.stamps", "B", "high-water stamps"),
@@ -108,6 +112,7 @@ const list = [
   metric("steady.bytesPerSecond", "B/s", "steady traffic, protobuf"),
   metric("steady.wirePerSecond", "B/s", "steady traffic, on the wire"),
   metric("steady.bytesPerSecondPerNode", "B/s", "steady traffic, per node"),
+  metric("steady.crossSiteBytesPerSecond", "B/s", "steady traffic, between sites"),
   metric("steady.messagesPerSecond", "count", "steady messages per second"),
 
   ...by(
@@ -152,6 +157,7 @@ const list = [
   metric("recovery.membership", "ns", "membership complete after a fault, longest"),
   metric("recovery.connections", "ns", "settled after a fault, longest"),
   metric("recovery.dissemination", "ns", "infos as fast as before a fault, longest"),
+  metric("recovery.bytes", "ratio", "steady traffic after the faults over that before"),
 
   ...always([metric("overlay.edges", "count", "connections open at the end", { worse: "neither" })]),
   metric("overlay.diameter", "count", "diameter of the overlay"),
@@ -216,7 +222,7 @@ function distribution<Name extends string>(
   name: Name,
   unit: MetricUnit,
   label: string,
-  words: Readonly<Partial<Record<(typeof statistics)[number], string>>> = {},
+  words: Readonly<Partial<Record<Statistic, string>>> = {},
 ) {
   const usual = { mean: "mean", p50: "median", p90: "p90", p99: "p99", max: "max" };
   return statistics.map((statistic) =>

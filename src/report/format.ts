@@ -1,8 +1,10 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
-import type { Metric, MetricUnit } from "../metrics/catalog.ts";
+import type { Summary } from "../measure/statistics.ts";
+import type { Metric, MetricUnit, Statistic } from "../metrics/catalog.ts";
 
-/** A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. */
-export function formatMetric(value: number, unit: MetricUnit): string {
+/** A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower bound: `> 55 s`. */
+export function formatMetric(value: number, unit: MetricUnit, censored = false): string {
+  if (censored) return `> ${formatMetric(value, unit)}`;
   switch (unit) {
     case "ns":
       return formatDuration(value);
@@ -20,8 +22,18 @@ export function formatMetric(value: number, unit: MetricUnit): string {
 }
 
 /** The same where it may be missing. */
-export function metricInWords({ name, unit }: Pick<Metric, "name" | "unit">, value: number | null): string {
-  return value === null ? absentMetric(name) : formatMetric(value, unit);
+export function metricInWords(
+  { name, unit }: Pick<Metric, "name" | "unit">,
+  value: number | null,
+  censored = false,
+): string {
+  return value === null ? absentMetric(name) : formatMetric(value, unit, censored);
+}
+
+/** One statistic of a distribution; null for an empty one. */
+export function statisticInWords(summary: Summary<number>, statistic: Statistic, unit: MetricUnit): string | null {
+  const value = summary[statistic];
+  return value === null ? null : formatMetric(value, unit, summary.censored?.includes(statistic));
 }
 
 /** What a null under that name means. */

@@ -1,6 +1,6 @@
 import { constants, deflateSync } from "node:zlib";
 import { measure } from "../measure/measure.ts";
-import { metricValues } from "../measure/metric-values.ts";
+import { runMetrics } from "../measure/metric-values.ts";
 import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
 import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
@@ -64,8 +64,9 @@ function compressed(bytes: Uint8Array): Uint8Array {
 /** The same, but keeps only the metrics. */
 export function summarizeRun(job: SimulationJob, onProgress: OnProgress): RunSummary {
   const { run, events, milliseconds } = simulateSeed(job, onProgress);
-  const metrics = Object.entries(metricValues(run.measurements)).map(([name, value]) => [name, finite(value)]);
-  return { fingerprint: run.fingerprint, metrics: Object.fromEntries(metrics), events, milliseconds };
+  const measured = runMetrics(run.measurements);
+  const metrics = Object.entries(measured.metrics).map(([name, value]) => [name, finite(value)]);
+  return { fingerprint: run.fingerprint, ...measured, metrics: Object.fromEntries(metrics), events, milliseconds };
 }
 
 /** An infinite value is a ratio to zero, which statistics cannot use. */

@@ -1,6 +1,6 @@
 import type { Duration } from "../kernel/time.ts";
 import type { ReplayedWindow, ReplayJob } from "../measure/event-window.ts";
-import type { MetricValues } from "../measure/metric-values.ts";
+import type { MetricValues, RunMetrics } from "../measure/metric-values.ts";
 import type { Run } from "../report/run/report.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Answer, ExplainJob, Question } from "./explain.ts";
@@ -58,7 +58,7 @@ export interface SimulationResult {
 }
 
 /** A run without its series and tables. */
-export interface RunSummary {
+export interface RunSummary extends RunMetrics {
   /** Digest of everything that happened. */
   readonly fingerprint: string;
   /** Every metric, by name; null also for an infinite value. */

@@ -108,7 +108,7 @@ function partition() {
     { time: 60 * second, share: 1 },
   ];
   return makeMeasurements(
-    { membership: { ...usual.membership, changes, series }, settled: { time: 35_300_000_000 } },
+    { membership: { ...usual.membership, changes, series }, settled: { time: 35_300_000_000, beforeFaults: null } },
     regions,
   );
 }

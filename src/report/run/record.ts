@@ -1,5 +1,5 @@
 import type { DigestTrail } from "../../measure/digest-trail.ts";
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import { type Metric, metricByName } from "../../metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
@@ -16,7 +16,7 @@ export interface Recorded {
   readonly runs: readonly RecordedRun[];
 }
 
-export interface RecordedRun {
+export interface RecordedRun extends RunMetrics {
   readonly seed: number;
   readonly fingerprint: string;
   readonly course: DigestTrail;
@@ -28,11 +28,12 @@ export function recordOf({ scenario, runs }: Report): Recorded {
   return {
     scenario: scenario.name,
     settings: settingsDigest(scenario),
-    runs: runs.map(({ seed, fingerprint, course, metrics, measurements }) => ({
+    runs: runs.map(({ seed, fingerprint, course, metrics, censored, measurements }) => ({
       seed,
       fingerprint,
       course,
       metrics: { ...metrics, ...byKey(measurements.bytes.infosByKey) },
+      ...(censored === undefined ? {} : { censored }),
     })),
   };
 }

@@ -2,7 +2,7 @@ import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { type MetricValues, metricValues } from "../../measure/metric-values.ts";
+import { isCensored, type RunMetrics, runMetrics } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, type Replicated, replicate } from "../../measure/statistics.ts";
 import { type Metric, type MetricUnit, metrics } from "../../metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -52,10 +52,7 @@ export interface RealTime {
   readonly counts: boolean;
 }
 
-export interface ReportedRun extends Run {
-  /** By name. */
-  readonly metrics: MetricValues;
-}
+export interface ReportedRun extends Run, RunMetrics {}
 
 /** One metric over several seeds. The statistics are over the runs that have a value. */
 export interface Replication {
@@ -76,7 +73,7 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     fingerprint,
     course,
     ...(real === undefined ? {} : { real }),
-    metrics: metricValues(measurements),
+    ...runMetrics(measurements),
     measurements,
   }));
   return {
@@ -102,11 +99,15 @@ export function serializeReport(report: Report): string {
 
 /** One metric over the runs of several seeds. */
 export function replicationOf(
-  runs: readonly { readonly seed: number; readonly metrics: MetricValues }[],
+  runs: readonly (RunMetrics & { readonly seed: number })[],
   { name, unit, label, worse }: Metric,
 ): Replication {
-  const results = runs.map(({ seed, metrics }) => ({ seed, value: present(metrics[name]) }));
-  const finite = results.filter((result): result is { seed: number; value: number } => Number.isFinite(result.value));
+  const results = runs.map((run) => ({
+    seed: run.seed,
+    value: present(run.metrics[name]),
+    censored: isCensored(run, name),
+  }));
+  const finite = results.filter((result): result is typeof result & { value: number } => Number.isFinite(result.value));
   // A ratio to zero is infinite. Like null, it is excluded from means.
   const missing = results.filter((result) => !Number.isFinite(result.value)).map((result) => result.seed);
   const over = replicate(finite, { worse: worse === "lower" ? "lower" : "higher", missing: missing.length });

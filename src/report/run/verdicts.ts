@@ -1,7 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
-import { quantile } from "../../measure/statistics.ts";
+import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
 import { type MetricUnit, metricByName } from "../../metrics/catalog.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
@@ -22,21 +22,27 @@ export interface Verdict {
   /** One for each bound that was expected, the violated ones first. */
   readonly bounds: readonly BoundVerdict[];
   /** In the order of the runs; null: it has no value there. */
-  readonly values: readonly { readonly seed: number; readonly value: number | null }[];
+  readonly values: readonly (Outcome & { readonly seed: number })[];
 }
 
-export interface BoundVerdict {
+/** The value of a metric. */
+export interface Outcome {
+  readonly value: number | null;
+  /** The value is only a lower bound. */
+  readonly censored?: boolean;
+}
+
+/** Its value is the one over all seeds that is compared with the limit. */
+export interface BoundVerdict extends Outcome {
   readonly bound: "max" | "min";
   readonly limit: number;
-  /** The value over all seeds that is compared with the limit. Null, if there is none, violates any bound. */
-  readonly value: number | null;
   readonly met: boolean;
   readonly worstSeed: number;
 }
 
 interface MeasuredRun {
   readonly seed: number;
-  readonly measurements: Measurements;
+  readonly measurements: Pick<Measurements, "expected" | "endTime">;
 }
 
 /** A verdict on each expectation, in their order. */
@@ -49,7 +55,11 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
       endTime,
       expected: present(expected[index]),
     }));
-    const values = found.map(({ seed, expected }) => ({ seed, value: expected.value }));
+    const values = found.map(({ seed, expected }) => ({
+      seed,
+      value: expected.value,
+      ...("censored" in expected ? { censored: true } : {}),
+    }));
     const bounds = boundsOf(expectation)
       .map(([bound, limit]) => boundVerdict(bound, limit, over, values))
       .sort((a, b) => Number(a.met) - Number(b.met));
@@ -69,37 +79,39 @@ function boundsOf({ max, min }: Expectation): [Bound, number][] {
   return bounds.filter((bound): bound is [Bound, number] => bound[1] !== null);
 }
 
+/** A limit is met only where the run shows it: never without a value, and an upper one never by a lower bound. */
+export function meetsLimit(bound: Bound, limit: number, { value, censored }: Outcome): boolean {
+  if (value === null) return false;
+  return bound === "max" ? !censored && value <= limit : value >= limit;
+}
+
 function boundVerdict(bound: Bound, limit: number, over: Expectation["over"], values: Verdict["values"]): BoundVerdict {
-  const badness = (value: number | null) =>
-    value === null ? Number.POSITIVE_INFINITY : bound === "max" ? value : -value;
-  // The best first. Compares before it subtracts, since Infinity - Infinity is NaN.
-  const sorted = [...values].sort((a, b) =>
-    badness(a.value) === badness(b.value) ? 0 : badness(a.value) - badness(b.value),
-  );
-  const worst = values.reduce((a, b) => (badness(b.value) > badness(a.value) ? b : a));
-  const bestFirst = sorted.map(({ value }) => value);
-  const value = valueOver(over, bestFirst, bound);
-  const met = value !== null && (bound === "max" ? value <= limit : value >= limit);
-  return { bound, limit, value, met, worstSeed: worst.seed };
+  const outcome = outcomeOver(over, values, bound);
+  const worst = values.reduce((a, b) => (isWorse(b, a, bound) ? b : a));
+  return { bound, limit, ...outcome, met: meetsLimit(bound, limit, outcome), worstSeed: worst.seed };
 }
 
-/** Seeds without a value come last; the result is null where one of them decides it. */
-function valueOver(over: Expectation["over"], bestFirst: readonly (number | null)[], bound: Bound): number | null {
-  switch (over) {
-    case "worst":
-      return quantile(bestFirst, 100);
-    case "p95":
-      return quantile(bestFirst, 95);
-    case "median":
-      return quantile(bound === "max" ? bestFirst : bestFirst.toReversed(), 50);
-    case "mean":
-      return meanOf(bestFirst);
-  }
+function isWorse(a: Outcome, b: Outcome, bound: Bound): boolean {
+  if (a.value === null || b.value === null) return b.value !== null;
+  if (bound === "min") return a.value < b.value;
+  return Boolean(a.censored) === Boolean(b.censored) ? a.value > b.value : Boolean(a.censored);
 }
 
-function meanOf(values: readonly (number | null)[]): number | null {
-  const present = values.filter((value) => value !== null);
-  return present.length < values.length ? null : present.reduce((sum, value) => sum + value, 0) / present.length;
+/** Seeds without a value are the worst; the result has none where one of them decides it. */
+function outcomeOver(over: Expectation["over"], outcomes: readonly Outcome[], bound: Bound): Outcome {
+  const observed = outcomes.filter((outcome): outcome is Observation => outcome.value !== null);
+  const missing = outcomes.length - observed.length;
+  if (over === "mean") return missing > 0 ? { value: null } : meanOf(observed);
+  const percent = { worst: 100, p95: 95, median: 50 }[over];
+  if (bound === "max") return observedQuantile(observed, percent, missing) ?? { value: null };
+  const bestFirst = [...observed.toSorted((a, b) => b.value - a.value), ...new Array<null>(missing).fill(null)];
+  const found = quantile(over === "median" ? bestFirst.toReversed() : bestFirst, percent);
+  return { value: found?.value ?? null, ...(found?.censored ? { censored: true } : {}) };
+}
+
+function meanOf(observed: readonly Observation[]): Observation {
+  const value = observed.reduce((sum, { value }) => sum + value, 0) / observed.length;
+  return observed.some(({ censored }) => censored) ? { value, censored: true } : { value };
 }
 
 interface Found {
@@ -115,7 +127,7 @@ function findingInWords(
   unit: MetricUnit,
 ): string {
   const { over, metric, scope } = expectation;
-  const { value, worstSeed } = verdict;
+  const { value, censored, worstSeed } = verdict;
   const limits = boundsOf(expectation).map(
     ([bound, limit]) => `at ${bound === "max" ? "most" : "least"} ${formatMetric(limit, unit)}`,
   );
@@ -126,7 +138,7 @@ function findingInWords(
     const why = absenceInWords(metric, scope, present(without[0]));
     return `${why}${many ? ` (${seedsInWords(without, found.length)})` : ""}, ${expected}`;
   }
-  const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit)}, ${expected}`;
+  const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit, censored)}, ${expected}`;
   return verdict.met
     ? said
     : `${said} (${missInWords(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
@@ -139,7 +151,9 @@ function seedsInWords(without: readonly Found[], count: number): string {
 }
 
 /** "3 % over", "236 × the limit"; in points where the metric is a percentage itself. */
-function missInWords({ bound, limit }: BoundVerdict, value: number, unit: MetricUnit): string {
+function missInWords(verdict: BoundVerdict, value: number, unit: MetricUnit): string {
+  const { bound, limit, censored } = verdict;
+  if (censored && bound === "max") return "not over when the run ended";
   const side = bound === "max" ? "over" : "under";
   const difference = Math.abs(value - limit);
   if (unit === "share") return `${formatPercent(difference).replace(" %", "")} points ${side}`;

@@ -1,0 +1,39 @@
+import { formatCount } from "../kernel/units.ts";
+import type { MetricValues } from "../measure/metric-values.ts";
+import { countOf } from "./format.ts";
+
+type Runs = readonly { readonly metrics: MetricValues }[];
+
+/**
+ * Whether `runs` delivered less than `others`, by their mean delivery ratio. Such runs must not be called faster or cheaper without saying so.
+ * Files of releases without that metric count the versions under way as not complete, so only a clear difference counts there.
+ */
+export function deliveredLess(runs: Runs, others: Runs): boolean {
+  const isRecorded = [...runs, ...others].every(({ metrics }) => metrics["dissemination.delivered"] !== undefined);
+  if (isRecorded) return meanOver(runs, deliveryRatio) < meanOver(others, deliveryRatio);
+  return meanOver(runs, completeShare) < meanOver(others, completeShare) - underWayShare;
+}
+
+/** As in "787 of 902 versions did not reach every node", summed over the runs; null where all did, or it was not recorded. */
+export function shortfallInWords(runs: Runs): string | null {
+  const sum = (name: string) => runs.reduce((total, { metrics }) => total + (metrics[name] ?? 0), 0);
+  const incomplete = sum("dissemination.incomplete");
+  if (incomplete === 0) return null;
+  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "version")} did not reach every node`;
+}
+
+/** More than the share of its versions that a healthy run leaves under way. */
+const underWayShare = 0.1;
+
+function deliveryRatio(metrics: MetricValues): number {
+  return metrics["dissemination.delivered"] ?? 1;
+}
+
+function completeShare(metrics: MetricValues): number {
+  const published = metrics["dissemination.published"] ?? 0;
+  return published === 0 ? 1 : (metrics["dissemination.complete"] ?? published) / published;
+}
+
+function meanOver(runs: Runs, of: (metrics: MetricValues) => number): number {
+  return runs.reduce((sum, { metrics }) => sum + of(metrics), 0) / runs.length;
+}
