@@ -21,7 +21,6 @@ const allowed: Record<string, readonly string[]> = {
     "fast-xml-parser",
     "graphology",
     "graphology-components",
-    "graphology-shortest-path",
   ],
   // What real clusters are heard to gossip.
   observed: ["kernel", "gossip", "scenario"],

@@ -1,9 +1,9 @@
 import { DirectedGraph } from "graphology";
 import { stronglyConnectedComponents } from "graphology-components";
-import { singleSource } from "graphology-shortest-path/dijkstra.js";
 import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { Link } from "./settings.ts";
+import { shortestPaths } from "./shortest-paths.ts";
 
 /** Latencies are kept for every pair of sites. */
 export const maxSites = 1000;
@@ -16,16 +16,8 @@ export const maxLinks = 10_000;
  * itself, and Infinity where no path leads.
  */
 export function latencyAlong(siteCount: number, links: readonly Link[], within: Duration): Duration[] {
-  const graph = graphOf(siteCount, links);
-  const latency: Duration[] = new Array(siteCount * siteCount).fill(within);
-  for (let from = 0; from < siteCount; from++) {
-    const paths = singleSource(graph, String(from), "latency");
-    for (let to = 0; to < siteCount; to++) {
-      const path = paths[to];
-      if (from !== to)
-        latency[from * siteCount + to] = path === undefined ? Number.POSITIVE_INFINITY : length(graph, path);
-    }
-  }
+  const latency = shortestPaths(siteCount, links);
+  for (let site = 0; site < siteCount; site++) latency[site * (siteCount + 1)] = within;
   return latency;
 }
 
@@ -54,26 +46,11 @@ export function partsOf(siteCount: number, links: readonly LinkEnds[]): number[]
 }
 
 /** The links by which reachability is determined. */
-type LinkEnds = Pick<Link, "from" | "to"> & { readonly latency?: Duration | undefined };
+type LinkEnds = Pick<Link, "from" | "to">;
 
-interface LinkAttributes {
-  readonly [name: string]: Duration;
-  readonly latency: Duration;
-}
-
-type LinkGraph = DirectedGraph<Record<string, never>, LinkAttributes>;
-
-function graphOf(siteCount: number, links: readonly LinkEnds[]): LinkGraph {
-  const graph: LinkGraph = new DirectedGraph();
+function graphOf(siteCount: number, links: readonly LinkEnds[]): DirectedGraph {
+  const graph = new DirectedGraph();
   for (let site = 0; site < siteCount; site++) graph.addNode(site);
-  for (const { from, to, latency = 0 } of links) graph.addDirectedEdge(from, to, { latency });
+  for (const { from, to } of links) graph.addDirectedEdge(from, to);
   return graph;
-}
-
-function length(graph: LinkGraph, path: readonly string[]): Duration {
-  let sum = 0;
-  for (let step = 1; step < path.length; step++) {
-    sum += graph.getDirectedEdgeAttribute(present(path[step - 1]), present(path[step]), "latency");
-  }
-  return sum;
 }
