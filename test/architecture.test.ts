@@ -12,16 +12,7 @@ const allowed: Record<string, readonly string[]> = {
   gossip: ["protobufjs", "crc-32", "long"],
   compression: ["snappy"],
   network: ["kernel"],
-  scenario: [
-    "kernel",
-    "metrics",
-    "gossip",
-    "yaml",
-    "zod",
-    "fast-xml-parser",
-    "graphology",
-    "graphology-components",
-  ],
+  scenario: ["kernel", "metrics", "gossip", "yaml", "zod", "fast-xml-parser", "graphology", "graphology-components"],
   // What real clusters are heard to gossip.
   observed: ["kernel", "gossip", "scenario"],
   simulation: ["kernel", "compression", "gossip", "network", "scenario"],

@@ -16,6 +16,10 @@ export interface Command {
   readonly prepare: (given: Arguments) => (io: Io) => Promise<number>;
 }
 
+export function nameOf({ usage }: Command): string {
+  return usage.replace(/ .*/, "");
+}
+
 /** The parsed arguments: options by their long names, positional arguments by theirs. */
 export class Arguments {
   readonly #values: Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import { exitCode } from "../runner/exit-code.ts";
-import type { Command } from "./command.ts";
+import { type Command, nameOf } from "./command.ts";
 
 /** `completion`: prints a script with which a shell completes commands and options; it completes files by itself. */
 export function completionOf(commands: readonly Command[]): Command {
@@ -17,7 +17,7 @@ export function completionOf(commands: readonly Command[]): Command {
 }
 
 function script(commands: readonly Command[]): string {
-  const names = commands.map(({ usage }) => usage.split(" ", 1)[0] ?? "");
+  const names = commands.map(nameOf);
   const cases = commands.map(({ options }, index) => {
     const words = ["help", ...Object.keys(options)].map((name) => `--${name}`);
     return `    ${names[index]}) words="${words.join(" ")}" ;;`;

@@ -1,10 +1,10 @@
 import yargs, { type Options } from "yargs";
 import { packageVersion } from "../files/package-folder.ts";
 import { UserError } from "../files/user-error.ts";
-import { present } from "../kernel/assert.ts";
 import type { Io } from "../runner/io.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
-import { Arguments, type Command } from "./command.ts";
+import { Arguments, type Command, nameOf } from "./command.ts";
+import { overview } from "./overview.ts";
 
 export type Reading =
   | {
@@ -20,9 +20,10 @@ export type Reading =
  * Reads a command line. yargs parses it and writes the help; errors name the nearest known command or option. Throws `UserError`.
  */
 export function readArguments(argv: readonly string[], commands: readonly Command[]): Reading {
+  if (argv.length === 0) return { kind: "text", text: overview(commands), asked: false };
   // yargs lays out the help page of a command whenever that runs, too. With all options and examples on it that takes a tenth of a short run.
-  const isHelpShown = argv.length === 0 || argv.some((word) => /^-(?:-h|[^-]*h)/.test(word));
-  const parser = createParser(isHelpShown ? commands.map(({ examples }) => present(examples[0])) : []);
+  const isHelpShown = argv.some((word) => /^-(?:-h|[^-]*h)/.test(word));
+  const parser = createParser();
   let chosen: Command | undefined;
   for (const command of commands) {
     const { usage, summary, positional, options, examples } = command;
@@ -46,11 +47,11 @@ export function readArguments(argv: readonly string[], commands: readonly Comman
   if (text !== "" && word !== undefined && !commands.some((command) => nameOf(command) === word)) {
     throw new UserError(misreadCommand({ _: [word] }, commands));
   }
-  if (text !== "") return { kind: "text", text: `${text}\n`, asked: true };
-  if (chosen === undefined) {
-    if (argv.length > 0) throw new UserError(misreadCommand(values, commands));
-    return { kind: "text", text: `${firstSteps}\n\n${parse(parser, ["--help"]).text}\n`, asked: false };
+  if (text !== "") {
+    const isOverview = word === undefined && text !== packageVersion();
+    return { kind: "text", text: isOverview ? overview(commands) : `${text}\n`, asked: true };
   }
+  if (chosen === undefined) throw new UserError(misreadCommand(values, commands));
   const given = checked(chosen, values, argv);
   const files = chosen.positional === null ? [] : given.list(chosen.positional.name);
   return { kind: "action", action: chosen.prepare(given), files };
@@ -60,22 +61,15 @@ function hidden(options: Command["options"]): Record<string, Options> {
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, { ...option, hidden: true }]));
 }
 
-/** Shown above the help when there is no command. */
-const firstSteps = `npx gossipsim init                 write scenario.yaml, a commented scenario to start from
-npx gossipsim run scenario.yaml    run it`;
-
 /** As yargs shows them. */
 function lines(examples: Command["examples"]): [string, string][] {
   return examples.map(([example, effect]) => [`$0 ${example}`, effect]);
 }
 
-function createParser(examples: Command["examples"]) {
+function createParser() {
   return (
     yargs()
       .scriptName("gossipsim")
-      .usage(
-        "$0 <command>\n\nSimulates the CockroachDB gossip protocol: convergence time and every byte of a scenario.",
-      )
       // The same messages in every locale.
       .locale("en")
       .exitProcess(false)
@@ -84,7 +78,6 @@ function createParser(examples: Command["examples"]) {
       .alias("help", "h")
       .version(packageVersion())
       .alias("version", "v")
-      .example(lines(examples))
       .parserConfiguration({
         "boolean-negation": false,
         "camel-case-expansion": false,
@@ -167,10 +160,6 @@ function unknownOption(key: string, command: string, known: readonly string[]): 
 
 function dashed(key: string): string {
   return key.length === 1 ? `-${key}` : `--${key}`;
-}
-
-function nameOf({ usage }: Command): string {
-  return present(usage.split(" ", 1)[0]);
 }
 
 function asList(value: unknown): readonly unknown[] {

@@ -66,7 +66,7 @@ describe("the tarball", () => {
 describe("the program", () => {
   test("suggests `init` first in an empty folder", async () => {
     const { code, out, err } = await run(project, "npx", ["--no-install", "gossipsim"]);
-    expect({ code, out, err }).toEqual({ code: 2, out: "", err: expect.stringMatching(/^npx gossipsim init /) });
+    expect({ code, out, err }).toEqual({ code: 2, out: "", err: expect.stringMatching(/npx gossipsim init /) });
     expect(await run(project, "npx", ["--no-install", "gossipsim", "init"])).toMatchObject({ code: 0, err: "" });
     expect((await run(project, "npx", ["--no-install", "gossipsim", "check", "--update"])).code).toBe(0);
     expect((await run(project, "npx", ["--no-install", "gossipsim", "check"])).code).toBe(0);
