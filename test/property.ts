@@ -1,10 +1,10 @@
 import fc from "fast-check";
 
-const runsAll = process.env.TEST_ALL === "1";
-
-/** How many cases of a property to draw: `npm run test:all` draws all of them, `npm test` a sample: a tenth, ten at least. */
-export function cases(count: number, sample = Math.min(count, Math.max(10, Math.ceil(count / 10)))): number {
-  return runsAll ? count : sample;
+/** How many cases of a property to draw: all before a release, otherwise a tenth (ten at least). `npm test` draws `quick` where that is given. */
+export function cases(count: number, quick?: number): number {
+  if (process.env.TEST_FULL === "1") return count;
+  const tenth = Math.min(count, Math.max(10, Math.ceil(count / 10)));
+  return process.env.TEST_ALL === "1" ? tenth : (quick ?? tenth);
 }
 
 /**
