@@ -1,8 +1,8 @@
 /** Verdicts at the beginning of results, with the ANSI code of their colour. */
 const colours: readonly (readonly [string, string])[] = [
-  ["VIOLATED|FAILED|INCOMPLETE", "31"],
-  ["CHANGED|remark", "33"],
-  ["ok", "32"],
+  ["VIOLATED|FAILED|INCOMPLETE|✗|cause", "31"],
+  ["CHANGED|remark|refused|fault", "33"],
+  ["ok|✓", "32"],
 ];
 
 const begins = new RegExp(`^( *)(?:${colours.map(([words]) => `(${words})`).join("|")})(?=[ :])`, "gm");

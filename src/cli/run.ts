@@ -48,6 +48,7 @@ export const run: Command = {
       describe: "Run the nodes as gRPC servers on this machine, in real time, through the scenario's network",
     },
     yes: yesOption,
+    verbose: { type: "boolean", describe: "Print all results, not only convergence, traffic, faults and expectations" },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
@@ -86,6 +87,7 @@ function readRequest(given: Arguments): RunRequest {
     html,
     open,
     quiet: given.flag("quiet"),
+    verbose: given.flag("verbose"),
     yes: given.flag("yes"),
     exports: readExports(given),
     wire: readWire(given.text("wire") ?? "counted"),

@@ -9,10 +9,13 @@ export function textWidth(terminal: number | null): number {
 
 /** Labels in a column, texts wrapped beside them. */
 export function aligned(rows: readonly (readonly [string, string])[], room = width): string[] {
-  const indent = 18;
-  return rows.flatMap(([label, text]) =>
-    wrap(text, room - indent).map((line, index) => `  ${(index === 0 ? label : "").padEnd(indent - 2)}${line}`),
-  );
+  return rows.flatMap(([label, text]) => hanging(`  ${label.padEnd(16)}`, text, room));
+}
+
+/** A text wrapped beside a prefix. */
+export function hanging(prefix: string, text: string, room: number): string[] {
+  const indent = " ".repeat(prefix.length);
+  return wrap(text, room - prefix.length).map((line, index) => (index === 0 ? prefix : indent) + line);
 }
 
 /** The first column is aligned left, the others right. */
@@ -28,11 +31,14 @@ export function columns(rows: readonly (readonly string[])[]): string[] {
   });
 }
 
-/** Broken at spaces; a word that is longer than the line stays whole. */
+/** Spaces, but for those after a number ("20 s", "2 min 5 s", "15 nodes") or before one ("> 55 s", "± 3 ms"). */
+const breaks = /(?<!\d(?= [\p{L}%×])|[>±](?= \d)|\d (?:min|h|d)(?= \d)) /u;
+
+/** Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's own line breaks become spaces. */
 export function wrap(text: string, room: number): string[] {
   const lines: string[] = [];
   let line = "";
-  for (const word of text.split(" ")) {
+  for (const word of text.replace(/[^\S ]+/g, " ").split(breaks)) {
     if (line !== "" && line.length + 1 + word.length > room) {
       lines.push(line);
       line = word;

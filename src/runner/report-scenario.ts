@@ -2,7 +2,8 @@ import { resolve } from "node:path";
 import { pageTemplate } from "../files/page-template.ts";
 import { writeReportFolder } from "../files/report-folder.ts";
 import { recordingFile, statusFile } from "../files/report-parts.ts";
-import { buildReport, type FailedRun, type Run, serializeReport } from "../report/run/report.ts";
+import { briefSummary } from "../report/run/brief.ts";
+import { buildReport, type FailedRun, type Report, type Run, serializeReport } from "../report/run/report.ts";
 import { seriesTable } from "../report/run/series-table.ts";
 import { summaryMarkdown } from "../report/run/summary.ts";
 import { terminalSummary } from "../report/run/terminal.ts";
@@ -35,6 +36,8 @@ export interface ReportOptions {
   readonly command: string;
   /** Columns of the summary. */
   readonly width: number;
+  /** Whether the summary has everything, and not only the answer. */
+  readonly verbose: boolean;
   readonly interrupted: AbortSignal;
   readonly warn: (warning: string) => void;
 }
@@ -70,7 +73,13 @@ export async function reportScenario(
   }
   return {
     json,
-    summary: visibleText(terminalSummary(report, options.width)),
+    summary: visibleText(summaryOf(report, options)),
     met: report.verdicts.every(({ met }) => met),
   };
+}
+
+function summaryOf(report: Report, { folder, html, width, verbose }: ReportOptions): string {
+  if (verbose) return terminalSummary(report, width) + (folder === undefined ? "" : `  report            ${folder}\n`);
+  const page = `${folder}/${html ? "report.html" : "summary.md"}`;
+  return briefSummary(report, width, folder === undefined ? [] : [["report", page]]);
 }

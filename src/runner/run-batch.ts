@@ -38,6 +38,8 @@ export interface BatchRequest {
   readonly statusInterval?: Duration | undefined;
   /** No progress and no engine statistics. */
   readonly quiet: boolean;
+  /** Whether to end with the engine's statistics, as it does by default. */
+  readonly showsEngine?: boolean;
   /** Start even runs that need several times the machine's memory. */
   readonly yes: boolean;
   /** Whether to run it in real time; such runs need the machine for themselves, so `jobs` should be 1. */
@@ -165,7 +167,8 @@ export async function runBatch(request: BatchRequest, simulator: Simulator, io: 
     progress.clear();
   }
   io.interrupted.throwIfAborted();
-  if (!quiet && events > 0) io.err(engineLine({ events, milliseconds, jobs, peakMemory: io.peakMemory() }));
+  if (!quiet && request.showsEngine !== false && events > 0)
+    io.err(engineLine({ events, milliseconds, jobs, peakMemory: io.peakMemory() }));
   return code;
 }
 

@@ -39,6 +39,8 @@ export interface RunRequest {
   /** Whether to open it when it is written. */
   readonly open: boolean;
   readonly quiet: boolean;
+  /** Whether to print all results, and the engine's statistics. */
+  readonly verbose: boolean;
   /** Start even runs that need several times the machine's memory. */
   readonly yes: boolean;
   readonly wire: SimulationJob["wire"];
@@ -73,6 +75,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
       scenarios,
       exports,
       isReal: () => request.isReal,
+      showsEngine: request.verbose,
       isRecorded: request.html && request.out !== null,
       reproduction: ({ file }, seed) => reproduction(file, seed, request),
       // Charts need memory too.
@@ -93,6 +96,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
           html: request.html,
           command,
           width: io.textWidth(),
+          verbose: request.verbose,
           interrupted: io.interrupted,
           warn,
         };
@@ -101,10 +105,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         if (request.open && request.html && folder !== undefined)
           await openFile(resolve(io.cwd, folder, "report.html"), io);
         if (request.json) reports[index] = json;
-        else if (!request.quiet) {
-          const where = folder === undefined ? "" : `  report            ${folder}\n`;
-          out(`${summaries++ === 0 ? "" : "\n"}${summary}${where}`);
-        }
+        else if (!request.quiet) out(`${summaries++ === 0 ? "" : "\n"}${summary}`);
       },
     },
     simulator,
@@ -212,6 +213,17 @@ function reproduction(file: string, seed: number | readonly number[], request: R
     overrides,
     ...(wire === "counted" ? [] : ["--wire", wire]),
     ...status,
+    ...exportArguments(request.exports),
     ...(isReal ? ["--real"] : []),
   );
+}
+
+/** An export changes what a run executes, so a failure may not happen without it. */
+function exportArguments({ files, from, to, nodes, keys }: RunRequest["exports"]): string[] {
+  return [
+    ...files.flatMap((file) => ["--export", file]),
+    ...(to === null ? [] : ["--window", `${exactDuration(from)}-${exactDuration(to)}`.replaceAll(" ", "")]),
+    ...(nodes === null ? [] : ["--nodes", nodes.join(",")]),
+    ...(keys.length === 0 ? [] : ["--keys", keys.join(",")]),
+  ];
 }

@@ -156,7 +156,7 @@ describe("init", () => {
       const { code, out } = await gossipsim(folder, ["run", "mine.yaml", "--no-charts"]);
       expect(code).toBe(0);
       expect(out).toMatch(/^mine: .* nodes, /);
-      expect(out).toMatch(/all \d met/);
+      expect(out).toMatch(/^ {2}✓ /m);
     },
   );
 

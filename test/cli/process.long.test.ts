@@ -43,7 +43,7 @@ describe("the gossipsim process", () => {
   test("runs a scenario", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const { code, out, err } = await outcome(start(folder, ["run", "tiny.yaml", "--json", "--seeds", "2"]));
-    expect({ code, err }).toEqual({ code: 0, err: expect.stringMatching(/^engine: .*\n$/) });
+    expect({ code, err }).toEqual({ code: 0, err: "" });
     expect((JSON.parse(out) as { runs: unknown[] }).runs).toHaveLength(2);
   });
 
@@ -72,7 +72,7 @@ describe("the gossipsim process", () => {
       err += text;
     });
     const [code] = (await once(child, "close")) as [number | null];
-    expect({ code, err: err.replace(/^engine: .*\n$/, "") }).toEqual({ code: 0, err: "" });
+    expect({ code, err }).toEqual({ code: 0, err: "" });
   });
 
   test("makes large exports in a thread of their own, with the same bytes", async () => {
@@ -107,7 +107,7 @@ describe("the gossipsim process", () => {
     child.stdout.once("data", () => setTimeout(() => child.kill("SIGINT"), 100));
     const { code, out, err } = await outcome(child);
     expect({ code, err }).toEqual({ code: 130, err: "gossipsim: interrupted\n" });
-    expect(out).toContain("reports/tiny\n");
+    expect(out).toContain("reports/tiny/report.html\n");
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
   });
 });
@@ -253,7 +253,7 @@ describe("several runs at a time", () => {
     child.stdout.once("data", () => child.kill("SIGINT"));
     const { code, out, err } = await outcome(child);
     expect({ code, err }).toEqual({ code: 130, err: "gossipsim: interrupted\n" });
-    expect(out).toContain("reports/tiny\n");
+    expect(out).toContain("reports/tiny/report.html\n");
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
     expect(readdirSync(join(folder, "reports", "tiny"))).toEqual([
       "recording.bin",

@@ -18,7 +18,7 @@ const filesWithoutCharts = ["recording.bin", "report.html", "report.json", "seri
 describe("the report", () => {
   test("prints the summary on standard output, writes files to reports/, and prints run time and memory on standard error", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const { code, out, err } = await gossipsim(folder, ["run", "tiny.yaml"]);
+    const { code, out, err } = await gossipsim(folder, ["run", "tiny.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(/^tiny: 2 nodes, seed 1.*\n {2}membership {6}complete at/);
     expect(out).toMatch(/\n {2}report {12}reports\/tiny\n$/);
@@ -244,7 +244,7 @@ describe("ending early", () => {
     const { code, err } = await gossipsim(folder, args, { interrupted, createSimulator, out: print });
     expect(code).toBe(130);
     expect(err).toBe("gossipsim: interrupted\n");
-    expect(out).toContain("reports/a\n");
+    expect(out).toContain("reports/a/report.html\n");
     expect(readdirSync(join(folder, "reports"))).toEqual(["a"]);
   });
 
@@ -335,7 +335,7 @@ describe("the progress line", () => {
       };
     };
     const terminal = { terminalWidth: () => 100, now: () => now, createSimulator };
-    const { err } = await gossipsim(folder, ["run", "tiny.yaml", "--no-charts"], terminal);
+    const { err } = await gossipsim(folder, ["run", "tiny.yaml", "--no-charts", "--verbose"], terminal);
     const lines = err.split("\r").filter((line) => line.startsWith("tiny"));
     expect(lines[0]).toBe("tiny, seed 1: 1 s of 3 s, 50.0 % known, 2 s left\x1b[K");
     expect(err.split("\r").at(-1)).toMatch(/^.\[Kengine: .*\n$/);
@@ -390,6 +390,7 @@ describe("expectations", () => {
       "run",
       "a.yaml",
       "--no-charts",
+      "--verbose",
     ]);
     expect(code).toBe(0);
     expect(out).toMatch(/\n {2}expectations {4}all 3 met: bytes.total .*, at most 1 MiB; /);
@@ -397,7 +398,7 @@ describe("expectations", () => {
 
   test("that are violated are highlighted, and the command exits with 1", async () => {
     const folder = folderWith({ "a.yaml": promising("100 B"), "b.yaml": named("b") });
-    const { code, out, err } = await gossipsim(folder, ["run", "a.yaml", "b.yaml", "--no-charts"]);
+    const { code, out, err } = await gossipsim(folder, ["run", "a.yaml", "b.yaml", "--no-charts", "--verbose"]);
     expect(code).toBe(1);
     expect(out).toMatch(/\n {2}VIOLATED {8}bytes.total \(protobuf bytes sent\): 4.03 KiB, at most 100 B expected/);
     expect(out).toMatch(/\n {2}expectations {4}1 of 3 met: hops.max /);

@@ -1,5 +1,6 @@
-import { isMeant, type MetricName, metricByName } from "../../metrics/catalog.ts";
-import { absentMetric, metricInWords } from "../format.ts";
+import { isMeant, type MetricName } from "../../metrics/catalog.ts";
+import { absentMetric } from "../format.ts";
+import { typicalInWords } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
 import { html, type Markup } from "./markup.ts";
 
@@ -25,16 +26,10 @@ const figures: readonly {
 /** The most important metrics in a row, with what is possible at best; of several seeds the medians. */
 export function keyFigures(report: Report): Markup {
   const shown = figures.flatMap(({ title, metric, note, bound }) => {
-    const value = valueInWords(report, metric);
+    const value = typicalInWords(report, metric);
     if (value === absentMetric("") || !isMeant(metric, report.scenario)) return [];
-    const best = bound === undefined ? "" : `${bound.words} ${valueInWords(report, bound.metric)}`;
+    const best = bound === undefined ? "" : `${bound.words} ${typicalInWords(report, bound.metric)}`;
     return html`<div><dt>${title}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });
   return html`<dl class="figures">${shown}</dl>`;
-}
-
-function valueInWords({ runs, replications }: Report, name: MetricName): string {
-  const metric = { name, unit: metricByName.get(name)?.unit ?? "count" };
-  if (runs.length === 1) return metricInWords(metric, runs[0]?.metrics[name] ?? null);
-  return metricInWords(metric, replications.find((candidate) => candidate.name === name)?.over?.median ?? null);
 }

@@ -1,6 +1,8 @@
 import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { isMeant, type Metric, metrics } from "../../metrics/catalog.ts";
+import { isMeant, type Metric, metricByName, metrics } from "../../metrics/catalog.ts";
+import { metricInWords } from "../format.ts";
+import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
 /** The names shown where there is no room for all. */
@@ -48,4 +50,11 @@ export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
 export function diameterInWords({ nodes, connections }: Measurements): string | null {
   const { diameter } = connections.overlay;
   return diameter === null ? null : `diameter ${nodes > exactUpTo ? "at least " : ""}${diameter}`;
+}
+
+/** A metric of the only run, or its median over the seeds. */
+export function typicalInWords({ runs, replications }: Report, name: string): string {
+  const metric = { name, unit: metricByName.get(name)?.unit ?? "count" };
+  if (runs.length === 1) return metricInWords(metric, runs[0]?.metrics[name] ?? null);
+  return metricInWords(metric, replications.find((candidate) => candidate.name === name)?.over?.median ?? null);
 }

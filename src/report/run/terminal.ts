@@ -4,31 +4,22 @@ import { openFaults } from "../../measure/faults.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
 import { absentMetric, countOf, formatMean, formatMetric, shareOf } from "../format.ts";
-import { aligned, columns, wrap } from "../text-layout.ts";
+import { aligned, columns, hanging, wrap } from "../text-layout.ts";
 import { diameterInWords, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
-import { clockInWords, lagInWords, lateRunsInWords } from "./real-time.ts";
-import { countSeeds, type Replication, type Report, type ReportedRun } from "./report.ts";
+import { lagInWords } from "./real-time.ts";
+import type { Replication, Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
+import { headline, warningRows } from "./rows.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
 export function terminalSummary(report: Report, width: number): string {
-  const { name, cluster } = report.scenario;
-  const [first] = report.runs;
-  const many = report.runs.length > 1;
-  const head = `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${virtualTime(report)} of ${clockInWords(report)}`;
-  const failed = (report.failed ?? []).map(
-    ({ seed, reason }) => ["INCOMPLETE", `seed ${seed} failed: ${reason}`] as const,
-  );
-  const body = many ? replicationLines(report, width) : runLines(present(first), report.scenario, width);
-  const expectations = expectationRows(report.verdicts);
-  const remarks = report.scenario.remarks.map((remark) => ["remark", remark] as const);
-  const meaning = wrap(meaningOf(report).join(" "), width - 2).map((line) => `  ${line}`);
-  const late = lateRunsInWords(report);
-  const warnings = late === null ? [] : [["DOES NOT COUNT", late] as const];
-  const rows = [failed, warnings, remarks, expectations].flatMap((part) => aligned(part, width));
-  return `${[...wrap(head, width), ...rows, ...body, "", ...meaning].join("\n")}\n`;
+  const { runs, scenario, verdicts } = report;
+  const body = runs.length > 1 ? replicationLines(report, width) : runLines(present(runs[0]), scenario, width);
+  const meaning = hanging("  ", meaningOf(report).join(" "), width);
+  const rows = aligned([...warningRows(report), ...expectationRows(verdicts)], width);
+  return `${[...wrap(headline(report), width), ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 
 /** Rows of violated expectations, and met ones named; the others are counted. */
@@ -220,11 +211,4 @@ export function replicationInWords({ name, unit, over, missing }: Replication): 
 
 function seedList(seeds: readonly number[]): string {
   return seeds.length > 3 ? `${seeds.slice(0, 3).join(", ")}, …` : seeds.join(", ");
-}
-
-function virtualTime(report: Report): string {
-  const ends = report.runs.map((run) => run.measurements.endTime);
-  const shortest = formatDuration(ends.reduce((a, b) => Math.min(a, b)));
-  const longest = formatDuration(ends.reduce((a, b) => Math.max(a, b)));
-  return shortest === longest ? longest : `${shortest} to ${longest}`;
 }

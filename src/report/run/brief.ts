@@ -1,0 +1,24 @@
+import { aligned, hanging, wrap } from "../text-layout.ts";
+import { answersOf } from "./answers.ts";
+import { causesOf } from "./causes.ts";
+import type { Report } from "./report.ts";
+import { headline, type Row, warningRows } from "./rows.ts";
+
+/**
+ * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read on. If something never
+ * happened, its cause comes last. At most `width` columns; ends with a newline.
+ */
+export function briefSummary(report: Report, width: number, where: readonly Row[]): string {
+  const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>
+    hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
+  );
+  const causes = causesOf(report).map((cause): Row => ["cause", cause]);
+  const lines = [
+    ...wrap(headline(report), width),
+    ...aligned([...warningRows(report), ...answersOf(report)], width),
+    ...verdicts,
+    ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
+    ...aligned(causes, width),
+  ];
+  return `${lines.join("\n")}\n`;
+}
