@@ -9,6 +9,7 @@ import type { Log } from "../../grpc/log.ts";
 import { NetworkNode } from "../../grpc/network-node.ts";
 import type { Random } from "../../kernel/random.ts";
 import { Background } from "../../simulation/workload/background.ts";
+import { imitationMark, isImitationCluster } from "./imitation-cluster.ts";
 import { OwnPublishers } from "./own-publishers.ts";
 import { ProcessTimetable } from "./process-timetable.ts";
 
@@ -22,6 +23,7 @@ export interface NodeProcessSettings {
   readonly nodeId: number | null;
   readonly release: Release;
   readonly locality: readonly Tier[];
+  readonly imitates: boolean;
   readonly credentials: Credentials | null;
   readonly random: Random;
   readonly log: Log;
@@ -60,7 +62,8 @@ export class NodeProcess {
       ...settings,
       nodeId: 0,
       clusterId,
-      options: releases[release],
+      // Erasing the previous owner of an address is the cluster's business: this node cannot tell which of the two is alive.
+      options: { ...releases[release], addressReuse: "keep" },
       compresses: true,
       pingInterval: pingIntervalOf(release) / 1e6,
       uniform: () => dice.uniform(),
@@ -72,8 +75,7 @@ export class NodeProcess {
     });
     const started: NodeProcess = new NodeProcess(settings, { node, clusterId, ended });
     node.gossip.start(join);
-    const nodeId = settings.nodeId ?? (join.length === 0 ? 1 : null);
-    if (nodeId !== null) started.#work(nodeId);
+    if (join.length === 0) started.#work(settings.nodeId ?? 1, true);
     return started;
   }
 
@@ -92,7 +94,7 @@ export class NodeProcess {
 
   /** Announces that it is draining, waits until that has spread, and stops. */
   async drain(): Promise<void> {
-    if (this.#nodeId > 0) this.gossip.addInfo(`distsql-draining:${this.#nodeId}`, draining(true), 0);
+    if (this.#workload !== null) this.gossip.addInfo(`distsql-draining:${this.#nodeId}`, draining(true), 0);
     await new Promise((resolve) => setTimeout(resolve, drainTime));
     await this.stop();
   }
@@ -105,7 +107,12 @@ export class NodeProcess {
   /** The node has learnt the id of the cluster, and all that its first peer knew. */
   #connected(): void {
     this.#clusterId.set(this.gossip.getInfo(clusterIdKey)?.subarray(0, 16) ?? []);
-    if (this.#workload === null) this.#work(this.#freeId());
+    if (this.#nodeId === 0) {
+      const { nodeId, imitates, random } = this.#settings;
+      const isOwn = imitates || isImitationCluster(this.gossip);
+      // A real cluster hands out the next free id itself.
+      this.#work(nodeId ?? (isOwn ? this.#freeId() : 1_000_000 + random.below(2e9)), isOwn);
+    }
     this.#workload?.background.nodeConnected(this.#nodeId);
   }
 
@@ -114,11 +121,15 @@ export class NodeProcess {
     return 1 + known.reduce((most, id) => Math.max(most, id), 0);
   }
 
-  #work(nodeId: number): void {
+  #work(nodeId: number, imitates: boolean): void {
     const { release, random, join, log } = this.#settings;
     this.#nodeId = nodeId;
     this.gossip.assignId(nodeId);
     log("info", "node id", { nodeId });
+    if (!imitates) {
+      this.gossip.setNodeDescriptor(this.#descriptor());
+      return;
+    }
     const publishers = new OwnPublishers({
       gossip: this.gossip,
       descriptor: this.#descriptor(),
@@ -176,10 +187,10 @@ export class NodeProcess {
     return {
       nodeId: this.#nodeId,
       address: this.address,
-      attrs: [],
+      attrs: [imitationMark],
       locality,
       serverVersion: { major: Number(major), minor: Number(minor), patch: 0, unstable: 0 },
-      buildTag: "gossipsim",
+      buildTag: imitationMark,
       startedAt: this.#startedAt,
       localityAddresses: [],
     };

@@ -22,6 +22,8 @@ export interface NodeRequest {
   readonly nodeId: number | null;
   readonly release: Release;
   readonly locality: readonly Tier[];
+  /** Whether it publishes made-up stores and liveness records even among other nodes than its own kind. */
+  readonly imitates: boolean;
   /** The address of the HTTP server; null: none. */
   readonly http: HostPort | null;
   /** The folder with the node's certificates; null: without TLS. */
