@@ -96,7 +96,9 @@ function renumbered(node: Written, total: number, key: string): Written {
 
 /** `nodes` is a number of nodes in a cluster and in its groups, which have names or places, and ids elsewhere. */
 function isCount({ entries }: WrittenMapping, key: string): boolean {
-  return key === "nodes" && ["name", "join", "placement", "start", "groups"].some((other) => entries.has(other));
+  return (
+    key === "nodes" && ["name", "join", "overlay", "placement", "start", "groups"].some((other) => entries.has(other))
+  );
 }
 
 /** Each id once, also where the sides of a partition are lists of their own. */

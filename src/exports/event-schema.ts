@@ -34,7 +34,7 @@ const kinds = [
     node,
     type: z.enum(["dialled", "hung-up", "accepted", "refused", "duplicate", "left", "culled"]),
     address: z.string().optional(),
-    cause: z.enum(["bootstrap", "forward", "tighten", "call"]).optional().describe("Why it dialled."),
+    cause: z.enum(["bootstrap", "forward", "tighten", "call", "policy"]).optional().describe("Why it dialled."),
     peerId: z.int().min(0).optional(),
     alternateId: z.int().min(0).optional().describe("The node to which a refused one is forwarded."),
     reason: z.string().optional(),

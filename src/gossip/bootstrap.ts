@@ -4,7 +4,7 @@ import { IdMap } from "./id-map.ts";
 
 /** What the bootstrap loop needs of its node. */
 export interface BootstrapNode {
-  /** No outgoing connection, or no sentinel (T1). */
+  /** As the node's policy says (T1). */
   needsConnection(): boolean;
   startClient(address: string): void;
   checkStatus(): void;

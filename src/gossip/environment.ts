@@ -116,8 +116,8 @@ export abstract class Activity {
   }
 }
 
-/** What made a client start: a loop of the node, another node's forward, or a call of `connect`. */
-export type DialCause = "bootstrap" | "forward" | "tighten" | "call";
+/** What made a client start: a loop of the node, another node's forward, a call of `connect`, or a peer that its policy names. */
+export type DialCause = "bootstrap" | "forward" | "tighten" | "call" | "policy";
 
 /** Events of a node's connections, for observers. */
 export type ConnectionEvent =

@@ -38,6 +38,8 @@ const patterns = {
  *    and once a minute drops the least useful connection of a full node (cull).
  * 5. A node that has lost its connections or the sentinel is stalled, and goes back to 1.
  *
+ * Whom it dials, admits and drops in these steps is decided by its policy (policy/policy.ts); the steps describe the shipped one.
+ *
  * The node has no clock, timer, socket or random numbers of its own: its environment (environment.ts) provides them. What its parts ask of each
  * other is in node-services.ts.
  *
@@ -64,6 +66,7 @@ export class Gossip {
     this.#node.checkStatus();
     bootstrap.start();
     manageLoop.start();
+    this.#node.redial();
   }
 
   /** Gives the node its id, once the cluster has assigned it. Until then the node can neither publish nor count as anybody's peer. */

@@ -1,23 +1,21 @@
 import type { Client } from "./client.ts";
 import type { Activity, DialCause, Environment, Loops, Observer } from "./environment.ts";
-import type { InfoStore } from "./infostore.ts";
-import type { NodeSet } from "./node-set.ts";
 import type { GossipOptions } from "./options.ts";
+import type { Policy } from "./policy/policy.ts";
 
 /** What the manage loop needs of its node. */
 export interface ManagedNode {
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly observer: Observer | null;
-  readonly store: InfoStore;
-  readonly outgoing: NodeSet;
+  readonly policy: Policy;
   /** In the order of their dials. */
   readonly clients: readonly Client[];
   dial(address: string, cause: DialCause): void;
   /** The client's connection is gone: the node forgets it. */
   ended(client: Client): void;
-  /** The address at which the node would dial another one; null if it is not known. */
-  addressOf(nodeId: number): string | null;
+  /** Dials the policy's peers that are missing. */
+  redial(): void;
   checkStatus(): void;
   publishClients(): void;
 }
@@ -27,7 +25,7 @@ type Signal = Timer | "tighten";
 
 /**
  * The loop that looks after a node's outgoing connections. It reacts to one event at a time; where several are ready, which one comes first is
- * drawn (B.15).
+ * drawn (B.15). The node's policy decides whom it dials and drops; with the shipped one:
  *
  * - A client has ended: the loop follows the forward, if the server gave one, and checks whether the node is cut off.
  * - `tighten`: a node more than `maxHops` away is dialled directly.
@@ -49,7 +47,6 @@ export class ManageLoop implements Loops {
   #awaitsDisconnect = false;
   /** Intervals that are drawn once per process (M1). */
   #drawnIntervals: Map<Timer, number> | null = null;
-  #tightenNotBefore = Number.NEGATIVE_INFINITY;
 
   constructor(node: ManagedNode) {
     const { environment } = node;
@@ -151,38 +148,24 @@ export class ManageLoop implements Loops {
   #handleDisconnected(client: Client): void {
     this.#awaitsDisconnect = false;
     this.#node.ended(client);
-    if (client.forwardAddress !== null) this.#node.dial(client.forwardAddress, "forward");
+    const { forwardAddress } = client;
+    if (forwardAddress !== null && this.#node.policy.followsForward(forwardAddress)) {
+      this.#node.dial(forwardAddress, "forward");
+    }
+    this.#node.redial();
     this.#node.checkStatus();
     this.#node.publishClients();
   }
 
-  /** M3. */
   #tighten(): void {
-    const { options, environment, outgoing, store } = this.#node;
-    const { maxHops, tightenInterval } = options;
-    const now = environment.elapsed();
-    if (now < this.#tightenNotBefore) return;
-    this.#tightenNotBefore = now + tightenInterval;
-    if (!outgoing.hasSpace || store.mostHops <= maxHops) return;
-    const { nodeId, hops } = store.mostDistant(this.#isDialled.bind(this));
-    if (hops <= maxHops) return;
-    // The next search need not wait, even when the node's address is unknown.
-    this.#tightenNotBefore = Number.NEGATIVE_INFINITY;
-    const address = this.#node.addressOf(nodeId);
+    const address = this.#node.policy.shortcut();
     if (address !== null) this.#node.dial(address, "tighten");
   }
 
-  #isDialled(nodeId: number): boolean {
-    const address = this.#node.addressOf(nodeId);
-    return address !== null && this.#node.clients.some((client) => client.address === address);
-  }
-
-  /** M4. */
   #cull(): void {
-    const { outgoing, store, clients, observer } = this.#node;
-    if (outgoing.hasSpace) return;
-    const leastUseful = store.leastUseful(outgoing);
-    const client = clients.find(({ peerId }) => peerId === leastUseful);
+    const { policy, clients, observer } = this.#node;
+    const culled = policy.cull();
+    const client = clients.find(({ peerId }) => peerId === culled);
     if (client === undefined) return;
     observer?.connection({ type: "culled", peerId: client.peerId });
     this.#awaitsDisconnect = true;

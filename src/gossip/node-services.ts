@@ -12,10 +12,14 @@ import { clientsKey, clusterIdKey, nodeKey, sentinelKey } from "./keys.ts";
 import { type ManagedNode, ManageLoop } from "./manage-loop.ts";
 import type { Identity } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
-import { maxPeers, NodeSet } from "./node-set.ts";
+import { NodeSet } from "./node-set.ts";
 import type { GossipOptions } from "./options.ts";
 import { PeerViews } from "./peer-view.ts";
+import { Facts } from "./policy/facts.ts";
+import type { Policy } from "./policy/policy.ts";
+import { shippedPolicy } from "./policy/shipped.ts";
 import { Records } from "./records/records.ts";
+import { RedialLoop, type RedialNode } from "./redial-loop.ts";
 import { Server } from "./server.ts";
 import type { GossipSettings } from "./settings.ts";
 import { shuffled } from "./shuffle.ts";
@@ -33,13 +37,14 @@ export interface NewInfo {
  *
  * Rules: Q1 to Q4, N4, H3, L1 and L5 (the node's part), B.12 (its own keys).
  */
-export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode, ManagedNode {
+export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode, ManagedNode, RedialNode {
   nodeId: number;
   readonly address: string;
   readonly identity: Identity;
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly observer: Observer | null;
+  readonly policy: Policy;
   readonly records: Records;
   readonly store: InfoStore;
   readonly views: PeerViews;
@@ -56,6 +61,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   isStalled = false;
   readonly #settings: GossipSettings;
   readonly #callbacks: Callbacks;
+  readonly #redialLoop = new RedialLoop(this);
   #connected = false;
 
   constructor(settings: GossipSettings) {
@@ -87,7 +93,8 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       observer,
     });
     this.views = new PeerViews(this);
-    this.outgoing = new NodeSet(options.minPeers);
+    this.policy = (settings.policy ?? shippedPolicy)(new Facts(this));
+    this.outgoing = new NodeSet(this.policy.limits(0).outgoing);
     this.server = new Server(this);
     this.bootstrapAddresses = new BootstrapAddresses(address);
     this.addressBook = new AddressBook(this, this.bootstrapAddresses);
@@ -105,6 +112,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.#callbacks.stop();
     this.manageLoop.stop();
     this.bootstrap.stop();
+    this.#redialLoop.stop();
     this.server.stop();
     for (const client of this.clients) client.close("stopped");
   }
@@ -201,7 +209,11 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   isPeer(nodeId: number): boolean {
     if (this.isIncoming(nodeId)) return true;
     const address = this.addressOf(nodeId);
-    return address === null ? this.outgoing.has(nodeId) : this.clients.some((client) => client.address === address);
+    return address === null ? this.outgoing.has(nodeId) : this.isDialled(address);
+  }
+
+  isDialled(address: string): boolean {
+    return this.clients.some((client) => client.address === address);
   }
 
   isIncoming(nodeId: number): boolean {
@@ -215,7 +227,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   // For the bootstrap loop.
 
   needsConnection(): boolean {
-    return this.outgoing.size === 0 || this.store.get(sentinelKey) === undefined;
+    return this.policy.bootstraps();
   }
 
   startClient(address: string): void {
@@ -229,6 +241,10 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.endedClients.include(client.metrics);
     this.bootstrap.ended(client.address);
     this.outgoing.remove(client.peerId);
+  }
+
+  redial(): void {
+    this.#redialLoop.check();
   }
 
   addressOf(nodeId: number): string | null {
@@ -251,9 +267,9 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
 
   /** N4. */
   recomputeMaxPeers(nodes: number): void {
-    const limit = maxPeers(nodes, this.options);
-    this.outgoing.maxSize = limit;
-    this.server.incoming.maxSize = limit + this.options.incomingSlack;
+    const { outgoing, incoming } = this.policy.limits(nodes);
+    this.outgoing.maxSize = outgoing;
+    this.server.incoming.maxSize = incoming;
   }
 
   addResolver(address: string): void {

@@ -2,6 +2,7 @@ import type { Environment, Observer } from "./environment.ts";
 import type { InfoStore } from "./infostore.ts";
 import type { GossipOptions } from "./options.ts";
 import type { PeerViews } from "./peer-view.ts";
+import type { Policy } from "./policy/policy.ts";
 import type { Records } from "./records/records.ts";
 
 /**
@@ -13,6 +14,7 @@ export interface NodeView {
   readonly nodeId: number;
   readonly environment: Environment;
   readonly options: GossipOptions;
+  readonly policy: Policy;
   readonly records: Records;
   readonly store: InfoStore;
   readonly views: PeerViews;

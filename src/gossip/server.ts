@@ -35,7 +35,7 @@ export class Server implements Sleeper {
 
   constructor(node: NodeView) {
     this.node = node;
-    this.incoming = new NodeSet(node.options.minPeers + node.options.incomingSlack);
+    this.incoming = new NodeSet(node.policy.limits(0).incoming);
   }
 
   accept(stream: ServerStream): ServerStreamHandler {
@@ -208,7 +208,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
 
   /** V4.1: loopback, duplicate, accepted or refused. False when the stream ended. */
   #decide(peerId: number): boolean {
-    const { node, incoming } = this.#server;
+    const { node } = this.#server;
     const { observer } = node;
     const address = this.#address ?? "";
     this.#decided = true;
@@ -218,16 +218,18 @@ class IncomingStream implements ServerStreamHandler, Loops {
       this.#end(`duplicate connection from node at ${address}`);
       return false;
     }
-    if (incoming.hasSpace) {
+    const admission = node.policy.admit({ peerId, address });
+    if (admission === "reject") {
+      this.#end(`node at ${address} is not admitted`);
+      return false;
+    }
+    if (admission === "accept") {
       this.#admitted = { peerId, address, since: node.environment.elapsed() };
       this.#server.admit(this.#admitted);
       observer?.connection({ type: "accepted", peerId });
       return true;
     }
-    // The asking node itself is not among them, or it would be a duplicate; nor are loopbacks (V7).
-    const connected = this.#server.connectedNodes();
-    const alternate = connected[Math.floor(node.environment.uniform() * connected.length)];
-    if (alternate === undefined) throw new Error("a full server without connected nodes (V7)");
+    const alternate = admission.forwardTo;
     this.#server.metrics.connectionsRefused++;
     observer?.connection({ type: "refused", peerId, alternateId: alternate.peerId });
     this.#transmit(

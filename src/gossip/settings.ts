@@ -1,6 +1,7 @@
 import type { Tier } from "./descriptors.ts";
 import type { Environment, Observer } from "./environment.ts";
 import type { GossipOptions } from "./options.ts";
+import type { PolicyFactory } from "./policy/policy.ts";
 import type { Records } from "./records/records.ts";
 
 /**
@@ -17,6 +18,8 @@ export interface GossipSettings {
   /** 16 bytes; all zero while unknown. */
   readonly clusterId: Uint8Array;
   readonly options: GossipOptions;
+  /** Whom the node connects to and admits. By default, CockroachDB's own policy. */
+  readonly policy?: PolicyFactory;
   readonly environment: Environment;
   /** Shared by the nodes of a simulation. By default the node has its own. */
   readonly records?: Records;

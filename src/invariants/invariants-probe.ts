@@ -5,6 +5,7 @@ import type { Probe } from "../simulation/trace.ts";
 import { clockError } from "./clock-error.ts";
 import { convergence } from "./convergence.ts";
 import { Ledger } from "./ledger.ts";
+import { OverlayChecks } from "./overlay-checks.ts";
 import { type Invariant, Violation } from "./violation.ts";
 import { watch } from "./watch.ts";
 
@@ -43,6 +44,11 @@ export function invariantsProbe(scenario: Scenario): {
     );
   if (invariants === null) return { probes: [], broken: () => null };
   const ledger = new Ledger(clockError(scenario));
-  const probes = [watch(ledger), ...(invariants === "converge" ? [convergence(ledger, recoveryOf(scenario))] : [])];
+  const { overlay, nodes } = scenario.cluster;
+  const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
+  const probes = [
+    watch(ledger, fixed),
+    ...(invariants === "converge" ? [convergence(ledger, recoveryOf(scenario))] : []),
+  ];
   return { probes: probes.map(guarded), broken: () => broken };
 }

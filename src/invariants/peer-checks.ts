@@ -1,6 +1,7 @@
 import type { ConnectionEvent } from "../gossip/environment.ts";
 import type { Response } from "../gossip/messages.ts";
 import type { NodeRecord, StreamRecord } from "./ledger.ts";
+import type { OverlayChecks } from "./overlay-checks.ts";
 import { maxFlight } from "./stream-checks.ts";
 import { must, seconds } from "./violation.ts";
 
@@ -21,6 +22,13 @@ export class PeerChecks {
   /** When a node last gave up a stream to another one, by `from->to`; to 0 when it had not heard yet who that was. */
   readonly #hungUp = new Map<string, number>();
 
+  /** Takes the place of the rules of the shipped policy; null under that policy. */
+  readonly #overlay: OverlayChecks | null;
+
+  constructor(overlay: OverlayChecks | null) {
+    this.#overlay = overlay;
+  }
+
   /** A client is about to take a Response. */
   responded(node: NodeRecord, { nodeId, alternate }: Response): void {
     if (alternate !== null) this.#forwarded(node, alternate);
@@ -40,6 +48,7 @@ export class PeerChecks {
     const { outgoing, server } = node.state;
     const at = `at node ${node.id} at ${seconds(time)}`;
     const admitted = entry(this.#admitted, node, () => new Set<number>());
+    this.#overlay?.happened(time, node, event);
     switch (event.type) {
       case "accepted":
         must(event.peerId !== node.id, "loopback uncounted", () => `a place was taken ${at} (V4.1a)`);
@@ -81,7 +90,7 @@ export class PeerChecks {
         break;
       case "dialled":
         this.#count(node, 1);
-        this.#checkDialled(time, node, event, at);
+        if (this.#overlay === null) this.#checkDialled(time, node, event, at);
         break;
       default:
         event satisfies never;
@@ -116,7 +125,8 @@ export class PeerChecks {
     );
     const since = Math.max(this.#unfollowed.get(node)?.[0] ?? time, node.resumedAt);
     must(time - since < node.grace, "follows forwards", () => `none since ${seconds(since)} ${at} (M2)`);
-    this.#checkLimits(time, node, at);
+    if (this.#overlay === null) this.#checkLimits(time, node, at);
+    else this.#overlay.check(time, node);
     this.#checkLoopback(time, node, clients);
     this.#checkEnded(time, node, clients.length);
     if (node.memberSince === null) return;

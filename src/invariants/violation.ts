@@ -56,6 +56,8 @@ export type Invariant =
   | "forgets ended clients"
   | "tightens only with free space"
   | "tightens only to distant nodes"
+  | "keeps to the overlay"
+  | "redials"
   | "convergence";
 
 /** An invariant of the protocol does not hold in a run. */

@@ -1,6 +1,7 @@
 import type { Response } from "../gossip/messages.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { Ledger, NodeRecord } from "./ledger.ts";
+import type { OverlayChecks } from "./overlay-checks.ts";
 import { PeerChecks } from "./peer-checks.ts";
 import { checkStored, PrefixCheck } from "./store-checks.ts";
 import { StreamChecks } from "./stream-checks.ts";
@@ -10,9 +11,9 @@ import { must, seconds } from "./violation.ts";
  * Watches a run and throws a `Violation` at the first invariant of the protocol that does not hold. It replays each node's state from the trace
  * and compares; everything that a node does in one step is checked at its next message, and at the end.
  */
-export function watch(ledger: Ledger): Probe {
+export function watch(ledger: Ledger, overlay: OverlayChecks | null = null): Probe {
   const streams = new StreamChecks(ledger);
-  const peers = new PeerChecks();
+  const peers = new PeerChecks(overlay);
   const prefix = new PrefixCheck(ledger);
   let now = 0;
 

@@ -8,6 +8,20 @@ export const defaults = {
   placement: "even",
   /** As a cluster is started by hand: every node is told the address of the first. */
   join: "first",
+  /** As in the original. */
+  overlay: "self-organizing",
+  /** A binary tree, the usual meaning of a tree. */
+  treeChildren: 2,
+  /** Even, so that such a graph exists for any number of nodes, and near the three to four peers of the original. */
+  overlayDegree: 4,
+  /** Enough for short paths, while most neighbours stay (Watts and Strogatz 1998). */
+  overlayRewired: "10 %",
+  /** A mean degree of 4, as in the other random shapes. */
+  scaleFreeLinks: 2,
+  /** Fixed, so that all runs of a scenario have the same overlay. */
+  overlaySeed: 1,
+  /** Otherwise the second that a node waits after dialling too early would hide the differences between shapes. */
+  overlayStart: { ids: "at-start", listen: "early" },
   /** Programs started by one script are not up in the same instant. */
   startWithin: "100 ms",
   /** The usual case. */

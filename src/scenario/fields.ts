@@ -353,10 +353,17 @@ function unknownKey(key: string, known: readonly string[]): string {
     const nested = rest.reduceRight((inner, step) => `{ ${step}: ${inner} }`, "…");
     return `unknown key ${show(key)}; in a file it is written ${section}: ${nested}`;
   }
+  // At the top, in `cluster` and in `network`.
+  const isAboutTopology = ["cluster", "overlay", "sites"].some((name) => known.includes(name));
+  if (isAboutTopology && /^(topology|topologies|overlay)$/i.test(key) && !known.includes(key.toLowerCase()))
+    return `unknown key ${show(key)}; ${topologies}`;
   const meant = otherWords.get(key.toLowerCase())?.find((name) => known.includes(name));
   if (meant !== undefined) return `unknown key ${show(key)}; did you mean ${show(meant)}?`;
   return `unknown key ${show(key)}${suggestion(key, known)}`;
 }
+
+const topologies =
+  'a topology is one of three things: the gossip connections, as in "cluster: { overlay: ring }"; the join lists from which nodes find their own peers, as in "cluster: { join: ring }"; or the network between sites, as in "network: { sites: { generate: ring, count: 9, latency: 5 ms } }"';
 
 /** What people write for keys that are called something else; the first that a mapping has is meant. */
 const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
@@ -379,7 +386,6 @@ const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
   ["cpu", ["processing"]],
   ["runtime", ["duration"]],
   ["timeout", ["duration"]],
-  ["topology", ["network"]],
   ["gossip", ["protocol"]],
   ["options", ["protocol"]],
   ["version", ["preset"]],

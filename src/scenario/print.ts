@@ -1,5 +1,6 @@
 import type { Release } from "../gossip/versions.ts";
 import { present } from "../kernel/assert.ts";
+import { startDefaults } from "./cluster/cluster.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
 import { resolvePath } from "./file-path.ts";
@@ -24,7 +25,8 @@ export function printScenario(source: ScenarioSource): string {
   return documentOf(value as ReadonlyMap<string, Printed>, [`${source.file} with every default filled in`]);
 }
 
-function fill(node: Written, outline: Outline, path: string, origin: string | null): Printed {
+/** `parent` is the mapping that `node` stands in, where one of its defaults depends on that. */
+function fill(node: Written, outline: Outline, path: string, origin: string | null, parent?: Siblings): Printed {
   const { kind } = outline;
   if (kind.type === "forms") {
     const given = parts(node, path);
@@ -35,7 +37,7 @@ function fill(node: Written, outline: Outline, path: string, origin: string | nu
     const item = kind.type === "list" ? kind.item : outline;
     return { value: node.items.map((value) => fill(value, item, `${path}[]`, origin)), origin };
   }
-  if (node.kind === "mapping") return { value: fillMapping(node, outline, path, origin), origin };
+  if (node.kind === "mapping") return { value: fillMapping(node, outline, path, origin, parent), origin };
   // What is not written in a file means the folder in which the program runs already.
   const folder = node.place.line === 0 ? "" : node.place.file;
   return {
@@ -49,6 +51,7 @@ function fillMapping(
   { kind }: Outline,
   path: string,
   origin: string | null,
+  parent: Siblings | undefined,
 ): ReadonlyMap<string, Printed> {
   const pathOf = (key: string) => (path === "" ? key : `${path}.${key}`);
   if (kind.type !== "mapping") {
@@ -56,15 +59,16 @@ function fillMapping(
     return new Map([...entries].map(([key, entry]) => [key, fill(entry.value, value, pathOf(key), origin)]));
   }
   const keys = new Set(entries.keys());
-  const late = lateDefaults(path, keys, (key) => entries.get(key)?.value);
+  const inner: Siblings = (key) => entries.get(key)?.value;
+  const late = path === "cluster.start" ? lateStart(inner, parent?.("overlay")) : lateDefaults(path, keys, inner);
   const filled = new Map<string, Printed>();
   for (const [key, field] of kind.fields) {
     const given = entries.get(key)?.value;
     const unsaid = late.get(key) ?? { value: field.default, origin: "default" };
     if (given !== undefined) {
-      filled.set(key, fill(given, field, pathOf(key), origin));
+      filled.set(key, fill(given, field, pathOf(key), origin, inner));
     } else if (unsaid.value !== undefined) {
-      filled.set(key, fill(writtenValue(unsaid.value), field, pathOf(key), unsaid.origin));
+      filled.set(key, fill(writtenValue(unsaid.value), field, pathOf(key), unsaid.origin, inner));
     }
   }
   for (const [key, { value }] of entries) {
@@ -88,12 +92,23 @@ const unknown: Outline = {
   kind: { type: "value", notation: undefined, schema: {} },
 };
 
+type Siblings = (key: string) => Written | undefined;
+
+type LateDefaults = ReadonlyMap<string, { readonly value: unknown; readonly origin: string }>;
+
+function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults {
+  const isFixed = overlay !== undefined && (overlay.kind !== "scalar" || overlay.value !== defaults.overlay);
+  const { ids, listen } = startDefaults(isFixed);
+  const as = given("as");
+  const isNew = as?.kind !== "scalar" || as.value === "new";
+  return new Map([
+    ["ids", { value: isNew ? ids : undefined, origin: "default" }],
+    ["listen", { value: listen, origin: "default" }],
+  ]);
+}
+
 /** What is filled in only once it is known what else was written. */
-function lateDefaults(
-  path: string,
-  keys: ReadonlySet<string>,
-  given: (key: string) => Written | undefined,
-): ReadonlyMap<string, { readonly value: unknown; readonly origin: string }> {
+function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings): LateDefaults {
   const byDefault = (key: string, value: unknown) => new Map([[key, { value, origin: "default" }]]);
   if (path === "") {
     const protocol = given("protocol");
@@ -103,11 +118,6 @@ function lateDefaults(
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
-  if (path === "cluster.start") {
-    const as = given("as");
-    const isNew = as?.kind !== "scalar" || as.value === "new";
-    return isNew ? byDefault("ids", defaults.startIds) : new Map();
-  }
   if (path === "network.sites" && !keys.has("rtt") && !keys.has("table"))
     return byDefault("names", [defaults.siteName]);
   if (path === "protocol") return optionsOf(given("preset"), presetOptions);

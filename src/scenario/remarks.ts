@@ -1,6 +1,7 @@
 import { formatDuration } from "../kernel/units.ts";
 import { strandedMembers } from "./cluster/founder.ts";
 import { formatIds } from "./cluster/node-words.ts";
+import { overlayParts } from "./overlay/graph.ts";
 import type { Scenario } from "./scenario.ts";
 import { idleOptions } from "./workload/idle-options.ts";
 import { fitsAny, workloadKeys } from "./workload/published-keys.ts";
@@ -9,8 +10,9 @@ import { show } from "./written.ts";
 /** Warnings about scenarios that run but probably do not do what their author wants. */
 export function remarksOn(scenario: Scenario): string[] {
   return [
-    ...separateParts(scenario),
-    ...strandedNodes(scenario),
+    ...(scenario.cluster.overlay === undefined
+      ? [...separateParts(scenario), ...strandedNodes(scenario)]
+      : overlayRemarks(scenario)),
     ...lateNodes(scenario),
     ...slowPaths(scenario),
     ...lostInfos(scenario),
@@ -27,9 +29,29 @@ function idleBackground({ workload, groupReleases }: Scenario): string[] {
 
 /** Nodes without the sentinel are stalled for good (protocol rule Q1). */
 function noSentinel(scenario: Scenario): string[] {
-  if (fitsAny("sentinel", workloadKeys(scenario))) return [];
+  if (scenario.cluster.overlay !== undefined || fitsAny("sentinel", workloadKeys(scenario))) return [];
   return [
     'nobody publishes "sentinel", so nodes take themselves for cut off and never stop dialling; `use` publishes it',
+  ];
+}
+
+/** An overlay in several parts, and settings that a fixed overlay ignores or is slow with. */
+function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): string[] {
+  const parts = overlay === undefined ? [] : overlayParts(overlay, nodes.length);
+  const shown = parts.slice(0, 3).map((ids) => formatIds(ids, 3));
+  const isUsualJoin = join.kind === "nodes" && join.nodes.join() === "1";
+  return [
+    ...(parts.length < 2
+      ? []
+      : [
+          `the overlay has ${parts.length} parts that never hear of each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
+        ]),
+    ...(isUsualJoin ? [] : ["cluster.join is ignored: the overlay is fixed"]),
+    ...(start.ids === "at-start"
+      ? []
+      : [
+          "nodes without an id relay nothing, so the overlay may take a redial for each hop from node 1; `cluster.start.ids: at-start` avoids that",
+        ]),
   ];
 }
 

@@ -14,6 +14,7 @@ import { resolveFaults } from "./faults/faults.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
+import { resolveOverlay } from "./overlay/overlay.ts";
 import { Problems } from "./problems.ts";
 import { resolveProtocol } from "./protocol/protocol.ts";
 import { remarksOn } from "./remarks.ts";
@@ -54,7 +55,11 @@ export function resolve(
     () => resolveJoin(declared.cluster.join, nodes.length, names, readFileAt, problems),
     nobody,
   );
-  const cluster = resolveCluster(declared.cluster, nodes, join, problems);
+  const overlay = problems.attempt(
+    () => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, problems),
+    undefined,
+  );
+  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay }, problems);
   const network = resolveNetwork(declared.network, {
     sites,
     readFileAt,

@@ -13,6 +13,7 @@ import type {
 import { Gossip } from "../gossip/gossip.ts";
 import type { Info } from "../gossip/info.ts";
 import type { GossipOptions } from "../gossip/options.ts";
+import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import type { Records } from "../gossip/records/records.ts";
 import { later, type Stamp } from "../gossip/stamp.ts";
 import type { Codec } from "../gossip/wire.ts";
@@ -41,6 +42,7 @@ export interface HostOptions extends Pick<StreamHost, "codec" | "compressedLengt
   /** The host with this address; null when there is none. */
   readonly resolve: (address: string) => Endpoint | null;
   readonly gossip: GossipOptions;
+  readonly policy: PolicyFactory;
   readonly settings: HostSettings;
   /** Its own, or one that it shares with other hosts. */
   readonly processor: Processor;
@@ -95,6 +97,7 @@ export class Host implements Environment, Observer, StreamHost {
       address: options.address,
       clusterId: options.clusterId,
       options: options.gossip,
+      policy: options.policy,
       environment: this,
       records: options.records,
       observer: this,

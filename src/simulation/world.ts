@@ -1,5 +1,8 @@
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/descriptors.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
+import { fixedPolicy } from "../gossip/policy/fixed.ts";
+import type { PolicyFactory } from "../gossip/policy/policy.ts";
+import { shippedPolicy } from "../gossip/policy/shipped.ts";
 import { Records, type RecordsOptions } from "../gossip/records/records.ts";
 import { Codec } from "../gossip/wire.ts";
 import { present } from "../kernel/assert.ts";
@@ -11,6 +14,7 @@ import type { Network, NetworkOptions } from "../network/fabric/network.ts";
 import { founderOf } from "../scenario/cluster/founder.ts";
 import { filledIn } from "../scenario/cluster/placeholders.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";
+import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { clusterRelease, type NodeRelease } from "../scenario/workload/group-releases.ts";
 import { fitsAny, workloadKeys } from "../scenario/workload/published-keys.ts";
@@ -61,6 +65,8 @@ export class World implements Publishers, MachineOwner {
   readonly #byAddress: ReadonlyMap<string, Endpoint>;
   /** By node id - 1: whose addresses the node is given at its start. */
   readonly #joinLists: readonly (readonly number[])[];
+  /** By node id - 1; null without a fixed overlay. */
+  readonly #policies: readonly PolicyFactory[] | null;
   /** By cluster: the node that makes it, or has made it. */
   readonly #founders: ReadonlyMap<number, number>;
   /** By cluster: the addresses of its nodes. */
@@ -102,6 +108,7 @@ export class World implements Publishers, MachineOwner {
     this.#groupHosts = new Map((scenario.groupHosts ?? []).map((own) => [own.group, own]));
     this.#sharedProcessor = host.processor === "shared" ? this.#newProcessor() : null;
     this.#joinLists = cluster.nodes.map((_, index) => this.#joinList(index + 1));
+    this.#policies = fixedPolicies(cluster);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
     this.machines = cluster.nodes.map((place, index) => this.#createMachine(index + 1, place));
@@ -201,6 +208,7 @@ export class World implements Publishers, MachineOwner {
       endpoint,
       resolve: (address) => this.#byAddress.get(address) ?? null,
       gossip: software.protocol,
+      policy: this.#policies?.[id - 1] ?? shippedPolicy,
       settings: this.#hostSettings(place),
       processor: this.#sharedProcessor ?? this.#newProcessor(),
       records: this.records,
@@ -237,7 +245,8 @@ export class World implements Publishers, MachineOwner {
   }
 
   #joinList(id: number): readonly number[] {
-    const { join, start, nodes } = this.#scenario.cluster;
+    const { join, start, nodes, overlay } = this.#scenario.cluster;
+    if (overlay !== undefined) return [];
     const random = this.random.fork(`node ${id}`).fork("join");
     return joinList(join, id, nodes.length, random).filter((peer) => start.dialSelf || peer !== id);
   }
@@ -361,6 +370,13 @@ export class World implements Publishers, MachineOwner {
       localityAddresses: [],
     };
   }
+}
+
+function fixedPolicies({ overlay, nodes }: Scenario["cluster"]): PolicyFactory[] | null {
+  if (overlay === undefined) return null;
+  return overlayNeighbours(overlay, nodes.length).map(({ dials, admits }) =>
+    fixedPolicy({ dials: dials.map(addressOf), admits: admits.map(addressOf) }),
+  );
 }
 
 /** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */

@@ -183,6 +183,15 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
     });
   });
 
+  test("writes a sweep over overlays", async () => {
+    const folder = folderWith();
+    await gossipsim(folder, ["init", "mine.yaml", "--template", "topologies"]);
+    const small = ["--set", "cluster.nodes=5", "--set", "seeds=1", "--no-charts"];
+    const { code, out } = await gossipsim(folder, ["sweep", "mine.yaml", ...small]);
+    expect(code).toBe(0);
+    for (const overlay of ["ring", "star", "tree", "random", "self-organizing"]) expect(out).toContain(overlay);
+  });
+
   test("lists its templates, all of which are tested", async () => {
     const { code, out } = await gossipsim(folderWith(), ["init", "--list-templates"]);
     expect(code).toBe(0);
@@ -190,7 +199,16 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       .trimEnd()
       .split("\n")
       .map((line) => line.split("  ")[0]);
-    expect(names).toEqual(["starter", "bandwidth-gate", "large", "multi-region", "partition", "restarts", "study"]);
+    expect(names).toEqual([
+      "starter",
+      "bandwidth-gate",
+      "large",
+      "multi-region",
+      "partition",
+      "restarts",
+      "study",
+      "topologies",
+    ]);
     expect(out).toContain("multi-region    How long does a cluster over three regions take to form");
   });
 

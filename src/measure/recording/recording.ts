@@ -123,7 +123,7 @@ export type RecordingColumns = Readonly<Record<ColumnName, ArrayLike<number>>>;
 
 export const nodeStates = ["down", "up", "paused"] as const;
 
-export const linkCauses = ["bootstrap", "forward", "tighten", "call"] as const;
+export const linkCauses = ["bootstrap", "forward", "tighten", "call", "policy"] as const;
 
 /** How an attempt to connect ended; `open`: it did not. */
 export const linkEnds = ["open", "closed", "refused", "duplicate", "culled", "crashed", "failed"] as const;

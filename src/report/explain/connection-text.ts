@@ -63,6 +63,7 @@ const dialCauses = {
   forward: "named by a node that had no space (M2)",
   tighten: "the most distant node (M3)",
   call: "a call of the program",
+  policy: "its neighbour in the fixed overlay",
 } as const;
 
 function eventInWords(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {

@@ -3,6 +3,7 @@ import { formatBytes, formatDuration, formatPercent, formatRate } from "../../ke
 import { formatIds, nodeWords } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
+import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
@@ -37,7 +38,7 @@ function cluster({ cluster, network, duration, stop }: ReportedScenario): string
   const until = stop === null ? "" : `, or until ${formatDuration(stop.settle)} after membership is complete`;
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
-    joinInWords(cluster.join),
+    cluster.overlay === undefined ? joinInWords(cluster.join) : overlayInWords(cluster.overlay),
     ...(cluster.descriptors ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,
     `run for ${formatDuration(duration)}${until}`,

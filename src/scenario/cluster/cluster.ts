@@ -1,6 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { defaults } from "../defaults.ts";
 import { suggestion } from "../nearest-name.ts";
+import type { FixedOverlay } from "../overlay/settings.ts";
 import type { Problems } from "../problems.ts";
 import { checkName } from "../sites/site-names.ts";
 import { type FieldPath, show } from "../written.ts";
@@ -13,20 +14,28 @@ import type { Cluster, Join, NodePlace } from "./settings.ts";
 export function resolveCluster(
   declared: DeclaredCluster,
   nodes: readonly NodePlace[],
-  join: Join,
+  { join, overlay }: { readonly join: Join; readonly overlay: FixedOverlay | undefined },
   problems: Problems,
 ): Cluster {
   const { start } = declared;
   if (start.as === "restart" && start.ids !== undefined) {
     problems.add(["cluster", "start", "ids"], 'goes with "as: new": nodes that restart have their ids');
   }
+  const usual = startDefaults(overlay !== undefined);
+  const { as, dialSelf, within, listen = usual.listen, order } = start;
   return {
     nodes,
     join,
-    start: { ...start, ids: start.as === "restart" ? "at-start" : (start.ids ?? defaults.startIds) },
+    ...(overlay === undefined ? {} : { overlay }),
+    start: { as, dialSelf, within, listen, order, ids: as === "restart" ? "at-start" : (start.ids ?? usual.ids) },
     descriptors: declared.descriptors,
     locality: resolveLocality(declared.locality, nodes, problems),
   };
+}
+
+/** The defaults of `cluster.start` that depend on whether the overlay is fixed. */
+export function startDefaults(isFixed: boolean): Pick<Cluster["start"], "ids" | "listen"> {
+  return isFixed ? defaults.overlayStart : { ids: defaults.startIds, listen: defaults.listen };
 }
 
 /** Places every node. */

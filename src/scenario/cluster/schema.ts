@@ -14,6 +14,7 @@ import {
   whole,
 } from "../fields.ts";
 import { groupHostSchema } from "../host/schema.ts";
+import { overlaySchema } from "../overlay/schema.ts";
 import { groupProtocolSchema } from "../protocol/schema.ts";
 import { useField } from "../workload/background-schema.ts";
 import { maxNodes, nodeId, nodeName } from "./node-fields.ts";
@@ -98,6 +99,11 @@ export const clusterSchema = mapping({
   groups: listOf(groupSchema, "a list of groups", 1)
     .exactOptional()
     .describe("Named groups of nodes, numbered one after the other; either this or `nodes`."),
+  overlay: overlaySchema
+    .prefault(defaults.overlay)
+    .describe(
+      "The gossip connections. `self-organizing`: nodes find peers from their join lists, by the protocol's rules. Otherwise they are fixed: `line`, `ring`, `star`, `tree`, `grid`, `full-mesh`, `random`, `small-world`, `scale-free`, a shape with settings such as `{ kind: random, degree: 3 }`, or `{ file: edges.csv }`. Node 1 is the hub, the root or the first end. Nodes then redial lost connections, never forward, tighten or cull, and ignore `join`.",
+    ),
   join: joinSchema
     .prefault(defaults.join)
     .describe(
@@ -112,7 +118,7 @@ export const clusterSchema = mapping({
     ids: idsSchema
       .exactOptional()
       .describe(
-        "With `as: new`: when a joining node gets its id, without which it publishes nothing: `round-trip` (the default), once it has connected and has asked the first range; `20 ms`, so long after it has connected; `at-start`, as in test programs that hand out ids themselves.",
+        "With `as: new`: when a joining node gets its id, without which it publishes nothing: `round-trip` (the default), once it has connected and has asked the first range; `20 ms`, so long after it has connected; `at-start` (the default with a fixed overlay), as in test programs that hand out ids themselves.",
       ),
     dialSelf: boolean()
       .prefault(defaults.dialSelf)
@@ -121,9 +127,9 @@ export const clusterSchema = mapping({
       ),
     within: duration().prefault(defaults.startWithin).describe("Each node starts at a random moment within this time."),
     listen: enumOf("at-start", "early")
-      .prefault(defaults.listen)
+      .exactOptional()
       .describe(
-        "Whether a node can be reached from its own start on, or all can from the beginning, as in one process.",
+        "`at-start` (the default): a node can be reached from its own start on. `early` (the default with a fixed overlay): all can from the beginning, as in one process.",
       ),
     order: enumOf("any", "ids")
       .prefault(defaults.startOrder)

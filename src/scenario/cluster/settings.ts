@@ -1,10 +1,13 @@
 import type { Duration } from "../../kernel/time.ts";
+import type { FixedOverlay } from "../overlay/settings.ts";
 
 export interface Cluster {
   /** One entry a node; node ids are 1 … nodes.length in this order. */
   readonly nodes: readonly NodePlace[];
   /** Whose addresses each node knows at its start. */
   readonly join: Join;
+  /** Fixed connections, with which `join` is not used. Absent where the cluster organizes itself. */
+  readonly overlay?: FixedOverlay;
   readonly start: {
     /** `new`: the first node makes the cluster, and the others join it. `restart`: all have been members before, and know each other's addresses. */
     readonly as: "new" | "restart";

@@ -1,6 +1,7 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Distribution } from "../distribution.ts";
 import type { Fault } from "../faults/settings.ts";
+import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** When a cluster must be whole again after its start and its faults. */
@@ -15,7 +16,8 @@ export interface RecoveryDeadline {
 export const spread: Duration = 6 * second;
 
 /** By the timers of the protocol: both sides notice that a connection is dead, the sentinel runs out, and then each address is tried in turn. */
-export function recoveryOf({ cluster, network, protocol, workload, faults }: Scenario): RecoveryDeadline {
+export function recoveryOf(scenario: Scenario): RecoveryDeadline {
+  const { cluster, network, protocol, workload, faults } = scenario;
   const { silence } = network.keepalive;
   const attempt = Math.max(protocol.bootstrapInterval, Math.round(1.25 * protocol.stallInterval));
   const sentinels = workload.flatMap((item) => {
@@ -23,9 +25,21 @@ export function recoveryOf({ cluster, network, protocol, workload, faults }: Sce
     return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
   });
   const sentinel = Math.max(0, ...sentinels.filter(Number.isFinite));
-  const wayBack = 2 * silence + network.connectTimeout + sentinel + (cluster.nodes.length + 2) * attempt;
+  const search = overlayRepair(scenario) ?? sentinel + (cluster.nodes.length + 2) * attempt;
+  const wayBack = 2 * silence + network.connectTimeout + search;
   const started = cluster.start.within + Math.max(...cluster.nodes.map(({ startDelay }) => startDelay));
   return { from: Math.max(started, ...faults.map(endOf)) + wayBack + spread, wayBack };
+}
+
+/** Nodes of a fixed overlay search for nobody: they redial, and infos then cross its diameter. Null without one. */
+function overlayRepair({ cluster, network, protocol }: Scenario): Duration | null {
+  const { overlay, nodes, start } = cluster;
+  if (overlay === undefined) return null;
+  const depth = overlayDepth(overlay, nodes.length);
+  const hop = network.latency.reduce((a, b) => Math.max(a, b), 0) + protocol.batchDelay;
+  // A breaker may fail some dials, and nodes without an id join one hop at a time.
+  const redials = 3 + (start.ids === "at-start" ? 0 : 2 * depth);
+  return redials * Math.max(second, protocol.bootstrapInterval) + 2 * depth * hop;
 }
 
 /** When the last consequence of a fault is over. A node that is gone for good is none: the others are the cluster. */

@@ -24,9 +24,13 @@ export function ring(count: number): Edge[] {
   return count < 3 ? line(count) : [...line(count), [0, count - 1]];
 }
 
-/** Rows as close to a square as they come, filled one after the other; the last may be shorter. */
-export function grid(count: number): Edge[] {
-  const columns = Math.ceil(Math.sqrt(count));
+/** A balanced tree, filled level by level from its root. */
+export function tree(count: number, children: number): Edge[] {
+  return range(count - 1).map((index) => [Math.floor(index / children), index + 1]);
+}
+
+/** Rows filled one after the other, by default as close to a square as they come; the last may be shorter. */
+export function grid(count: number, columns = Math.ceil(Math.sqrt(count))): Edge[] {
   return range(count).flatMap((site) => {
     const pairs: Edge[] = [];
     if ((site + 1) % columns > 0 && site + 1 < count) pairs.push([site, site + 1]);
@@ -56,10 +60,13 @@ export function wattsStrogatz(count: number, neighbours: number, rewired: number
   for (let step = 1; step <= neighbours / 2; step++) {
     for (let site = 0; site < count; site++) {
       if (random.uniform() >= rewired) continue;
-      const free = range(count).filter((other) => other !== site && !linked.has(site, other));
-      if (free.length === 0) continue;
+      const taken = [site, ...linked.neighbours(site)].sort((a, b) => a - b);
+      if (taken.length === count) continue;
+      // The free site with this rank, found without a list of all sites.
+      let other = random.below(count - taken.length);
+      for (const one of taken) if (one <= other) other++;
       linked.delete(site, (site + step) % count);
-      linked.add(site, present(free[random.below(free.length)]));
+      linked.add(site, other);
     }
   }
   return linked.pairs();
@@ -114,17 +121,27 @@ function fitTogether(ends: readonly number[], linked: PairSet): boolean {
 /** Pairs without an order, in the order in which they came. */
 class PairSet {
   readonly #pairs = new Map<string, Edge>();
+  readonly #neighbours: Set<number>[] = [];
+
+  neighbours(site: number): Set<number> {
+    this.#neighbours[site] ??= new Set();
+    return this.#neighbours[site];
+  }
 
   add(a: number, b: number): void {
+    this.neighbours(a).add(b);
+    this.neighbours(b).add(a);
     const pair: Edge = a < b ? [a, b] : [b, a];
     this.#pairs.set(pair.join(" "), pair);
   }
 
   has(a: number, b: number): boolean {
-    return this.#pairs.has(a < b ? `${a} ${b}` : `${b} ${a}`);
+    return this.neighbours(a).has(b);
   }
 
   delete(a: number, b: number): void {
+    this.neighbours(a).delete(b);
+    this.neighbours(b).delete(a);
     this.#pairs.delete(a < b ? `${a} ${b}` : `${b} ${a}`);
   }
 

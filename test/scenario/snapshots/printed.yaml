@@ -10,6 +10,7 @@ cluster:
     - { name: eu, nodes: 3, site: frankfurt }
     - { name: us, nodes: 3, site: dallas }
     - { name: both, nodes: 3, site: even }
+  overlay: self-organizing # default
   join: first # default
   start: { as: new, ids: round-trip, dialSelf: false, within: 100 ms, listen: at-start, order: any } # default
   descriptors: true # default

@@ -1,0 +1,79 @@
+import type { Environment } from "../environment.ts";
+import type { InfoStore } from "../infostore.ts";
+import { sentinelKey } from "../keys.ts";
+import type { NodeSet } from "../node-set.ts";
+import type { GossipOptions } from "../options.ts";
+import type { NodeFacts, Peer } from "./policy.ts";
+
+interface Source {
+  readonly options: GossipOptions;
+  readonly environment: Environment;
+  readonly store: InfoStore;
+  readonly outgoing: NodeSet;
+  readonly server: { readonly incoming: NodeSet; connectedNodes(): readonly Peer[] };
+  isDialled(address: string): boolean;
+  addressOf(nodeId: number): string | null;
+}
+
+/**
+ * A node as its policy sees it. The node itself stays private: its environment leads to the whole simulation.
+ *
+ * Rules: S9, S10, N1 (what a policy may read of them).
+ */
+export class Facts implements NodeFacts {
+  readonly options: GossipOptions;
+  readonly #node: Source;
+
+  constructor(node: Source) {
+    this.options = node.options;
+    this.#node = node;
+  }
+
+  elapsed(): number {
+    return this.#node.environment.elapsed();
+  }
+
+  uniform(): number {
+    return this.#node.environment.uniform();
+  }
+
+  outgoingCount(): number {
+    return this.#node.outgoing.size;
+  }
+
+  hasOutgoingSpace(): boolean {
+    return this.#node.outgoing.hasSpace;
+  }
+
+  hasIncomingSpace(): boolean {
+    return this.#node.server.incoming.hasSpace;
+  }
+
+  admitted(): readonly Peer[] {
+    return this.#node.server.connectedNodes();
+  }
+
+  isDialled(address: string): boolean {
+    return this.#node.isDialled(address);
+  }
+
+  addressOf(nodeId: number): string | null {
+    return this.#node.addressOf(nodeId);
+  }
+
+  hasSentinel(): boolean {
+    return this.#node.store.get(sentinelKey) !== undefined;
+  }
+
+  mostHops(): number {
+    return this.#node.store.mostHops;
+  }
+
+  mostDistant(skip: (nodeId: number) => boolean): ReturnType<NodeFacts["mostDistant"]> {
+    return this.#node.store.mostDistant(skip);
+  }
+
+  leastUseful(): number {
+    return this.#node.store.leastUseful(this.#node.outgoing);
+  }
+}

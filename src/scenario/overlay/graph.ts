@@ -1,0 +1,65 @@
+import { present } from "../../kernel/assert.ts";
+import type { Edge } from "../sites/graph-shapes.ts";
+import type { FixedOverlay } from "./settings.ts";
+
+export interface OverlayWalk {
+  /** The connected components, each beginning with its lowest node. */
+  readonly parts: readonly (readonly number[])[];
+  /** By node: hops from the lowest node of its component. */
+  readonly depths: readonly number[];
+}
+
+/** Breadth-first search of a graph whose nodes are counted from 0. */
+export function walkOverlay(count: number, edges: readonly Edge[]): OverlayWalk {
+  const neighbours = Array.from({ length: count }, (): number[] => []);
+  for (const [a, b] of edges) {
+    present(neighbours[a]).push(b);
+    present(neighbours[b]).push(a);
+  }
+  const depths = new Array<number>(count).fill(-1);
+  const parts: number[][] = [];
+  for (let first = 0; first < count; first++) {
+    if (depths[first] !== -1) continue;
+    depths[first] = 0;
+    const part = [first];
+    for (const node of part) {
+      for (const next of present(neighbours[node])) {
+        if (depths[next] !== -1) continue;
+        depths[next] = present(depths[node]) + 1;
+        part.push(next);
+      }
+    }
+    parts.push(part);
+  }
+  return { parts, depths };
+}
+
+function walkOf({ connections }: FixedOverlay, count: number): OverlayWalk {
+  return walkOverlay(
+    count,
+    connections.map(([from, to]) => [from - 1, to - 1]),
+  );
+}
+
+/** The ids in each connected component, ascending. */
+export function overlayParts(overlay: FixedOverlay, count: number): number[][] {
+  return walkOf(overlay, count).parts.map((part) => part.map((index) => index + 1).sort((a, b) => a - b));
+}
+
+/** The most hops from node 1; the diameter is at most twice this. */
+export function overlayDepth(overlay: FixedOverlay, count: number): number {
+  return walkOf(overlay, count).depths.reduce((a, b) => Math.max(a, b), 0);
+}
+
+/** By node id - 1: the ids that the node dials, and those that dial it. */
+export function overlayNeighbours(
+  { connections }: FixedOverlay,
+  count: number,
+): { dials: number[]; admits: number[] }[] {
+  const neighbours = Array.from({ length: count }, () => ({ dials: [] as number[], admits: [] as number[] }));
+  for (const [from, to] of connections) {
+    present(neighbours[from - 1]).dials.push(to);
+    present(neighbours[to - 1]).admits.push(from);
+  }
+  return neighbours;
+}

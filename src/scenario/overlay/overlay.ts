@@ -1,0 +1,47 @@
+import { present } from "../../kernel/assert.ts";
+import type { NodePlace } from "../cluster/settings.ts";
+import type { ReadFileAt } from "../named-file.ts";
+import type { Problems } from "../problems.ts";
+import type { Edge } from "../sites/graph-shapes.ts";
+import { walkOverlay } from "./graph.ts";
+import { edgesInFile } from "./overlay-file.ts";
+import { type DeclaredOverlay, shapeOf } from "./schema.ts";
+import type { FixedOverlay, OverlayEdge } from "./settings.ts";
+import { generateShape } from "./shapes.ts";
+
+const path = ["cluster", "overlay"];
+
+/** The fixed connections of a cluster; undefined where it organizes itself. Throws `ScenarioError`. */
+export function resolveOverlay(
+  declared: DeclaredOverlay,
+  nodes: readonly NodePlace[],
+  readFileAt: ReadFileAt,
+  problems: Problems,
+): FixedOverlay | undefined {
+  if (declared === "self-organizing") return undefined;
+  const fail = (field: string | null, problem: string): never => {
+    problems.add(field === null ? path : [...path, field], problem);
+    problems.throwIfAny();
+    throw new Error(problem);
+  };
+  if (nodes.some(({ cluster }) => cluster > 1)) fail(null, "needs one cluster: different ones refuse each other");
+  const count = nodes.length;
+  const written = typeof declared === "string" ? shapeOf(declared) : declared;
+  const { shape, edges } =
+    "file" in written
+      ? { shape: { kind: "file" } as const, edges: edgesInFile(readFileAt([...path, "file"]), count) }
+      : generateShape(written, count, fail);
+  return { shape, connections: connectionsOf(edges, count) };
+}
+
+/** Each pair once. Nodes dial towards node 1, so that a node without an id finds the cluster by its own dials. */
+function connectionsOf(edges: readonly Edge[], count: number): OverlayEdge[] {
+  const { depths } = walkOverlay(count, edges);
+  const connections = new Map<number, OverlayEdge>();
+  for (const [a, b] of edges) {
+    if (a === b) continue;
+    const [from, to] = (present(depths[a]) - present(depths[b]) || a - b) > 0 ? [a, b] : [b, a];
+    connections.set(from * count + to, [from + 1, to + 1]);
+  }
+  return [...connections.values()].sort(([a, b], [c, d]) => a - c || b - d);
+}

@@ -1,0 +1,17 @@
+/** A fixed set of gossip connections. */
+export interface FixedOverlay {
+  readonly shape: OverlayShape;
+  /** Node ids: the node that dials, then the one that it dials, which is no farther from node 1. */
+  readonly connections: readonly OverlayEdge[];
+}
+
+export type OverlayEdge = readonly [from: number, to: number];
+
+export type OverlayShape =
+  | { readonly kind: "line" | "ring" | "star" | "full-mesh" }
+  | { readonly kind: "tree"; readonly children: number }
+  | { readonly kind: "grid"; readonly columns: number }
+  | { readonly kind: "random"; readonly degree: number; readonly seed: number }
+  | { readonly kind: "small-world"; readonly degree: number; readonly rewired: number; readonly seed: number }
+  | { readonly kind: "scale-free"; readonly links: number; readonly seed: number }
+  | { readonly kind: "file" };
