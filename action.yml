@@ -27,7 +27,7 @@ runs:
           --reporter "html=$report/check.html"
     - name: Keep the report
       if: ${{ !cancelled() }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: ${{ runner.temp }}/gossipsim

@@ -5,9 +5,11 @@ export interface Rule {
   readonly number: string;
 }
 
-const page = readFileSync(new URL("../docs/protocol.md", import.meta.url), "utf8");
+const page = ["../docs/protocol.md", "gossip/README.md"]
+  .map((file) => readFileSync(new URL(file, import.meta.url), "utf8"))
+  .join("\n");
 
-/** The rules of docs/protocol.md in their order: every place with an anchor. */
+/** The rules of the protocol, its golden vectors and its catalogue of tests: every place with an anchor. */
 export const rules: readonly Rule[] = [...page.matchAll(/<a id="([^"]+)"><\/a>/g)].map(([, anchor]) => ({
   number: `${anchor![0]!.toUpperCase()}${anchor!.slice(1)}`.replace("-", " "),
 }));

@@ -8,7 +8,7 @@ const chunkData = 65_536;
 /**
  * How long a message is after gRPC's compression by snappy, in bytes: the framing format (google/snappy, framing_format.txt) as Go's library
  * writes it, which leaves a chunk as it is unless that saves an eighth. An encoder is free in which repetitions it finds; this one, Rust's,
- * finds the same as Go's (docs/decisions/0009-compression.md).
+ * finds the same as Go's (docs/model.md).
  */
 export function framedSnappyLength(data: Uint8Array): number {
   const library = snappy();

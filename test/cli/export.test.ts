@@ -175,7 +175,7 @@ describe("run --export", () => {
     async () => {
       const { folder, metrics } = await exported("a.pcapng");
       const [, command = ""] =
-        /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/commands.md"), "utf8")) ?? [];
+        /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/guide.md"), "utf8")) ?? [];
       const shown = command.replace("run.pcapng", "a.pcapng").replace("$PWD", repository.replace(/\/$/, ""));
       const dissect = (more: string) =>
         execFileSync("sh", ["-c", `${shown.trimEnd()} ${more}`], {

@@ -4,7 +4,7 @@ import fc from "../property.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
 
-/** A.3 of docs/protocol.md, and the two values printed in the public issue #3608. */
+/** A.3 of README.md, and the two values printed in the public issue #3608. */
 const vectors = [
   { name: "G7", key: "sentinel", data: clusterId, raw: `982b63bc03${clusterId}` },
   {

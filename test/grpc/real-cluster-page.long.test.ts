@@ -4,7 +4,8 @@ import { expect, test } from "vitest";
 import { folderWith, gossipsim, repository } from "../cli/support.ts";
 import { addressOf, runNode } from "./node-process.ts";
 
-const page = readFileSync(join(repository, "docs/real-cluster.md"), "utf8");
+const guide = readFileSync(join(repository, "docs/guide.md"), "utf8");
+const page = guide.split(/^## /m).find((section) => section.startsWith("From a real cluster"))!;
 const [commands = "", imports = ""] = [...page.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text]) => text);
 
 /** Runs the lines of a block that call gossipsim, and looks for the files that others read. */
@@ -22,7 +23,7 @@ async function runAll(block: string, folder: string): Promise<string> {
   return last;
 }
 
-test("the five commands of docs/real-cluster.md work from running nodes to an answer", async () => {
+test("the five commands of the guide work from running nodes to an answer", async () => {
   const founder = runNode("--preset", "cockroach-23.1", "--locality", "region=eu-west");
   const address = await addressOf(founder);
   for (const region of ["us-east", "ap-south"]) {

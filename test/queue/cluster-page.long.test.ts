@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { folderWith, repository, tiny } from "../cli/support.ts";
 import { isWanted, Server } from "./support.ts";
 
-const page = readFileSync(join(repository, "docs/cluster.md"), "utf8");
+const page = readFileSync(join(repository, "docs/sweeps.md"), "utf8");
 
 /** The blocks of a language under a heading, in their order. */
 function blocks(heading: string, language: string): string[] {
@@ -17,9 +17,13 @@ function blocks(heading: string, language: string): string[] {
   );
 }
 
-/** A block that is a file. */
 function file(name: string): string {
-  return new RegExp(`^\`\`\`\\w+ ${name.replaceAll(".", "\\.")}\n([\\s\\S]*?)^\`\`\`$`, "m").exec(page)![1]!;
+  return readFileSync(join(repository, "templates/sweep", name), "utf8");
+}
+
+/** The commands that the head of a template says to type. */
+function commandsOf(name: string): string {
+  return [...file(name).matchAll(/^# {3}(.*)$/gm)].map(([, command]) => command).join("\n");
 }
 
 const study = `${tiny.replace("name: tiny", "name: study")}seeds: 3\nsweep: { cluster.nodes: [2, 3, 4] }\n`;
@@ -81,7 +85,7 @@ function numbered(count: number, env: (number: number) => Readonly<Record<string
 describe("parts of a sweep", () => {
   test("on two machines", async () => {
     const folder = project();
-    const [parts, merge] = blocks("Parts", "sh");
+    const [parts, merge] = blocks("Shards", "sh");
     const [one, two] = parts!.trim().split("\n");
     expect(await bash(folder, one!)).toMatchObject({ code: 0 });
     expect(await bash(folder, merge!)).toMatchObject({
@@ -103,8 +107,8 @@ describe("parts of a sweep", () => {
         bash "$2"
       done`;
     const folder = project({ sbatch });
-    writeFileSync(join(folder, "sweep.sbatch"), file("sweep.sbatch"));
-    expect(await bash(folder, blocks("Slurm", "sh")[1]!)).toMatchObject({ code: 0 });
+    writeFileSync(join(folder, "shards.sbatch"), file("shards.sbatch"));
+    expect(await bash(folder, commandsOf("shards.sbatch"))).toMatchObject({ code: 0 });
     expect(readdirSync(join(folder, "reports")).filter((name) => name.endsWith(".journal"))).toHaveLength(4);
     expect(csv(folder)).toBe(whole);
   });
@@ -112,25 +116,25 @@ describe("parts of a sweep", () => {
   test("in Kubernetes", async () => {
     const folder = project({ kubectl: 'echo "$*" >> called' });
     const container = (name: string) => (parse(file(name)) as Job).spec.template.spec.containers[0]!;
-    const { completions } = (parse(file("parts.yaml")) as Job).spec;
-    const [shell, , script] = container("parts.yaml").command;
+    const { completions } = (parse(file("kubernetes-shards.yml")) as Job).spec;
+    const [shell, , script] = container("kubernetes-shards.yml").command;
     await runParts(
       folder,
       script!,
       numbered(completions!, (number) => ({ JOB_COMPLETION_INDEX: String(number - 1) })),
       shell,
     );
-    expect(await bash(folder, container("merge.yaml").command[2]!)).toMatchObject({ code: 0 });
+    expect(await bash(folder, container("kubernetes-merge.yml").command[2]!)).toMatchObject({ code: 0 });
     expect(csv(folder)).toBe(whole);
-    expect(await bash(folder, blocks("Kubernetes", "sh")[0]!)).toMatchObject({ code: 0 });
+    expect(await bash(folder, commandsOf("kubernetes-shards.yml"))).toMatchObject({ code: 0 });
     expect(readFileSync(join(folder, "called"), "utf8")).toMatch(
-      /^apply -f parts\.yaml\nwait .* job\/sweep-parts\napply -f merge\.yaml\n$/,
+      /^apply -f kubernetes-shards\.yml\nwait .* job\/sweep-parts\napply -f kubernetes-merge\.yml\n$/,
     );
   });
 
   test("in GitHub Actions", async () => {
     const folder = project();
-    const { part, report } = (parse(blocks("GitHub Actions", "yaml")[0]!) as Workflow).jobs;
+    const { part, report } = (parse(file("github.yml")) as Workflow).jobs;
     const { part: parts } = part.strategy!.matrix;
     for (const number of parts) {
       for (const { run } of part.steps.filter(({ run }) => run !== undefined)) {
@@ -151,10 +155,7 @@ describe("parts of a sweep", () => {
 
   test("in GitLab CI", async () => {
     const folder = project();
-    const { part, report } = parse(blocks("GitLab CI", "yaml")[0]!) as Record<
-      string,
-      { parallel: number; script: string[] }
-    >;
+    const { part, report } = parse(file("gitlab.yml")) as Record<string, { parallel: number; script: string[] }>;
     const environment = (number: number) => ({ CI_NODE_INDEX: String(number), CI_NODE_TOTAL: String(part!.parallel) });
     await runParts(folder, part!.script.join("\n"), numbered(part!.parallel, environment));
     expect(await bash(folder, report!.script.join("\n"))).toMatchObject({ code: 0 });
@@ -164,14 +165,17 @@ describe("parts of a sweep", () => {
 
 describe.skipIf(!isWanted)("a queue", () => {
   test.each([
-    ["by hand", () => blocks("A queue", "sh")[1]!],
-    ["in Docker Compose", () => (parse(file("compose.yaml")) as Compose).services.worker.command],
-    ["in Kubernetes", () => (parse(file("workers.yaml")) as Job).spec.template.spec.containers[0]!.command.join(" ")],
+    ["by hand", () => blocks("A queue", "sh")[0]!],
+    ["in Docker Compose", () => (parse(file("compose.yml")) as Compose).services.worker.command],
+    [
+      "in Kubernetes",
+      () => (parse(file("kubernetes-workers.yml")) as Job).spec.template.spec.containers[0]!.command.join(" "),
+    ],
     ["in Slurm", () => file("workers.sbatch")],
   ])("with workers %s", async (_, worker) => {
     // As the Compose file starts it.
     const password = "a-password";
-    const { command } = (parse(file("compose.yaml")) as Compose).services.queue;
+    const { command } = (parse(file("compose.yml")) as Compose).services.queue;
     const server = await Server.start(
       command
         .replace(/\$\{QUEUE_PASSWORD\}/, password)
@@ -190,7 +194,7 @@ describe.skipIf(!isWanted)("a queue", () => {
         .replace(/ --idle \S+$/, "")} --idle 5s`,
       env,
     );
-    expect(await bash(folder, onPort(blocks("A queue", "sh")[2]!), env)).toMatchObject({ code: 0 });
+    expect(await bash(folder, onPort(blocks("A queue", "sh")[1]!), env)).toMatchObject({ code: 0 });
     expect(csv(folder)).toBe(whole);
     const { code, err } = await working;
     expect({ code, err }).toMatchObject({ code: 0, err: expect.stringContaining("\n9 runs done in ") });

@@ -19,7 +19,7 @@ export function defaultOf({ default: value }: Outline, path: string): string {
   return isEmpty ? "" : code(value);
 }
 
-const versions = Object.keys(releases).reverse() as Release[];
+const versions = (Object.keys(releases).reverse() as Release[]).filter((name) => name !== "greatdb");
 const presets = versions.map(presetOptions);
 
 /** An option of the protocol has that of its version. */
@@ -29,7 +29,11 @@ function byVersion(path: string): string {
   const values = presets.map((preset) => preset.get(option ?? ""));
   if (values[0] === undefined) return "";
   if (new Set(values).size === 1) return code(values[0]);
-  return versions.map((version, index) => `${code(values[index])} in ${version}`).join(", ");
+  const since = (index: number) => `from ${versions[index]!.replace("cockroach-", "")}`;
+  const changes = values.flatMap((value, index) =>
+    value === values[index - 1] ? [] : [`${code(value)} ${since(index)}`],
+  );
+  return changes.join(", ");
 }
 
 const code = (value: unknown) => `\`${typeof value === "object" ? JSON.stringify(value) : String(value)}\``;

@@ -1,104 +1,138 @@
-import { type Outline, type OutlineKind, scenarioOutline } from "../../src/scenario/outline.ts";
+import { table } from "../../scripts/docs/blocks.mjs";
+import { metrics } from "../../src/metrics/catalog.ts";
+import { type Outline, scenarioOutline } from "../../src/scenario/outline.ts";
 import { examples } from "./examples.ts";
 import { defaultOf } from "./explained.ts";
 import { reasonFor } from "./reasons.ts";
+import { typeOf } from "./type-words.ts";
 
-/** `docs/scenario-reference.md`: every field of a scenario, as the schema has it. */
+/** `docs/scenario-reference.md`: every field of a scenario, as the schema has it. A field that occurs in several places is explained once. */
 export function reference(): string {
-  const fields = [...fieldsOf(scenarioOutline())];
-  const plain = fields.filter(([, field]) => partsOf(field).length === 0);
-  const sections = fields.filter(([, field]) => partsOf(field).length > 0);
-  return [
-    ...head,
-    "## Top level",
-    "",
-    ...table(plain.map(([key, field]) => row(key, field, key))),
-    ...sections.flatMap(([key, field]) => section(key, field)),
-  ].join("\n");
+  const fields = partsOf(scenarioOutline()).map(([key, outline]) => fieldAt(key, key, outline));
+  const sections = fields.filter(({ within }) => within.length > 0);
+  const plain = fields.filter(({ within }) => within.length === 0);
+  const rowsOf = rowWriter(fields);
+  const parts = sections.flatMap((field) => section(field, rowsOf));
+  return `${[head, "## Top level", tableOf(rowsOf(plain)), ...parts].join("\n\n")}\n`;
 }
 
-const head = [
-  "# Scenario reference",
-  "",
-  "Every field of a scenario file. `npm run schema` writes this page from the schema; `npx gossipsim schema` prints the same as a JSON Schema, and",
-  "`npx gossipsim validate FILE --print` shows a scenario with every default filled in.",
-  "",
-  "For completion and explanations in an editor, install a YAML language server (in VS Code, the YAML extension) and begin the file with",
-  "`# yaml-language-server: $schema=…`, as `npx gossipsim init` does.",
-  "",
-  "| quantity | units |",
-  "| --- | --- |",
-  "| duration | `ns`, `us`, `ms`, `s`, `min`, `h`, `d`; a bare `0` is allowed |",
-  "| size | `B`, `kB`, `MB`, `GB`, `KiB`, `MiB`, `GiB` |",
-  "| rate | `bit/s`, `kbit/s`, `Mbit/s`, `Gbit/s`, or a size and `/s` |",
-  "| percentage | `%` |",
-  "",
-  "In the names of fields, `[]` stands for an item of a list. File paths are relative to the file in which they are written.",
-  "",
-];
+const head = `# Scenario reference
 
-function section(key: string, field: Outline): string[] {
-  const example = examples[key];
-  return [
-    "",
-    `## ${key}`,
-    "",
-    field.description,
-    ...(example === undefined ? [] : ["", "```yaml", example.trimEnd(), "```"]),
-    ...(field.kind.type === "list" ? kinds(`${key}[]`, field.kind.item) : ["", ...table(rowsWithin(key, field))]),
-    "",
-  ];
-}
+<!-- \`npm run schema\` writes this page from the schema. -->
 
-/** A list of things of several kinds has a table for each kind. */
-function kinds(path: string, item: Outline): string[] {
-  if (item.kind.type !== "forms") return ["", ...table(rowsWithin(path, item))];
-  return [...item.kind.forms].flatMap(([name, form]) => ["", `### ${name}`, "", ...table(rowsWithin(path, form))]);
+\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does; \`npx gossipsim schema\` prints that schema.
+
+| type | written as |
+| --- | --- |
+| duration | \`ns\`, \`us\`, \`ms\`, \`s\`, \`min\`, \`h\`, \`d\`; a bare \`0\` is allowed |
+| size | \`B\`, \`kB\`, \`MB\`, \`GB\`, \`KiB\`, \`MiB\`, \`GiB\` |
+| rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\`, or a size and \`/s\` |
+| percentage | \`%\` |
+| nodes | a node id, a group, a site, or a list of these |
+| release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
+| path | relative to the file in which it is written |
+
+\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* holds within its form.`;
+
+interface Field {
+  readonly key: string;
+  readonly path: string;
+  readonly outline: Outline;
+  /** The kind of list item that it belongs to, such as `crash`; empty outside such lists. */
+  readonly form: string;
+  readonly within: readonly Field[];
 }
 
 type Row = readonly [path: string, type: string, byDefault: string, says: string];
+type RowsOf = (fields: readonly Field[]) => Row[];
 
-function table(rows: readonly Row[]): string[] {
-  const head: Row = ["field", "type", "default", "meaning, and the reason for the default"];
-  return [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.map(escaped).join(" | ")} |`);
+const tableOf = (rows: readonly Row[]) => table("llll", ["field", "type", "default", "meaning"], rows);
+
+function fieldAt(key: string, path: string, outline: Outline, form = ""): Field {
+  const { kind } = outline;
+  const inner = kind.type === "list" ? `${path}[]` : path;
+  const children = (of: Outline, form: string) =>
+    partsOf(of).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
+  const isListOfKinds = key === path && kind.type === "list" && kind.item.kind.type === "forms";
+  const within = isListOfKinds
+    ? [...kind.item.kind.forms].flatMap(([name, one]) => children(one, name))
+    : children(outline, form);
+  return { key, path, outline, form, within: path === "expect" ? within.filter((one) => !isMetric(one)) : within };
 }
 
-const escaped = (cell: string) => cell.replaceAll("|", "\\|");
+const isMetric = ({ key }: Field) => metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
 
-/** Many fields that are alike, as the expectations of metrics, have a row for each kind of them. */
-const many = 50;
+const anyMetric: Row = [
+  "`expect.METRIC`",
+  "mapping or list of mapping",
+  "",
+  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)).",
+];
 
-function rowsWithin(path: string, outline: Outline): Row[] {
-  const fields = partsOf(outline);
-  if (fields.length > many) return alike(path, fields);
-  return fields.flatMap(([key, field]) => {
-    const at = key === "" ? path : `${path}.${key}`;
-    return [row(at, field, at), ...rowsWithin(field.kind.type === "list" ? `${at}[]` : at, field)];
+function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
+  const example = examples[key];
+  const tables = [...new Set(within.map(({ form }) => form))].flatMap((name) => {
+    const rows = rowsOf(within.filter(({ form }) => form === name));
+    return [...(name === "" ? [] : [`### ${name}`]), tableOf(key === "expect" ? [anyMetric, ...rows] : rows)];
   });
+  const shown = example === undefined ? [] : [`\`\`\`yaml\n${example.trimEnd()}\n\`\`\``];
+  return [`## ${key}`, outline.description, ...shown, ...tables];
 }
 
-function alike(path: string, fields: readonly (readonly [string, Outline])[]): Row[] {
-  const groups = new Map<string, (readonly [string, Outline])[]>();
-  for (const field of fields) {
-    const kind = JSON.stringify(field[1].kind, (_, value) => (value instanceof Map ? [...value] : value));
-    groups.set(kind, [...(groups.get(kind) ?? []), field]);
-  }
-  return [...groups.values()].flatMap((group) => {
-    const names = group.map(([key]) => `\`${key}\``).join(", ");
-    const [, field] = group[0]!;
-    const rows = rowsWithin(`${path}.*`, field);
-    return [["", typeOf(field), "", `These: ${names}`] as Row, ...rows];
-  });
+/** Explains each field where it is nested least, and only names it elsewhere. Gives each reason once. */
+function rowWriter(top: readonly Field[]): RowsOf {
+  const all = top.flatMap(withDescendants).toSorted((a, b) => depthOf(a) - depthOf(b));
+  const homeOf = (field: Field) => all.find((other) => isSame(other, field))!;
+  const reasons = new Set<string>();
+  const row = ({ path, outline }: Field): Row => {
+    const reason = reasonFor(outline.description);
+    const why = reason === undefined || reasons.has(reason) ? "" : ` _${reason}_`;
+    if (reason !== undefined) reasons.add(reason);
+    const byDefault = defaultOf(outline, path) || (outline.required ? "required" : "");
+    return [`\`${path}\``, typeOf(outline), byDefault, `${outline.description}${why}`];
+  };
+  const rowsOf: RowsOf = (fields) => {
+    const own = fields.filter((field) => homeOf(field) === field);
+    const repeated = fields.filter((field) => homeOf(field) !== field);
+    return [
+      ...own.flatMap((field): Row[] => {
+        const [path, type, byDefault, says] = row(field);
+        const isAllRepeated = field.within.length > 0 && field.within.every((one) => homeOf(one) !== one);
+        if (isAllRepeated) return [[path, type, byDefault, `${says} Takes ${references(field.within, homeOf)}.`]];
+        return [[path, type, byDefault, says], ...rowsOf(field.within)];
+      }),
+      ...(repeated.length === 0 ? [] : [["", "", "", `Also ${references(repeated, homeOf)}.`] as const]),
+    ];
+  };
+  return rowsOf;
 }
 
-function row(path: string, field: Outline, at: string): Row {
-  const reason = reasonFor(field.description);
-  const says = [field.description, ...(reason === undefined ? [] : [`_${reason}_`])].join(" ");
-  const byDefault = defaultOf(field, at);
-  return [`\`${path}\``, typeOf(field), byDefault === "" && field.required ? "required" : byDefault, says];
+/** `` `at`, `every` as in `partition` ``. */
+function references(fields: readonly Field[], homeOf: (field: Field) => Field): string {
+  const placeOf = (field: Field) => {
+    const { form, path, key } = homeOf(field);
+    const parent = path.slice(0, -key.length - 1);
+    return form !== "" && parent.endsWith("[]") ? form : parent;
+  };
+  return [...new Set(fields.map(placeOf))]
+    .map((place) => {
+      const keys = fields.filter((field) => placeOf(field) === place).map(({ key }) => `\`${key}\``);
+      return `${keys.join(", ")} as in \`${place}\``;
+    })
+    .join("; ");
 }
 
-/** The fields of a mapping, of each item of a list, or of those forms that are mappings; one that several forms share comes once. */
+const withDescendants = (field: Field): Field[] => [field, ...field.within.flatMap(withDescendants)];
+const depthOf = ({ path }: Field) => path.split(".").length;
+
+/** An override without a default of its own is the field that it overrides. */
+function isSame(home: Field, field: Field): boolean {
+  const [a, b] = [home.outline, field.outline];
+  const hasSameDefault = b.default === undefined || JSON.stringify(a.default) === JSON.stringify(b.default);
+  return home.key === field.key && a.description === b.description && typeOf(a) === typeOf(b) && hasSameDefault;
+}
+
+/** The fields of a mapping, of each item of a list, or of those forms that are mappings. */
 function partsOf({ kind }: Outline): (readonly [string, Outline])[] {
   switch (kind.type) {
     case "mapping":
@@ -108,53 +142,13 @@ function partsOf({ kind }: Outline): (readonly [string, Outline])[] {
     case "any keys":
       return partsOf(kind.value);
     case "forms":
-      return [...new Map([...kind.forms.values()].flatMap(partsOf))];
+      // `kind` only names a form, and the description of the whole field shows them all.
+      return [...new Map([...kind.forms.values()].flatMap(partsOf))].filter(([key, field]) => !namesForm(key, field));
     case "value":
       return [];
   }
 }
 
-function fieldsOf({ kind }: Outline): ReadonlyMap<string, Outline> {
-  return kind.type === "mapping" ? kind.fields : new Map();
-}
-
-function typeOf({ kind }: Outline): string {
-  switch (kind.type) {
-    case "mapping":
-      return "mapping";
-    case "list": {
-      const least = kind.least > 1 ? ` with at least ${kind.least}` : "";
-      return `list${least} of: ${typeOf(kind.item)}`;
-    }
-    case "any keys":
-      return `mapping of any keys to: ${typeOf(kind.value)}`;
-    case "forms": {
-      const forms = [...kind.forms.values()];
-      return [...new Set(forms.map((form) => (form.kind.type === "mapping" ? keysOf(form) : typeOf(form))))].join(
-        " or ",
-      );
-    }
-    case "value":
-      return valueType(kind);
-  }
-}
-
-/** Those that it must have, by which it is known. */
-function keysOf(form: Outline): string {
-  const required = partsOf(form).filter(([, field]) => field.required);
-  return `mapping${required.length === 0 ? "" : ` with ${required.map(([key]) => `\`${key}\``).join(", ")}`}`;
-}
-
-function valueType({ notation, schema }: OutlineKind & { type: "value" }): string {
-  if (notation !== undefined) {
-    return notation.unlimited === undefined ? notation.name : `${notation.name} or \`${notation.unlimited}\``;
-  }
-  const { type, title, enum: words, minimum, maximum } = schema;
-  if (Array.isArray(words)) return words.map((word) => `\`${word}\``).join(", ");
-  if (typeof title === "string") return title;
-  if (type === "boolean") return "`true`, `false`";
-  if (type === "string") return "text";
-  const what = type === "integer" ? "whole number" : "number";
-  const most = maximum === undefined || maximum === Number.MAX_SAFE_INTEGER ? " or more" : ` to ${maximum}`;
-  return `${what}${minimum === undefined ? "" : `, ${minimum}${most}`}`;
+function namesForm(key: string, { kind }: Outline): boolean {
+  return key === "kind" && kind.type === "value" && Array.isArray(kind.schema.enum) && kind.schema.enum.length === 1;
 }

@@ -7,10 +7,11 @@ import { type Outline, scenarioOutline } from "../../src/scenario/outline.ts";
 import { gossipsim, repository, tiny } from "../cli/support.ts";
 import { base, parse, refusal } from "../scenario/support.ts";
 import { exampleFiles, examples } from "./examples.ts";
+import { expectBlock } from "./generated-block.ts";
 import { jsonSchema } from "./json-schema.ts";
+import { presetsTable } from "./presets-table.ts";
 import { reasonFor } from "./reasons.ts";
 import { reference } from "./reference.ts";
-import { versionsPage } from "./versions-page.ts";
 
 const files = ["scenarios", "templates"].flatMap((folder) =>
   readdirSync(join(repository, folder), { recursive: true, encoding: "utf8" })
@@ -34,8 +35,8 @@ describe("up to date (`npm run schema` writes them)", () => {
     await expect(reference()).toMatchFileSnapshot("../../docs/scenario-reference.md");
   });
 
-  test("the page of releases", async () => {
-    await expect(versionsPage()).toMatchFileSnapshot("../../docs/versions.md");
+  test("the table of presets", async () => {
+    await expectBlock("releases.md", "presets", presetsTable());
   });
 
   test("and the command prints the schema", async () => {

@@ -14,7 +14,7 @@ import { joinOnly, wholeRun } from "../../scripts/fidelity/latency/whole-run.mjs
 const seeds = 20;
 
 describe.each([
-  // What is asked of the median and mean error of all metrics. The page has them for all clusters.
+  // What is asked of the median and mean error of all metrics.
   { id: "in-phase-3", median: 0.01, mean: 0.02 },
   { id: "staggered-9", median: 0.01, mean: 0.05 },
   { id: "in-phase-9", median: 0.02, mean: 0.05 },

@@ -19,7 +19,7 @@ import {
 import { addressOf, descriptor, info, TestNode } from "../gossip/support.ts";
 import { record, scenario, second } from "./support.ts";
 
-/** The options of the first table of docs/protocol.md, each with a value that is no preset's, as a scenario file writes it and as it is meant. */
+/** The options of section F of docs/protocol.md, each with a value that is no preset's, as a scenario file writes it and as it is meant. */
 const options: { readonly [Name in keyof ProtocolOptions]: readonly [written: string, meant: ProtocolOptions[Name]] } =
   {
     maxHops: ["7", 7],
