@@ -1,4 +1,5 @@
 import { second, type Time } from "../kernel/time.ts";
+import { openConnections } from "../measure/open-connections.ts";
 import { Membership } from "../simulation/membership.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
@@ -26,8 +27,7 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
   const wire = new Map<string, number>();
   const infos = { received: 0, fresh: 0 };
   const up = new Set<number>();
-  /** By server: its clients. */
-  const clients = new Map<number, Set<number>>();
+  const connections = openConnections();
   let faults = 0;
   const add = (counts: Map<string, number>, name: string, count: number) =>
     counts.set(name, (counts.get(name) ?? 0) + count);
@@ -40,7 +40,7 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       type: "gauge",
       help: "Gossip connections between nodes.",
       label: null,
-      read: one(() => [...clients.values()].reduce((sum, members) => sum + members.size, 0)),
+      read: one(() => connections.all().length),
     },
     {
       name: "membership_known_ratio",
@@ -96,23 +96,25 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       }
     }
   };
+  /** A sample includes all that happens at its moment, as in series.csv. */
   const catchUp = (time: Time) => {
-    for (; next <= time && next < to; next += second) {
+    for (; next < time && next < to; next += second) {
       membership.advance(next);
       sample();
     }
   };
 
   const probe: Probe = {
-    nodeUp(time, node) {
+    nodeUp(time, node, ...rest) {
       catchUp(time);
+      connections.nodeUp(time, node, ...rest);
       up.add(node);
       membership.nodeUp(time, node);
     },
     nodeDown(time, node) {
       catchUp(time);
       up.delete(node);
-      clients.delete(node);
+      connections.nodeDown(time, node);
       membership.nodeDown(time, node);
     },
     startsOver(time) {
@@ -143,14 +145,17 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
     wireControl: (_time, _, component, count) => void add(wire, component, count),
     connection(time, node, event) {
       catchUp(time);
-      if (event.type === "accepted") clients.set(node, (clients.get(node) ?? new Set()).add(event.peerId));
-      else if (event.type === "left") clients.get(node)?.delete(event.peerId);
+      connections.connection(time, node, event);
+    },
+    messageReceived(time, ...rest) {
+      catchUp(time);
+      connections.messageReceived(time, ...rest);
     },
     fault(time, _, active) {
       catchUp(time);
       faults += active ? 1 : -1;
     },
-    ended: catchUp,
+    ended: (time) => catchUp(time + 1),
   };
   return {
     ...probe,

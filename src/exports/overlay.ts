@@ -1,4 +1,5 @@
 import type { Time } from "../kernel/time.ts";
+import { openConnections } from "../measure/open-connections.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
@@ -12,8 +13,7 @@ interface Overlay {
 /** Both formats have the same content: nodes with their site and group, and an edge from the client to the server of each connection. */
 export function overlayExporter(format: "graphml" | "dot", { scenario, to, write }: ContentOptions): Exporter {
   const up = new Set<number>();
-  const connections = new Map<string, { client: number; server: number; since: Time }>();
-  const drop = (client: number, server: number) => connections.delete(`${client} ${server}`);
+  const connections = openConnections();
   /** Before anything that happens at `to` or later. */
   const before =
     <Event extends readonly unknown[]>(action: (time: Time, ...event: Event) => void) =>
@@ -21,16 +21,17 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
       if (time < to) action(time, ...event);
     };
   const probe: Probe = {
-    nodeUp: before((_, node: number) => up.add(node)),
-    nodeDown: before((_, node: number) => {
+    borrowsMessages: true,
+    nodeUp: before((...event: Parameters<typeof connections.nodeUp>) => {
+      up.add(event[1]);
+      connections.nodeUp(...event);
+    }),
+    nodeDown: before((time, node: number) => {
       up.delete(node);
-      for (const { client, server } of connections.values()) if (server === node) drop(client, server);
+      connections.nodeDown(time, node);
     }),
-    connection: before((time, node: number, event: Parameters<NonNullable<Probe["connection"]>>[2]) => {
-      if (event.type === "accepted") {
-        connections.set(`${event.peerId} ${node}`, { client: event.peerId, server: node, since: time });
-      } else if (event.type === "left") drop(event.peerId, node);
-    }),
+    messageReceived: before(connections.messageReceived),
+    connection: before(connections.connection),
   };
   const describe = (node: number) => {
     const place = scenario.cluster.nodes[node - 1];
@@ -39,8 +40,7 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
   return {
     ...probe,
     finish() {
-      const edges = [...connections.values()].sort((a, b) => a.client - b.client || a.server - b.server);
-      const overlay = { nodes: [...up].sort((a, b) => a - b), edges };
+      const overlay = { nodes: [...up].sort((a, b) => a - b), edges: connections.all() };
       write(format === "graphml" ? graphml(overlay, describe) : dot(overlay, describe));
     },
   };

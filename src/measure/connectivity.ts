@@ -2,6 +2,7 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { diameterOf } from "./diameter.ts";
 import type { ConnectionsMeasurement } from "./measurements.ts";
+import { openConnections } from "./open-connections.ts";
 
 /** The overlay network: open connections, and how they were opened and closed. */
 export function connectivityProbe(options: { nodes: number; bin: Duration }): Probe & {
@@ -10,76 +11,53 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
 } {
   const { nodes, bin } = options;
   const counts = { opened: 0, refused: 0, forwarded: 0, duplicate: 0, culled: 0, tightened: 0, closed: 0, failed: 0 };
-  /** By server: the clients it has taken in. Most nodes of a large cluster never have any. */
-  const clients = new Map<number, Set<number>>();
   const series: { time: Time; open: number }[] = [];
   let open = 0;
   const live = new Set<number>();
 
-  /** One point a bin, at its end: what was open then. */
+  /** One point a bin: what was open after all that happened at its end. */
   const catchUp = (time: Time) => {
-    while (series.length * bin + bin <= time) series.push({ time: series.length * bin + bin, open });
+    while (series.length * bin + bin < time) series.push({ time: series.length * bin + bin, open });
   };
-  const clientsOf = (server: number) => {
-    let members = clients.get(server);
-    if (members === undefined) {
-      members = new Set();
-      clients.set(server, members);
-    }
-    return members;
-  };
-  const leave = (server: number, client: number) => {
-    if (clients.get(server)?.delete(client)) open--;
-  };
+  const connections = openConnections({
+    opened(time) {
+      catchUp(time);
+      open++;
+      counts.opened++;
+    },
+    released(time, _, end, why) {
+      if (end !== "server") return;
+      catchUp(time);
+      open--;
+      if (why === "refused" || why === "duplicate") counts.opened--;
+    },
+  });
 
   return {
+    borrowsMessages: true,
+    messageReceived: connections.messageReceived,
     connection(time, node, event) {
-      catchUp(time);
-      switch (event.type) {
-        case "dialled":
-          if (event.cause === "forward") counts.forwarded++;
-          if (event.cause === "tighten") counts.tightened++;
-          break;
-        case "hung-up":
-          if (event.peerId === 0) counts.failed++;
-          else counts.closed++;
-          break;
-        case "accepted":
-          counts.opened++;
-          open++;
-          clientsOf(node).add(event.peerId);
-          break;
-        case "left":
-          leave(node, event.peerId);
-          break;
-        case "refused":
-          counts.refused++;
-          break;
-        case "duplicate":
-          counts.duplicate++;
-          break;
-        case "culled":
-          counts.culled++;
-          break;
-        default:
-          event satisfies never;
-      }
+      connections.connection(time, node, event);
+      if (event.type === "dialled" && event.cause === "forward") counts.forwarded++;
+      else if (event.type === "dialled" && event.cause === "tighten") counts.tightened++;
+      else if (event.type === "hung-up") counts[event.peerId === 0 ? "failed" : "closed"]++;
+      else if (event.type === "refused" || event.type === "duplicate" || event.type === "culled") counts[event.type]++;
     },
-    nodeUp(_time, node) {
+    nodeUp(time, node, ...rest) {
       live.add(node);
+      connections.nodeUp(time, node, ...rest);
     },
     nodeDown(time, node) {
       live.delete(node);
-      catchUp(time);
-      for (const client of [...clientsOf(node)]) leave(node, client);
+      connections.nodeDown(time, node);
     },
-    ended: catchUp,
+    ended(time) {
+      catchUp(time);
+      series.push({ time, open });
+    },
     counts: () => ({ ...counts }),
     measurement() {
-      const edges = [...clients].flatMap(([server, members]) =>
-        [...members].map((client) => [client, server] as const),
-      );
-      edges.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+      const edges = connections.all().map(({ client, server }) => [client, server] as const);
       return {
         ...counts,
         overlay: { edges, diameter: diameterAmong(live, edges), degrees: degreesOf(nodes, edges) },

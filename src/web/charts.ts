@@ -13,7 +13,8 @@ import {
 import type { Time } from "../kernel/time.ts";
 import { clockText, tickText } from "./clock-text.ts";
 import { make, setText } from "./dom.ts";
-import { lastAtOrBefore } from "./steps.ts";
+import { drawFaults, type FaultSpan } from "./fault-spans.ts";
+import { type Points, valueAt } from "./reported-series.ts";
 import { onThemeChange, theme } from "./theme.ts";
 import { binaryTicks } from "./ticks.ts";
 import type { View } from "./view.ts";
@@ -28,12 +29,6 @@ Chart.register(
   ScatterController,
   Tooltip,
 );
-
-export interface Points {
-  /** Ascending, in nanoseconds. */
-  readonly times: ArrayLike<number>;
-  readonly values: ArrayLike<number>;
-}
 
 /** A quantity over time, or a cloud of points. */
 export interface Series {
@@ -61,6 +56,7 @@ export interface TimePanel {
 export class PanelChart {
   readonly element: HTMLElement;
   readonly #panel: TimePanel;
+  readonly #faults: readonly FaultSpan[];
   readonly #onSeek: (time: Time) => void;
   readonly #canvas: HTMLCanvasElement;
   readonly #cursor = make("div", { class: "cursor", hidden: true });
@@ -68,8 +64,9 @@ export class PanelChart {
   #view: View;
   #drawn: { readonly chart: Chart; readonly points: readonly Points[] } | null = null;
 
-  constructor(panel: TimePanel, view: View, onSeek: (time: Time) => void) {
+  constructor(panel: TimePanel, faults: readonly FaultSpan[], view: View, onSeek: (time: Time) => void) {
     this.#panel = panel;
+    this.#faults = faults;
     this.#view = view;
     this.#onSeek = onSeek;
     this.#canvas = make("canvas", { role: "img", "aria-label": `${panel.title}: ${panel.about}` });
@@ -77,7 +74,12 @@ export class PanelChart {
       "figure",
       { class: "panel" },
       make("figcaption", { title: panel.about }, panel.title),
-      make("ul", { class: "legend" }, ...panel.series.map((series, index) => this.#legendEntry(index, series))),
+      make(
+        "ul",
+        { class: "legend" },
+        ...panel.series.map((series, index) => this.#legendEntry(index, series)),
+        faults.length === 0 ? null : make("li", { class: "fault-key" }, make("span", { class: "swatch" }), "fault"),
+      ),
       make("div", { class: "plot" }, this.#canvas, this.#cursor),
     );
     onThemeChange(() => this.#colour());
@@ -114,8 +116,8 @@ export class PanelChart {
   /** The values at the cursor. */
   showValues(): void {
     if (this.#drawn === null || this.#panel.look === "points") return;
-    for (const [index, { times, values }] of this.#drawn.points.entries()) {
-      const value = values[lastAtOrBefore(times, this.#view.time)];
+    for (const [index, points] of this.#drawn.points.entries()) {
+      const value = valueAt(points, this.#view.time);
       const shown = this.#values[index];
       if (shown !== undefined) setText(shown, value === undefined ? "–" : this.#panel.format(value));
     }
@@ -128,8 +130,15 @@ export class PanelChart {
     const span = () => this.#view.to - this.#view.from;
     return new Chart(this.#canvas, {
       type: "line",
-      // The chart may have become another size by itself.
-      plugins: [{ id: "cursor", afterRender: (chart) => this.#placeCursor(chart) }],
+      plugins: [
+        // The chart may have become another size by itself.
+        { id: "cursor", afterRender: (chart) => this.#placeCursor(chart) },
+        {
+          id: "faults",
+          afterDatasetsDraw: ({ ctx, scales, chartArea }) =>
+            drawFaults(ctx, this.#faults, (time) => scales.x?.getPixelForValue(time) ?? 0, chartArea),
+        },
+      ],
       data: {
         datasets: panel.series.map((series, place) => ({
           ...datasetOf(series, points[place], panel.look, place),

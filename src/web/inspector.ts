@@ -5,7 +5,7 @@ import type { RunDataColumn } from "../report/html/run-data.ts";
 import { clockText } from "./clock-text.ts";
 import { make } from "./dom.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
-import type { ReportedModel } from "./panels.ts";
+import { membershipSeries, type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
 import type { RecordedArrival, RecordedConnection, Version } from "./run-model.ts";
 import { rates, sampled, sparkline } from "./sparkline.ts";
 import { lastAtOrBefore } from "./steps.ts";
@@ -38,6 +38,8 @@ export class Inspector {
   /** In the order of time. */
   readonly #events: readonly LinkEvent[];
   readonly #eventTimes: readonly Time[];
+  readonly #membership: Points;
+  readonly #traffic: Points;
 
   /** Which of several runs it is about. */
   readonly #title: HTMLElement | null;
@@ -46,6 +48,8 @@ export class Inspector {
     this.#model = model;
     this.#store = store;
     this.#title = isNamed ? make("p", { class: "run-name" }, model.name) : null;
+    this.#membership = membershipSeries(model);
+    this.#traffic = trafficSeries(model);
     this.#events = eventsOf(model.run.links);
     this.#eventTimes = this.#events.map(({ time }) => time);
   }
@@ -68,13 +72,12 @@ export class Inspector {
   }
 
   #cluster({ time, from, to }: View): Node[] {
-    const { run } = this.#model;
+    const { run, data } = this.#model;
     const nodes = Array.from({ length: run.header.nodes }, (_, index) => index + 1);
     const states = nodes.map((node) => run.stateOf(node, time));
     const count = (state: string) => states.filter((each) => each === state).length;
-    const known = nodes.reduce((sum, node) => sum + run.knownBy(node, time), 0);
     const open = run.links.filter(({ opened, ended }) => opened <= time && ended > time).length;
-    const bytes = ((run.totalByFrame[run.frameAt(time)] ?? 0) * 1e9) / run.header.frame;
+    const bytes = valueAt(this.#traffic, time) ?? 0;
     const faults = run.header.faults.filter((fault) => fault.from <= time && (fault.to === null || time < fault.to));
     return [
       ...(this.#title === null ? [make("h3", {}, `Cluster at ${clockText(time, to - from)}`)] : []),
@@ -83,8 +86,8 @@ export class Inspector {
           "nodes up",
           `${formatCount(count("up"))} of ${formatCount(run.header.nodes)}${count("paused") > 0 ? `, ${count("paused")} paused` : ""}`,
         ],
-        ...(run.header.hasMembership
-          ? [["membership known", formatPercent(known / run.header.nodes ** 2)] as const]
+        ...(data.header.membership.length > 0
+          ? [["membership known", formatPercent(valueAt(this.#membership, time) ?? 0)] as const]
           : []),
         ["connections open", formatCount(open)],
         ["traffic", `${formatBytes(bytes)}/s`],
@@ -122,7 +125,7 @@ export class Inspector {
   #node(view: View, node: number): Node[] {
     const { run, data } = this.#model;
     const { time, from, to } = view;
-    const { sites, groups, releases, nodes, hasMembership } = run.header;
+    const { sites, groups, releases, hasMembership } = run.header;
     const total = (name: RunDataColumn) => formatBytes(data.columns[name]?.[node - 1] ?? 0);
     const links = [...linksAt(run, time, afterglow(view))].flatMap(([phase, found]) =>
       found.filter(({ client, server }) => client === node || server === node).map((link) => ({ link, phase })),
@@ -137,7 +140,7 @@ export class Inspector {
         ...(sites.length > 1 ? [["site", sites[run.column("nodeSite")[node - 1] ?? 0] ?? ""] as const] : []),
         ...(group === "" ? [] : [["group", group] as const]),
         ...(releases.length > 1 ? [["release", releases[run.releaseOf(node, time)] ?? ""] as const] : []),
-        ...(hasMembership ? [["knows", `${run.knownBy(node, time)} of ${nodes} nodes`] as const] : []),
+        ...(hasMembership ? [["knows", `${run.knownBy(node, time)} of ${run.liveAt(time)} live nodes`] as const] : []),
         [
           "processor",
           `${formatPercent(run.busyShare(node, time))} busy, backlog ${formatDuration(run.backlogOf(node, time))}`,

@@ -1,7 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import type { RecordedConnection, RunModel } from "./run-model.ts";
 
-/** How a connection looks at a moment. `cut`: open, but a fault lets nothing through, at least one way. */
+/** How a connection looks at a moment. `cut`: open, but nothing gets through: a fault blocks it, or one end does not run. */
 export type LinkPhase = "open" | "opening" | "forwarded" | "refused" | "culled" | "cut" | "closed" | "failed";
 
 /** The connections that there are at `time`, and those that ended less than `glow` before. */
@@ -11,7 +11,9 @@ export function linksAt(
   glow: number,
 ): ReadonlyMap<LinkPhase, readonly RecordedConnection[]> {
   const found = new Map<LinkPhase, RecordedConnection[]>();
-  const isCut = run.cutsAt(time);
+  const isBlocked = run.cutsAt(time);
+  const isCut = (a: number, b: number) =>
+    isBlocked(a, b) || run.stateOf(a, time) !== "up" || run.stateOf(b, time) !== "up";
   for (const link of run.links) {
     const phase = phaseOf(link, time, glow);
     if (phase === null || link.server === 0) continue;

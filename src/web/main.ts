@@ -4,7 +4,7 @@ import { completeCommands } from "./command-block.ts";
 import { make } from "./dom.ts";
 import { firstDifferenceTime } from "./first-difference.ts";
 import { readBlock, readRecordingBlocks, readRunData } from "./page-data.ts";
-import type { ReportedModel } from "./panels.ts";
+import type { ReportedModel } from "./reported-series.ts";
 import { RunModel } from "./run-model.ts";
 import { searchTable } from "./search.ts";
 import { startPlane } from "./sweep-plane.ts";

@@ -20,7 +20,7 @@ export interface NodeLook {
 }
 
 export const colourNames: Readonly<Record<NodeColour, string>> = {
-  known: "nodes known",
+  known: "live nodes known",
   traffic: "bytes sent per second",
   connections: "connections",
   busy: "processor busy",
@@ -55,7 +55,7 @@ export function scaleEnd(runs: readonly (RunModel | null)[], colour: NodeColour)
 }
 
 function scaleEndOf(run: RunModel, colour: NodeColour): number {
-  if (colour === "known") return run.header.nodes;
+  if (colour === "known") return 1;
   if (colour === "connections") return 10;
   if (colour === "traffic") return (highOf(run, "sentBytes") * 1e9) / run.header.frame;
   if (colour === "backlog") return highOf(run, "backlogUs") * microsecond;
@@ -66,8 +66,10 @@ function scaleEndOf(run: RunModel, colour: NodeColour): number {
 function nodeValues(run: RunModel, { colour, time }: View): number[] {
   const nodes = Array.from({ length: run.header.nodes }, (_, index) => index + 1);
   switch (colour) {
-    case "known":
-      return nodes.map((node) => run.knownBy(node, time));
+    case "known": {
+      const live = Math.max(1, run.liveAt(time));
+      return nodes.map((node) => run.knownBy(node, time) / live);
+    }
     case "traffic":
       return nodes.map((node) => run.sendingRate(node, time));
     case "connections": {

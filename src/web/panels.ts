@@ -1,23 +1,24 @@
 import { microsecond } from "../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
-import type { PackedColumns } from "../measure/recording/columns.ts";
 import { type ColumnName, messageKinds } from "../measure/recording/recording.ts";
-import type { RunData, RunDataColumn } from "../report/html/run-data.ts";
-import type { Points, Series, TimePanel } from "./charts.ts";
+import type { Series, TimePanel } from "./charts.ts";
+import {
+  components,
+  membershipSeries,
+  type Points,
+  type ReportedModel,
+  trafficSeries,
+  upToTheEnd,
+} from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
-
-/** A run with the data of its report. */
-export interface ReportedModel {
-  /** Tells it from another one on the same page; empty for the only one. */
-  readonly name: string;
-  readonly run: RunModel;
-  readonly data: PackedColumns<RunData>;
-}
+import { spreadPoints } from "./spread-points.ts";
 
 /** The charts over time for one run, or for two compared ones. */
 export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   const isOne = models.length === 1;
   const rate = (bytes: number) => `${formatBytes(bytes)}/s`;
+  const inSteps = (width: (model: ReportedModel) => number) =>
+    `, in steps of ${models.map((model) => formatDuration(width(model))).join()}`;
   const each = (points: (model: ReportedModel) => Points, label: string): Series[] =>
     models.map((model, index) => ({
       points: () => points(model),
@@ -26,10 +27,10 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       isDashed: index > 0,
     }));
   const panels: (TimePanel | null)[] = [
-    models.some(({ run }) => run.header.hasMembership)
+    models.some(({ data }) => data.header.membership.length > 0)
       ? {
           title: "Membership",
-          about: "share of pairs of nodes of which the one knows the other",
+          about: "share of pairs of live nodes of which the one knows the other",
           look: "steps",
           format: formatPercent,
           max: 1,
@@ -37,16 +38,16 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
         }
       : null,
     {
-      title: isOne ? "Traffic by component" : "Traffic",
+      title: isOne ? `Traffic by component${inSteps(({ data }) => data.header.bin)}` : "Traffic",
       about: "protobuf bytes per second",
       look: isOne ? "stacked" : "steps",
       format: rate,
       isInBytes: true,
-      series: isOne ? models.flatMap(componentSeries) : each(totalSeries, "all"),
+      series: isOne ? models.flatMap(componentSeries) : each(trafficSeries, "all"),
     },
     isOne
       ? {
-          title: "Traffic by kind of message",
+          title: `Traffic by kind of message${inSteps(({ run }) => run.header.frame)}`,
           about: "protobuf bytes per second",
           look: "stacked",
           format: rate,
@@ -64,10 +65,10 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     {
       title: "Dissemination",
       about:
-        "time from the publication of a version, at its place on the axis, until 99 % of the nodes had it; those that did not get so far are left out",
+        "time from the publication of a version, at its place on the axis, until 99 % of the nodes had it or a newer one; of those that never got so far, their age at the end",
       look: "points",
       format: formatDuration,
-      series: each(disseminationSeries, "time to 99 %"),
+      series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),
     },
     {
       title: "Hops",
@@ -102,45 +103,12 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   return panels.filter((panel) => panel !== null);
 }
 
-function membershipSeries({ run }: ReportedModel) {
-  const [changes, nodes, counts] = [run.column("knownTime"), run.column("knownNode"), run.column("knownCount")];
-  const current = new Float64Array(run.header.nodes + 1);
-  const pairs = run.header.nodes * run.header.nodes;
-  const times: number[] = [0];
-  const values: number[] = [0];
-  let known = 0;
-  for (let i = 0; i < changes.length; i++) {
-    const node = nodes[i] ?? 0;
-    const count = counts[i] ?? 0;
-    known += count - (current[node] ?? 0);
-    current[node] = count;
-    const time = changes[i] ?? 0;
-    const isNew =
-      Math.abs(known / pairs - (values.at(-1) ?? 0)) >= 0.002 || i === changes.length - 1 || known === pairs;
-    if (!isNew) continue;
-    times.push(time);
-    values.push(known / pairs);
-  }
-  return upToTheEnd(times, values, run);
-}
-
-function componentSeries({ data }: ReportedModel): Series[] {
-  const { bin } = data.header;
-  const names: readonly (readonly [RunDataColumn, string])[] = [
-    ["infos", "infos"],
-    ["stamps", "high-water stamps"],
-    ["identity", "identity"],
-    ["envelope", "envelope"],
-  ];
-  return names.map(([name, label], colour) => ({
-    label,
+function componentSeries(model: ReportedModel): Series[] {
+  return components.map((name, colour) => ({
+    label: name === "stamps" ? "high-water stamps" : name,
     colour,
-    points: () => ratesOf(data.columns[name] ?? [], bin),
+    points: () => trafficSeries(model, [name]),
   }));
-}
-
-function totalSeries({ run }: ReportedModel) {
-  return ratesOf(run.totalByFrame, run.header.frame);
 }
 
 function kindSeries({ run }: ReportedModel): Series[] {
@@ -165,21 +133,19 @@ function connectionSeries({ run }: ReportedModel) {
     open += change;
     return open;
   });
-  return upToTheEnd([0, ...changes.map(({ time }) => time)], [0, ...values], run);
+  return upToTheEnd([0, ...changes.map(({ time }) => time)], [0, ...values], run.header.endTime);
 }
 
-function disseminationSeries({ run }: ReportedModel) {
-  const delays = run.column("arrivalDelayUs");
-  const points = run.versions.flatMap(({ time, firstArrival, endArrival }) => {
-    const count = endArrival - firstArrival;
-    // The run may have ended while a version was on its way.
-    if (count < Math.max(2, 0.99 * run.nodesUpAt(time))) return [];
-    return [{ time, delay: (delays[firstArrival + Math.ceil(count * 0.99) - 1] ?? 0) * 1000 }];
-  });
-  // More points than there are pixels say no more.
-  const every = Math.ceil(points.length / 4000);
-  const shown = points.filter(({ delay }, index) => delay > 0 && index % every === 0).sort((a, b) => a.time - b.time);
-  return { times: shown.map(({ time }) => time), values: shown.map(({ delay }) => delay) };
+function disseminationSeries({ name, run }: ReportedModel, index: number, runs: number): Series[] {
+  let found: ReturnType<typeof spreadPoints> | undefined;
+  const points = () => {
+    found ??= spreadPoints(run);
+    return found;
+  };
+  return [
+    { label: name || "time to 99 %", colour: index, points: () => points().reached },
+    { label: `${name} never, age at the end`.trim(), colour: index + runs, points: () => points().missing },
+  ];
 }
 
 function hopSeries({ run }: ReportedModel) {
@@ -219,10 +185,4 @@ function ratesOf(bytes: ArrayLike<number>, width: number) {
     times: Array.from({ length: bytes.length }, (_, index) => index * width),
     values: Array.from(bytes, (sum) => (sum * 1e9) / width),
   };
-}
-
-function upToTheEnd(times: number[], values: number[], run: RunModel) {
-  times.push(run.header.endTime);
-  values.push(values.at(-1) ?? 0);
-  return { times, values };
 }

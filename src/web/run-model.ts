@@ -53,8 +53,6 @@ export class RunModel {
   readonly #columns: Readonly<Record<string, Float64Array>>;
   readonly #states: NodeSteps;
   readonly #known: NodeSteps;
-  /** After each change of a node's state. */
-  readonly #upCounts: readonly number[];
   readonly #versionsOfKey: readonly (readonly number[])[];
   readonly #releases: NodeSteps;
   readonly #cuts: readonly {
@@ -75,7 +73,6 @@ export class RunModel {
       node: column("lifeNode"),
       value: column("lifeState"),
     });
-    this.#upCounts = upCounts(column("lifeNode"), column("lifeState"));
     this.#known = new NodeSteps(nodes, {
       time: column("knownTime"),
       node: column("knownNode"),
@@ -136,8 +133,10 @@ export class RunModel {
     return nodeStates[this.#states.at(node, time)] ?? "down";
   }
 
-  nodesUpAt(time: Time): number {
-    return this.#upCounts[lastAtOrBefore(this.column("lifeTime"), time)] ?? 0;
+  /** Nodes that are up or paused. */
+  liveAt(time: Time): number {
+    const states = Array.from({ length: this.header.nodes }, (_, index) => this.stateOf(index + 1, time));
+    return states.filter((state) => state !== "down").length;
   }
 
   /** Of how many live nodes it holds the descriptor. */
@@ -271,15 +270,6 @@ export class RunModel {
       began = this.#states.since(node, before);
     }
   }
-}
-
-function upCounts(nodes: Float64Array, states: Float64Array): number[] {
-  const up = new Set<number>();
-  return Array.from(nodes, (node, change) => {
-    if (nodeStates[states[change] ?? 0] === "up") up.add(node);
-    else up.delete(node);
-    return up.size;
-  });
 }
 
 const nothing = new Float64Array(0);

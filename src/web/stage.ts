@@ -3,7 +3,7 @@ import { make, setText } from "./dom.ts";
 import type { LinkPhase } from "./link-phases.ts";
 import { categoriesOf, scaleEnd } from "./node-colours.ts";
 import { Overlay } from "./overlay.ts";
-import type { ReportedModel } from "./panels.ts";
+import type { ReportedModel } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import type { ViewStore } from "./store.ts";
 import { categoryCount } from "./theme.ts";
@@ -20,7 +20,7 @@ export interface Stage extends Shown {
   showCounts(): void;
 }
 
-const phases: readonly LinkPhase[] = ["open", "opening", "forwarded", "refused", "culled", "cut", "failed"];
+const phases: readonly LinkPhase[] = ["open", "cut", "opening", "forwarded", "refused", "culled", "failed"];
 
 /** The picture of a cluster with its legend. `other`: the run that it is compared with. */
 export function makeStage({ name, run }: ReportedModel, store: ViewStore, other: RunModel | null): Stage {
@@ -32,7 +32,13 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     "ul",
     { class: "phases" },
     ...[...counts].map(([phase, count]) =>
-      make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), `${phase} `, count),
+      make(
+        "li",
+        { class: `phase-${phase}` },
+        make("span", { class: "swatch" }),
+        phase === "cut" ? "of these cut " : `${phase} `,
+        count,
+      ),
     ),
   );
   const ofNodes = nodeLegend(run, other);
@@ -51,7 +57,9 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
       ofNodes.show(view);
     },
     showCounts() {
-      for (const [phase, count] of counts) setText(count, formatCount(links.get(phase)?.length ?? 0));
+      const size = (phase: LinkPhase) => links.get(phase)?.length ?? 0;
+      for (const [phase, count] of counts)
+        setText(count, formatCount(size(phase) + (phase === "open" ? size("cut") : 0)));
     },
   };
 }
@@ -98,7 +106,7 @@ function colourLegend(run: RunModel, other: RunModel | null, colour: NodeColour)
 }
 
 const scaleInWords: Partial<Record<NodeColour, (value: number) => string>> = {
-  known: (nodes) => `${formatCount(nodes)} nodes`,
+  known: formatPercent,
   traffic: (bytes) => `${formatBytes(bytes)}/s`,
   busy: formatPercent,
   backlog: formatDuration,

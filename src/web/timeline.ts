@@ -2,7 +2,9 @@ import type { Time } from "../kernel/time.ts";
 import { formatBytes } from "../kernel/units.ts";
 import { clockText, tickText } from "./clock-text.ts";
 import { fitCanvas, make, shownSize } from "./dom.ts";
+import { drawFaults } from "./fault-spans.ts";
 import type { TimelineMark } from "./marks.ts";
+import { type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
@@ -18,15 +20,17 @@ export class Timeline {
   #drawn: readonly unknown[] = [];
   readonly #hint = make("output", { class: "hint", hidden: true });
   readonly #runs: readonly RunModel[];
+  readonly #traffic: readonly Points[];
   readonly #store: ViewStore;
   readonly #marks: readonly TimelineMark[];
   readonly #end: Time;
 
-  constructor(runs: readonly RunModel[], marks: readonly TimelineMark[], store: ViewStore) {
-    this.#runs = runs;
+  constructor(models: readonly ReportedModel[], marks: readonly TimelineMark[], store: ViewStore) {
+    this.#runs = models.map(({ run }) => run);
+    this.#traffic = models.map((model) => trafficSeries(model));
     this.#store = store;
     this.#marks = marks;
-    this.#end = Math.max(...runs.map(({ header }) => header.endTime));
+    this.#end = Math.max(...this.#runs.map(({ header }) => header.endTime));
     this.element = make("div", { class: "strip" }, this.#canvas, this.#cursor, this.#slider, this.#hint);
     this.#slider.addEventListener("input", () => store.update({ time: Number(this.#slider.value), isPlaying: false }));
     // The browser's own steps depend on the range; these are those of the page.
@@ -91,10 +95,7 @@ export class Timeline {
     const { from, to } = this.#store.view;
     const time = this.#timeAt(clientX);
     const near = this.#marks.filter((mark) => Math.abs(mark.time - time) < ((to - from) / width) * 6);
-    const rates = this.#runs.map((run) => {
-      const bytes = run.totalByFrame[run.frameAt(time)] ?? 0;
-      return `${formatBytes((bytes * 1e9) / run.header.frame)}/s`;
-    });
+    const rates = this.#traffic.map((rates) => `${formatBytes(valueAt(rates, time) ?? 0)}/s`);
     this.#hint.textContent = [clockText(time, to - from), rates.join(" | "), ...near.map(({ label }) => label)].join(
       " · ",
     );
@@ -110,7 +111,12 @@ export class Timeline {
     const x = (moment: Time) => ((moment - from) / (to - from)) * width;
     const base = height - 16;
     const top = 14;
-    this.#drawFaults(context, x, width, top, base);
+    drawFaults(
+      context,
+      this.#runs.flatMap(({ header }) => header.faults),
+      x,
+      { left: 0, right: width, top, bottom: base },
+    );
     for (const [index, run] of this.#runs.entries()) {
       const totals = run.totalByFrame;
       const { frame } = run.header;
@@ -177,22 +183,6 @@ export class Timeline {
       if (context.measureText(mark.label).width <= room) context.fillText(mark.label, at + 8, top - 3);
     }
     this.#drawAxis(context, { from, to, width, height, x });
-  }
-
-  #drawFaults(
-    context: CanvasRenderingContext2D,
-    x: (time: Time) => number,
-    width: number,
-    top: number,
-    base: number,
-  ): void {
-    context.fillStyle = theme().refused;
-    context.globalAlpha = 0.13;
-    for (const { from, to } of this.#runs[0]?.header.faults ?? []) {
-      const [left, right] = [Math.max(0, x(from)), Math.min(width, to === null ? width : x(to))];
-      if (right > left) context.fillRect(left, top, right - left, base - top);
-    }
-    context.globalAlpha = 1;
   }
 
   #drawAxis(

@@ -7,7 +7,8 @@ import { Inspector } from "./inspector.ts";
 import { listenToKeys } from "./keyboard.ts";
 import { marksOf, type TimelineMark } from "./marks.ts";
 import { makeMovement } from "./movement.ts";
-import { panelsOf, type ReportedModel } from "./panels.ts";
+import { panelsOf } from "./panels.ts";
+import type { ReportedModel } from "./reported-series.ts";
 import { makeStage } from "./stage.ts";
 import { atLeisure, ViewStore } from "./store.ts";
 import { Timeline } from "./timeline.ts";
@@ -28,7 +29,9 @@ export function startViewer(
     ),
   );
   const marks = [...ofRuns, ...moreMarks].sort((a, b) => a.time - b.time);
-  const start = moreMarks[0]?.time ?? first.data.header.membershipTime ?? first.data.header.settledTime ?? end;
+  const faults = models.flatMap(({ run }) => run.header.faults).sort((a, b) => a.from - b.from);
+  const { membershipTime, settledTime } = first.data.header;
+  const start = moreMarks[0]?.time ?? faults[0]?.from ?? membershipTime ?? settledTime ?? end;
   const store = new ViewStore({
     time: start,
     from: 0,
@@ -42,18 +45,14 @@ export function startViewer(
   });
   store.update(within(viewOfAddress(location.hash), first, end));
 
-  const timeline = new Timeline(
-    models.map(({ run }) => run),
-    marks,
-    store,
-  );
+  const timeline = new Timeline(models, marks, store);
   const movement = makeMovement(store, timeline, marks, end);
   listenToKeys(store, movement);
   const controls = makeControls(store, first.run, movement, end);
   const stages = models.map((model) => makeStage(model, store, models.find((other) => other !== model)?.run ?? null));
   const inspectors = models.map((model) => new Inspector(model, store, models.length > 1));
   const charts = panelsOf(models).map(
-    (panel) => new PanelChart(panel, store.view, (time) => store.update({ time, isPlaying: false })),
+    (panel) => new PanelChart(panel, faults, store.view, (time) => store.update({ time, isPlaying: false })),
   );
   root.replaceChildren(
     controls.element,

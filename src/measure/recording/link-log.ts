@@ -1,13 +1,15 @@
 import type { ConnectionEvent } from "../../gossip/environment.ts";
+import { present } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/world.ts";
 import { NumberLog } from "../number-log.ts";
+import type { Connection, End, Release } from "../open-connections.ts";
 import { linkCauses, linkEnds } from "./recording.ts";
 
 type LinkEnd = (typeof linkEnds)[number];
 
 /**
- * Every attempt of a node to connect to another, from the reports of both ends. When there are more than `maxLinks`, those that were
+ * Every attempt of a node to connect to another, open for as long as `openConnections` says. When there are more than `maxLinks`, those that were
  * over soonest are dropped.
  */
 export class LinkLog {
@@ -19,8 +21,9 @@ export class LinkLog {
   readonly #ended = new NumberLog();
   readonly #cause = new NumberLog();
   readonly #end = new NumberLog();
-  /** By client and server: their attempt that has not ended. */
-  readonly #current = new Map<number, number>();
+  /** By client and server: their attempt that has neither opened nor ended, and their open connection. */
+  readonly #dialling = new Map<number, number>();
+  readonly #open = new Map<number, number>();
   readonly #nodes: number;
   readonly #ids: ReadonlyMap<string, number>;
   #shortest: Duration = 0;
@@ -32,45 +35,36 @@ export class LinkLog {
     this.#ids = new Map(Array.from({ length: nodes }, (_, index) => [addressOf(index + 1), index + 1]));
   }
 
+  /** To be called after `openConnections` has had the event. */
   event(time: Time, node: number, event: ConnectionEvent): void {
-    switch (event.type) {
-      case "dialled":
-        this.#dial(time, node, this.#nodeAt(event.address), linkCauses.indexOf(event.cause));
-        break;
-      case "accepted": {
-        const link = this.#current.get(this.#nameOf(event.peerId, node));
-        if (link !== undefined && this.#opened.at(link) === 0)
-          this.#opened.set(link, time - this.#dialled.at(link) + 1);
-        break;
-      }
-      case "refused":
-        this.#finish(time, event.peerId, node, "refused");
-        break;
-      case "duplicate":
-        this.#finish(time, event.peerId, node, "duplicate");
-        break;
-      case "left": {
-        // Otherwise it is an earlier connection whose end the server has noticed late.
-        const link = this.#current.get(this.#nameOf(event.peerId, node));
-        if (link !== undefined && this.#opened.at(link) !== 0) this.#finish(time, event.peerId, node, "closed");
-        break;
-      }
-      case "culled":
-        this.#finish(time, node, event.peerId, "culled");
-        break;
-      case "hung-up":
-        this.#finish(time, node, this.#nodeAt(event.address), event.peerId === 0 ? "failed" : "closed");
-        break;
-      default:
-        event satisfies never;
-    }
+    if (event.type === "dialled") this.#dial(time, node, this.#nodeAt(event.address), linkCauses.indexOf(event.cause));
+    else if (event.type === "culled") this.#noteEnd(node, event.peerId, "culled");
+    else if (event.type === "refused" || event.type === "duplicate") this.#giveUp(time, event.peerId, node, event.type);
+    else if (event.type === "hung-up")
+      this.#giveUp(time, node, this.#nodeAt(event.address), event.peerId === 0 ? "failed" : "closed");
+  }
+
+  opened(time: Time, { client, server }: Connection): void {
+    const name = this.#nameOf(client, server);
+    // The client may have given up before the server came to its request.
+    if (!this.#dialling.has(name)) this.#dial(time, client, server, 0);
+    const link = present(this.#dialling.get(name));
+    this.#dialling.delete(name);
+    this.#open.set(name, link);
+    this.#opened.set(link, time - this.#dialled.at(link) + 1);
+  }
+
+  released(time: Time, { client, server }: Connection, end: End, why: Release): void {
+    if (why === "down") this.#noteEnd(client, server, "crashed");
+    else if (end === "server") this.#noteEnd(client, server, why);
+    if (end === "server") this.#finish(this.#open, this.#nameOf(client, server), time);
   }
 
   nodeDown(time: Time, node: number): void {
-    for (const link of [...this.#current.values()]) {
+    for (const link of [...this.#dialling.values()]) {
       const client = this.#client.at(link);
       const server = this.#server.at(link);
-      if (client === node || server === node) this.#finish(time, client, server, "crashed");
+      if (client === node || server === node) this.#giveUp(time, client, server, "crashed");
     }
   }
 
@@ -101,10 +95,9 @@ export class LinkLog {
   }
 
   #dial(time: Time, client: number, server: number, cause: number): void {
-    // A node has one connection to a server at a time.
-    this.#finish(time, client, server, "closed");
+    this.#giveUp(time, client, server, "closed");
     if (this.#client.length >= this.#maxLinks) this.#thin();
-    this.#current.set(this.#nameOf(client, server), this.#client.length);
+    this.#dialling.set(this.#nameOf(client, server), this.#client.length);
     this.#client.push(client);
     this.#server.push(server);
     this.#dialled.push(time);
@@ -114,19 +107,29 @@ export class LinkLog {
     this.#end.push(0);
   }
 
-  /** The first end counts: the other side reports it again. */
-  #finish(time: Time, client: number, server: number, end: LinkEnd): void {
+  /** Ends an attempt that has not opened. */
+  #giveUp(time: Time, client: number, server: number, end: LinkEnd): void {
     const name = this.#nameOf(client, server);
-    const link = this.#current.get(name);
-    if (link === undefined) return;
-    this.#current.delete(name);
-    this.#ended.set(link, time - this.#dialled.at(link) + 1);
-    this.#end.set(link, linkEnds.indexOf(end));
+    const link = this.#dialling.get(name);
+    if (link !== undefined) this.#end.set(link, linkEnds.indexOf(end));
+    this.#finish(this.#dialling, name, time);
+  }
+
+  /** Why an open connection ends; the first reason counts. */
+  #noteEnd(client: number, server: number, end: LinkEnd): void {
+    const link = this.#open.get(this.#nameOf(client, server));
+    if (link !== undefined && this.#end.at(link) === 0) this.#end.set(link, linkEnds.indexOf(end));
+  }
+
+  #finish(links: Map<number, number>, name: number, time: Time): void {
+    const link = links.get(name);
+    if (link !== undefined) this.#ended.set(link, time - this.#dialled.at(link) + 1);
+    links.delete(name);
   }
 
   /** Makes room for another quarter, unless too many links are still open. */
   #thin(): void {
-    const most = Math.max(0.75 * this.#maxLinks, this.#current.size);
+    const most = Math.max(0.75 * this.#maxLinks, this.#dialling.size + this.#open.size);
     while (this.#client.length > most) {
       this.#shortest = Math.max(millisecond, 2 * this.#shortest);
       this.#drop();
@@ -141,7 +144,7 @@ export class LinkLog {
       if (ended !== 0 && ended - 1 < this.#shortest) continue;
       if (ended === 0) {
         const name = this.#nameOf(this.#client.at(link), this.#server.at(link));
-        if (this.#current.get(name) === link) this.#current.set(name, length);
+        (this.#opened.at(link) === 0 ? this.#dialling : this.#open).set(name, length);
       }
       for (const log of this.#logs) log.set(length, log.at(link));
       length++;

@@ -6,6 +6,7 @@ import type { MeanAge } from "../age.ts";
 import { batched } from "../batched.ts";
 import { faultWords } from "../fault-words.ts";
 import { NumberLog } from "../number-log.ts";
+import { openConnections } from "../open-connections.ts";
 import { ArrivalLog } from "./arrival-log.ts";
 import { packColumns } from "./columns.ts";
 import { cutsOf } from "./cuts.ts";
@@ -38,6 +39,10 @@ export function recorder(
   const nodes = scenario.cluster.nodes.length;
   const hasMembership = scenario.cluster.descriptors && nodes <= maxKnowledgeNodes;
   const links = new LinkLog(nodes, maxLinks);
+  const connections = openConnections({
+    opened: (...event) => links.opened(...event),
+    released: (...event) => links.released(...event),
+  });
   const knowledge = hasMembership ? new KnowledgeLog(nodes, maxKnowledgeChanges) : null;
   const traffic = new TrafficLog(nodes);
   const arrivals = new ArrivalLog(maxArrivals);
@@ -55,13 +60,15 @@ export function recorder(
   };
 
   return {
-    nodeUp(time, node, _, load) {
+    nodeUp(time, node, state, load) {
+      connections.nodeUp(time, node, state, load);
       life(time, node, "up");
       traffic.started(time, node, load);
       knowledge?.nodeUp(time, node);
     },
     nodeDown(time, node) {
       life(time, node, "down");
+      connections.nodeDown(time, node);
       links.nodeDown(time, node);
       knowledge?.nodeDown(time, node);
     },
@@ -75,7 +82,11 @@ export function recorder(
     },
     borrowsMessages: true,
     messageSent: (time, node, message, to) => traffic.sent(time, node, to, message),
-    connection: (time, node, event) => links.event(time, node, event),
+    messageReceived: connections.messageReceived,
+    connection(time, node, event) {
+      connections.connection(time, node, event);
+      links.event(time, node, event);
+    },
     fault(time, effect, isActive) {
       const begun = faults.get(effect);
       if (begun !== undefined && !isActive) begun.to = time;

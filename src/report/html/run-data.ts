@@ -9,6 +9,8 @@ export interface RunData {
   readonly endTime: Time;
   readonly membershipTime: Time | null;
   readonly membershipChanges: readonly { readonly time: Time; readonly complete: boolean }[];
+  /** The report's own series, so that the page shows the numbers of series.csv. */
+  readonly membership: ReportedRun["measurements"]["membership"]["series"];
   readonly settledTime: Time | null;
   /** Of the series of bytes. */
   readonly bin: Duration;
@@ -26,6 +28,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun): 
     endTime,
     membershipTime: membership.time,
     membershipChanges: membership.changes,
+    membership: membership.series,
     settledTime: settled.time,
     bin,
   };
