@@ -2,7 +2,7 @@ import type { ConnectionEvent } from "../gossip/environment.ts";
 import { present } from "../kernel/assert.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { FixedOverlay } from "../scenario/overlay/settings.ts";
-import { addressOf } from "../simulation/world.ts";
+import { addressOf } from "../simulation/address.ts";
 import type { NodeRecord } from "./ledger.ts";
 import { must, seconds } from "./violation.ts";
 

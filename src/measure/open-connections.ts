@@ -1,6 +1,6 @@
 import type { Time } from "../kernel/time.ts";
+import { addressOf } from "../simulation/address.ts";
 import type { Probe, TracedNode } from "../simulation/trace.ts";
-import { addressOf } from "../simulation/world.ts";
 
 /** A stream that a server serves. It counts as open for as long as the server holds it, even if the client is gone. */
 export interface Connection {

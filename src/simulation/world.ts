@@ -19,6 +19,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { clusterRelease, type NodeRelease } from "../scenario/workload/group-releases.ts";
 import { fitsAny, workloadKeys } from "../scenario/workload/published-keys.ts";
 import type { BackgroundSettings } from "../scenario/workload/settings.ts";
+import { addressOf } from "./address.ts";
 import { snappyLengths } from "./compression.ts";
 import { Host, type HostOptions } from "./host.ts";
 import { JoinRound, joinList } from "./join.ts";
@@ -386,9 +387,4 @@ function clusterIdOf(cluster: number): Uint8Array {
 
 function clusterIdValue(cluster: number): Uint8Array {
   return new Uint8Array(16).fill(1 + cluster);
-}
-
-/** As long as 127.0.0.1:26257 for all nodes up to 99,999, since the protocol's size formulas assume that length (A.4). */
-export function addressOf(id: number): string {
-  return `node${String(id).padStart(5, "0")}:26257`;
 }

@@ -1,7 +1,7 @@
 import type { ConnectionEvent } from "../../gossip/environment.ts";
 import type { Time } from "../../kernel/time.ts";
+import { addressOf } from "../../simulation/address.ts";
 import type { Probe, TracedNode } from "../../simulation/trace.ts";
-import { addressOf } from "../../simulation/world.ts";
 
 /** What happened between two nodes, as far as it decides whether they are connected. Plain data. */
 export interface ConnectionHistory {

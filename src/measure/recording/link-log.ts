@@ -1,7 +1,7 @@
 import type { ConnectionEvent } from "../../gossip/environment.ts";
 import { present } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
-import { addressOf } from "../../simulation/world.ts";
+import { addressOf } from "../../simulation/address.ts";
 import { NumberLog } from "../number-log.ts";
 import type { Connection, End, Release } from "../open-connections.ts";
 import { linkCauses, linkEnds } from "./recording.ts";
