@@ -10,9 +10,21 @@ const allowed: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
   metrics: [],
   gossip: ["protobufjs", "crc-32", "long"],
+  // Old names and formats, as plain data. Every layer that reads or writes one may import it.
+  compat: ["kernel", "type:scenario"],
   compression: ["snappy"],
   network: ["kernel"],
-  scenario: ["kernel", "metrics", "gossip", "yaml", "zod", "fast-xml-parser", "graphology", "graphology-components"],
+  scenario: [
+    "compat",
+    "kernel",
+    "metrics",
+    "gossip",
+    "yaml",
+    "zod",
+    "fast-xml-parser",
+    "graphology",
+    "graphology-components",
+  ],
   // What real clusters are heard to gossip.
   observed: ["kernel", "gossip", "scenario"],
   simulation: ["kernel", "compression", "gossip", "network", "scenario"],
@@ -33,6 +45,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   charts: ["kernel", "metrics", "chart.js", "chartjs-node-canvas", "@napi-rs/canvas"],
   report: [
+    "compat",
     "kernel",
     "metrics",
     "scenario",
@@ -48,9 +61,10 @@ const allowed: Record<string, readonly string[]> = {
   explore: ["kernel", "metrics", "scenario", "simulation", "measure", "charts", "report"],
   // Runs in a browser.
   web: ["kernel", "measure", "report", "chart.js", "fflate"],
-  files: ["kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
+  files: ["compat", "kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
   grpc: ["compression", "gossip", "protobufjs", "crc-32", "node"],
   runner: [
+    "compat",
     "kernel",
     "gossip",
     "grpc",
@@ -73,7 +87,7 @@ const allowed: Record<string, readonly string[]> = {
     "node",
     "protobufjs",
   ],
-  library: ["kernel", "metrics", "scenario", "measure", "report", "files", "runner", "node"],
+  library: ["compat", "kernel", "metrics", "scenario", "measure", "report", "files", "runner", "node"],
   cli: [
     "kernel",
     "exports",
@@ -92,7 +106,11 @@ const allowed: Record<string, readonly string[]> = {
     "zod",
     "node",
   ],
-  "index.ts": ["kernel", "metrics", "scenario", "measure", "report", "library"],
+  // What the library hands to programs stands beside it.
+  "compat/definitions.ts": ["scenario"],
+  "compat/results.ts": ["type:scenario", "type:measure", "type:report"],
+  "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
+  "index.ts": ["compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
@@ -109,7 +127,7 @@ describe("layers", () => {
     const wrong = importsOf(text)
       .map(({ source, typeOnly }) => ({ target: targetOf(file, source), typeOnly }))
       .filter(({ target }) => target !== folder && !(target === "node" && impure(file)))
-      .filter(({ target, typeOnly }) => !allows(folder, target, typeOnly));
+      .filter(({ target, typeOnly }) => !allows(file in allowed ? file : folder, target, typeOnly));
     expect(wrong).toEqual([]);
   });
 

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { newerFormat } from "../compat/formats.ts";
 import type { EventMarks } from "../measure/event-marks.ts";
 import { readTextFile } from "./read-file.ts";
 import { SystemError, UserError } from "./user-error.ts";
@@ -48,7 +49,10 @@ export function readEvents(path: string, shown: string): RecordedEvents {
 
 /** Throws `UserError`; `shown` names the text in messages. */
 export function parseEvents(text: string, shown: string): RecordedEvents {
-  const { success, data } = schema.safeParse(parsed(text));
+  const value = parsed(text);
+  const newer = newerFormat(Object(value).format, format);
+  if (newer !== null) throw new UserError(`${shown}: ${newer}`);
+  const { success, data } = schema.safeParse(value);
   if (!success) throw new UserError(`${shown}: not a file that "gossipsim verify --record" has written`);
   const { format: _, marks, ...fields } = data;
   const bytes = Buffer.from(marks, "base64");
@@ -62,7 +66,7 @@ export function parseEvents(text: string, shown: string): RecordedEvents {
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(text.replace(/^\ufeff/, ""));
   } catch {
     return null;
   }

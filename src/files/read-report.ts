@@ -1,4 +1,6 @@
 import * as z from "zod";
+import { formatAge, newerFormat } from "../compat/formats.ts";
+import { migratedReport, oldReportFormat } from "../compat/old-reports.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
 import type { Report } from "../report/run/report.ts";
 import { unlimitedWord } from "../scenario/outline.ts";
@@ -6,14 +8,14 @@ import { readTextFile, sizeLimit } from "./read-file.ts";
 import { SystemError, UserError } from "./user-error.ts";
 
 /**
- * Reads a report.json that may come from anywhere, and checks everything in it that comparisons and charts use. `shown` names it in messages.
+ * Reads a report.json of any release that may come from anywhere, and checks everything in it that comparisons and charts use. `shown` names it in messages.
  * Throws `UserError`.
  */
 export function readReport(path: string, shown: string): Report {
-  const text = textOf(path, shown);
+  const text = textOf(path, shown).replace(/^\ufeff/, "");
   const found = /^\s*\{\s*"format":\s*"([^"]{0,60})"/.exec(text)?.[1];
   if (found === undefined) throw new UserError(`${shown}: not a gossipsim report`);
-  if (found !== format) throw new UserError(`${shown}: ${otherFormat(found)}`);
+  if (found !== format && found !== oldReportFormat) throw new UserError(`${shown}: ${otherFormat(found)}`);
   const damaged = (where: string) =>
     new UserError(`${shown}: the report is damaged${where}; "gossipsim run" recreates it`);
   let value: unknown;
@@ -23,6 +25,7 @@ export function readReport(path: string, shown: string): Report {
     throw damaged("");
   }
   if (isTooDeep(value, maxDepth)) throw damaged("");
+  value = migratedReport(value);
   const { error } = reportSchema.safeParse(value);
   const [issue] = error?.issues ?? [];
   if (issue !== undefined) throw damaged(` at ${issue.path.join(".").slice(0, 60)}`);
@@ -33,7 +36,7 @@ export function readReport(path: string, shown: string): Report {
   return report;
 }
 
-const format: Report["format"] = "gossipsim-report/2";
+const format: Report["format"] = "gossipsim-report/3";
 
 function textOf(path: string, shown: string): string {
   try {
@@ -45,11 +48,11 @@ function textOf(path: string, shown: string): string {
 }
 
 function otherFormat(found: string): string {
-  const version = Number(/^gossipsim-report\/(\d{1,9})$/.exec(found)?.[1]);
-  if (Number.isNaN(version)) return `not a report: its format is ${JSON.stringify(found)}`;
-  return version > Number(format.replace(/\D/g, ""))
-    ? `its format ${found} was written by a newer gossipsim; this one reads ${format}`
-    : `its format ${found} was written by an older gossipsim; "gossipsim run" recreates it as ${format}`;
+  if (formatAge(found, format) === "other") return `not a report: its format is ${JSON.stringify(found)}`;
+  return (
+    newerFormat(found, format) ??
+    `its format ${found} is older than any release; "gossipsim run" recreates it as ${format}`
+  );
 }
 
 /** Reports are nested less than ten deep; what is far deeper would overflow the stack. */

@@ -1,4 +1,6 @@
 import { fileURLToPath } from "node:url";
+import { type PublicDefinition, withOneLineErrors } from "../compat/definitions.ts";
+import { type PublicScenario, publicScenario } from "../compat/results.ts";
 import { fileReader, readScenarioFile as load } from "../files/load-scenario.ts";
 import type { ScenarioDefinition } from "../scenario/definition.ts";
 import { defineScenario as define, parseScenario as parse } from "../scenario/parse.ts";
@@ -21,8 +23,8 @@ export interface ParseOptions extends LoadOptions {
  *
  * @throws ScenarioError in one line that names file, line, column, what was found, and what would be right.
  */
-export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {}): Scenario {
-  return load(typeof file === "string" ? file : fileURLToPath(file), set, { cwd: process.cwd() });
+export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {}): PublicScenario {
+  return published(() => load(typeof file === "string" ? file : fileURLToPath(file), set, { cwd: process.cwd() }));
 }
 
 /**
@@ -30,8 +32,8 @@ export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {})
  *
  * @throws ScenarioError as `loadScenario` does.
  */
-export function parseScenario(text: string, { file = "scenario", set = [], read }: ParseOptions = {}): Scenario {
-  return parse({ file, text, read: read ?? fileReader({ cwd: process.cwd() }), overrides: set });
+export function parseScenario(text: string, { file = "scenario", set = [], read }: ParseOptions = {}): PublicScenario {
+  return published(() => parse({ file, text, read: read ?? fileReader({ cwd: process.cwd() }), overrides: set }));
 }
 
 /**
@@ -40,6 +42,10 @@ export function parseScenario(text: string, { file = "scenario", set = [], read 
  *
  * @throws ScenarioError in one line: `defineScenario: cluster.nodes: expected a whole number …`.
  */
-export function defineScenario(definition: ScenarioDefinition): Scenario {
-  return define(definition, fileReader({ cwd: process.cwd() }));
+export function defineScenario(definition: PublicDefinition): PublicScenario {
+  return published(() => define(definition as ScenarioDefinition, fileReader({ cwd: process.cwd() })));
+}
+
+function published(read: () => Scenario): PublicScenario {
+  return publicScenario(withOneLineErrors(read));
 }

@@ -1,7 +1,8 @@
 import { availableParallelism } from "node:os";
+import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
-import { buildReport, type Report, type ReportedRun, type Run } from "../report/run/report.ts";
+import { buildReport, type Run } from "../report/run/report.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -23,12 +24,13 @@ export interface SimulateAllOptions {
  *
  * @throws RangeError when `seed` is not a whole number from 0 to 4294967295.
  */
-export function simulate(scenario: Scenario, { seed = present(scenario.seeds[0]) }: SimulateOptions = {}): ReportedRun {
+export function simulate(given: Scenario, { seed = present(given.seeds[0]) }: SimulateOptions = {}): PublicRun {
+  const scenario = givenScenario(given);
   if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
     throw new RangeError(`simulate: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
   }
   const { run } = simulateSeed({ scenario, seed, wire: "counted" }, () => {});
-  return present(buildReport(scenario, [run]).runs[0]);
+  return publicRun(present(buildReport(scenario, [run]).runs[0]));
 }
 
 /**
@@ -36,9 +38,10 @@ export function simulate(scenario: Scenario, { seed = present(scenario.seeds[0])
  * example, out of memory) or with the reason of `signal`, and ends the other runs.
  */
 export async function simulateAll(
-  scenario: Scenario,
+  given: Scenario,
   { jobs = availableParallelism(), signal }: SimulateAllOptions = {},
-): Promise<Report> {
+): Promise<PublicReport> {
+  const scenario = givenScenario(given);
   if (!Number.isInteger(jobs) || jobs < 1) {
     throw new RangeError(`simulateAll: expected a number of parallel runs, at least 1, found ${jobs}`);
   }
@@ -59,7 +62,7 @@ export async function simulateAll(
       }
     };
     await Promise.all(Array.from({ length: threads }, lane));
-    return buildReport(scenario, runs);
+    return publicReport(buildReport(scenario, runs));
   } catch (error) {
     signal?.throwIfAborted();
     throw error;

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { withPresentFields } from "../compat/old-scenario-fields.ts";
 import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
 import type { Exploration } from "./explore/exploration.ts";
 import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";
@@ -41,7 +42,8 @@ export function completeStudy(
   tree: WrittenMapping,
   read: (path: string) => string,
 ): { readonly scenario: Scenario; readonly sweep: Sweep | null; readonly exploration: Exploration } {
-  return resolve(checkFields(tree, read), tree, read);
+  const upgraded = withPresentFields(tree);
+  return resolve(checkFields(upgraded, read), upgraded, read);
 }
 
 function checkFields(tree: WrittenMapping, read: (path: string) => string): Declared {

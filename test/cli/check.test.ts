@@ -175,10 +175,10 @@ describe("mistakes", () => {
 
   test("a baseline in a newer format, which --update leaves alone", { tags: "slow" }, async () => {
     const folder = await recorded();
-    edit(folder, (text) => text.replace("baseline/2", "baseline/3"), baseline);
+    edit(folder, (text) => text.replace("baseline/3", "baseline/4"), baseline);
     const newer = read(folder);
     const message =
-      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/3 is of a newer gossipsim; this one reads gossipsim-baseline/2\n";
+      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/4 was written by a newer gossipsim; this one reads gossipsim-baseline/3\n";
     expect(await wrong(folder, "tiny.yaml")).toBe(message);
     expect(await wrong(folder, "tiny.yaml", "--update")).toBe(message);
     expect(read(folder)).toBe(newer);

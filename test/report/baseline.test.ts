@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { BaselineError, parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
+import { parseBaselineTable, serializeBaselineTable } from "../../src/report/check/baseline-table.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import fc from "../property.ts";
@@ -28,7 +29,7 @@ describe("a baseline", () => {
     expect(text).toMatchInlineSnapshot(`
       "# The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
       # Recorded by: npx gossipsim check made.yaml --update
-      format: gossipsim-baseline/2
+      format: gossipsim-baseline/3
       scenario: made
       settings: "12345678"
       seeds: [1, 9]
@@ -39,7 +40,7 @@ describe("a baseline", () => {
       runs:
         - { seed: 1, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
         - { seed: 9, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
-      digest: "d084044f"
+      digest: "a56b3c34"
       "
     `);
   });
@@ -72,19 +73,36 @@ describe("a baseline", () => {
     );
   });
 
-  it("accepts Windows line ends", () => {
-    expect(parseBaseline(text.replaceAll("\n", "\r\n"))).toEqual(parseBaseline(text));
+  it.each([
+    ["Windows line ends", text.replaceAll("\n", "\r\n")],
+    ["a byte order mark", `\ufeff${text}`],
+    ["empty lines", `\n${text.replace("runs:", "\nruns:")}\n\n`],
+    ["blanks at the ends of lines", text.replaceAll("\n", " \t\n")],
+    ["no last line break", text.trimEnd()],
+  ])("accepts %s", (_, edited) => {
+    expect(parseBaseline(edited)).toEqual(parseBaseline(text));
+  });
+
+  it("keeps which values are censored", () => {
+    const recorded = makeRecord({ ...makeRun(1, { "age.max": 55e9, "age.p50": 2 }), censored: ["age.max"] });
+    const written = serializeBaseline(recorded, "x");
+    expect(written).toContain('age.max: [">55000000000"]');
+    expect(parseBaseline(written).runs).toEqual(recorded.runs);
+    const table = { metrics: ["age.max", "age.p50"], records: new Map([[recorded.scenario, recorded]]) };
+    const [run] = parseBaselineTable(serializeBaselineTable(table)).records.get(recorded.scenario)!.runs;
+    expect(run).toMatchObject({ metrics: { "age.max": 55e9, "age.p50": 2 }, censored: ["age.max"] });
   });
 
   it("detects that it was truncated at any place", () => {
-    for (let length = 0; length < text.length; length++) expect(problem(text.slice(0, length))).not.toBe("none");
+    for (let length = 0; length < text.length - 1; length++) expect(problem(text.slice(0, length))).not.toBe("none");
   });
 
   it("detects any modification", () => {
     fc.assert(
       fc.property(fc.nat({ max: text.length - 1 }), fc.constantFrom("0", "7", "x", " ", ""), (at, instead) => {
-        fc.pre(text[at] !== instead);
-        expect(problem(text.slice(0, at) + instead + text.slice(at + 1))).not.toBe("none");
+        const modified = text.slice(0, at) + instead + text.slice(at + 1);
+        fc.pre(modified.trimEnd() !== text.trimEnd());
+        expect(problem(modified)).not.toBe("none");
       }),
     );
   });
@@ -94,13 +112,13 @@ describe("a baseline", () => {
     ["another file", "name: quickstart\n", "it is not a baseline: no line says its format"],
     [
       "a format of something else",
-      text.replace("-baseline/2", "-report/2"),
+      text.replace("-baseline/3", "-report/2"),
       'it is not a baseline: its format is "gossipsim-report/2"',
     ],
     [
       "a newer format",
-      text.replace("-baseline/2", "-baseline/3"),
-      "its format gossipsim-baseline/3 is of a newer gossipsim; this one reads gossipsim-baseline/2",
+      text.replace("-baseline/3", "-baseline/4"),
+      "its format gossipsim-baseline/4 was written by a newer gossipsim; this one reads gossipsim-baseline/3",
     ],
     [
       "an edited metric",

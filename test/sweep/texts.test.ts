@@ -20,6 +20,7 @@ it("has readable JSON", async () => {
   const whole = JSON.parse(sweepJson(analyseSweep(madeSweeps.incomplete!())));
   const isDrawn = (name: string) => whole.drawn.includes(name);
   // Twenty metrics read like two.
+  for (const part of [whole, ...whole.points]) delete part.figures;
   whole.metrics = whole.metrics.filter(({ name }: { name: string }) => isDrawn(name));
   whole.points.length = 2;
   whole.differences.length = 2;
@@ -48,7 +49,7 @@ describe.each(cases)("$name", ({ name, make }) => {
   it("has byte-identical JSON each time", { tags: "slow" }, () => {
     const text = sweepJson(analyseSweep(make()));
     expect(sweepJson(analyseSweep(make()))).toBe(text);
-    expect(JSON.parse(text).format).toBe("gossipsim-sweep/1");
+    expect(JSON.parse(text).format).toBe("gossipsim-sweep/2");
   });
 
   it("has a row for each finished run, with as many cells as the header", () => {

@@ -1,6 +1,8 @@
+import { newerFormat } from "../../compat/formats.ts";
+import { isCensored } from "../../measure/metric-values.ts";
 import type { Recorded, RecordedRun } from "../run/record.ts";
 import { columns } from "../text-layout.ts";
-import { BaselineError } from "./baseline.ts";
+import { BaselineError, storedMetrics } from "./baseline.ts";
 
 /** Short baselines of many scenarios in one file: a row for each run, a column for each metric that is compared. */
 export interface BaselineTable {
@@ -10,10 +12,15 @@ export interface BaselineTable {
   readonly records: ReadonlyMap<string, Recorded>;
 }
 
+/** Version 1 had no line that names it, and no censored values. */
+const format = "gossipsim-baseline-table/2";
+
 const fixed = ["scenario", "seed", "settings", "fingerprint", "events"];
 
 /** @throws BaselineError that names the line. */
 export function parseBaselineTable(text: string): BaselineTable {
+  const newer = newerFormat(/^# format: (\S+)/m.exec(text)?.[1], format);
+  if (newer !== null) throw new BaselineError(newer, false);
   const lines = text.split("\n").map((line, index) => ({ number: index + 1, cells: line.trim().split(/\s+/) }));
   const [head, ...rows] = lines.filter(({ cells: [first = ""] }) => first !== "" && !first.startsWith("#"));
   if (head?.cells.slice(0, fixed.length).join() !== fixed.join())
@@ -22,7 +29,7 @@ export function parseBaselineTable(text: string): BaselineTable {
   const records = new Map<string, Recorded>();
   for (const { number, cells } of rows) {
     const [scenario = "", seed, settings = "", fingerprint = "", events, ...values] = cells;
-    const numbers = [seed, events, ...values].map((cell) => (cell === "-" ? null : Number(cell)));
+    const numbers = [seed, events, ...values].map((cell) => (cell === "-" ? null : Number(cell?.replace(/^>/, ""))));
     const isWhole = cells.length === head.cells.length && !numbers.some(Number.isNaN);
     if (!isWhole && cells.length > 1)
       throw new BaselineError(`line ${number} does not fit the head of the table`, false);
@@ -30,7 +37,12 @@ export function parseBaselineTable(text: string): BaselineTable {
       seed: Number(seed),
       fingerprint,
       course: { events: Number(events), marks: "" },
-      metrics: Object.fromEntries(metrics.map((name, index) => [name, numbers[index + 2] ?? null])),
+      ...storedMetrics(
+        metrics.map((name, index) => [
+          name,
+          values[index]?.startsWith(">") ? values[index] : (numbers[index + 2] ?? null),
+        ]),
+      ),
     };
     const runs = [...(records.get(scenario)?.runs ?? []), ...(isWhole ? [run] : [])];
     records.set(scenario, { scenario, settings, runs });
@@ -42,14 +54,15 @@ export function serializeBaselineTable({ metrics, records }: BaselineTable): str
   const rows = [...records.values()].flatMap(({ scenario, settings, runs }) =>
     runs.length === 0
       ? [[scenario, ...[...fixed.slice(1), ...metrics].map(() => "")]]
-      : runs.map(({ seed, fingerprint, course, metrics: values }) => [
-          ...[scenario, `${seed}`, settings, fingerprint, `${course.events}`],
-          ...metrics.map((name) => `${values[name] ?? "-"}`),
+      : runs.map((run) => [
+          ...[scenario, `${run.seed}`, settings, run.fingerprint, `${run.course.events}`],
+          ...metrics.map((name) => `${isCensored(run, name) ? ">" : ""}${run.metrics[name] ?? "-"}`),
         ]),
   );
   return [
     "# Short baselines: one row per run, with the metrics named in the header. Times in nanoseconds, sizes in bytes.",
     "# Scenarios listed here have no baseline file of their own. Recorded by: npx gossipsim check --update",
+    `# format: ${format}`,
     ...columns([[...fixed, ...metrics], ...rows]).map((line) => line.slice(2)),
     "",
   ].join("\n");

@@ -1,13 +1,16 @@
 import { parse } from "yaml";
 import * as z from "zod";
+import { formatAge, newerFormat } from "../../compat/formats.ts";
+import { baselineHasOldFingerprints, migratedBaseline } from "../../compat/old-baselines.ts";
 import { present } from "../../kernel/assert.ts";
 import { maxSeed } from "../../kernel/max-seed.ts";
+import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { fnv1a } from "../fnv.ts";
-import type { Recorded } from "../run/record.ts";
+import type { Recorded, RecordedRun } from "../run/record.ts";
 
 /**
  * A baseline as text: YAML with a line for each metric, the seeds side by side, so that a changed metric is a changed line.
- * The last line is a digest of all others: truncation, merging and manual changes are detected. `recordedBy` is the command
+ * A censored value is written as `">55"`. The last line is a digest of all others: truncation, merging and manual changes are detected. `recordedBy` is the command
  * that records it.
  */
 export function serializeBaseline({ scenario, settings, runs }: Recorded, recordedBy: string): string {
@@ -20,7 +23,7 @@ export function serializeBaseline({ scenario, settings, runs }: Recorded, record
     `settings: "${settings}"`,
     `seeds: [${runs.map(({ seed }) => seed).join(", ")}]`,
     "metrics:",
-    ...names.map((name) => `  ${quoted(name)}: [${runs.map(({ metrics }) => written(metrics[name])).join(", ")}]`),
+    ...names.map((name) => `  ${quoted(name)}: [${runs.map((run) => written(run, name)).join(", ")}]`),
     "runs:",
     ...runs.flatMap(({ seed, fingerprint, course }) => [
       `  - { seed: ${seed}, fingerprint: "${fingerprint}", events: ${course.events}, marks: "${course.marks}" }`,
@@ -44,21 +47,21 @@ export class BaselineError extends Error {
 
 /** Throws `BaselineError`. */
 export function parseBaseline(text: string): Recorded {
-  // Git may have turned the line ends into those of another system.
-  const lines = text.replaceAll("\r\n", "\n");
-  const conflict = /^(?:<<<<<<<|=======|>>>>>>>)/m.exec(lines);
-  if (conflict !== null)
-    throw new BaselineError(`line ${lineOf(lines, conflict.index)} has an unresolved merge conflict`);
+  const all = text.replace(/^\ufeff/, "").split(/\r\n?|\n/);
+  const conflict = all.findIndex((line) => /^(?:<<<<<<<|=======|>>>>>>>)/.test(line));
+  if (conflict >= 0) throw new BaselineError(`line ${conflict + 1} has an unresolved merge conflict`);
+  // Git and editors change line ends, blanks before them and empty lines. A baseline is written without any of these.
+  const lines = all.map((line) => (line.trim() === "" ? "" : `${line.trimEnd()}\n`)).join("");
   const found = /^format: (.*)$/m.exec(lines)?.[1];
   if (found === undefined) throw new BaselineError("it is not a baseline: no line says its format");
-  if (found !== format) throw otherFormat(found);
+  checkFormat(found);
   const [, body, digest] = /^([\s\S]*\n)digest: "([0-9a-f]{8})"\n$/.exec(lines) ?? [];
   if (body === undefined) throw new BaselineError("it is truncated");
   if (fnv1a(body) !== digest)
     throw new BaselineError("it was changed since it was recorded: its digest does not match");
-  const { success, data } = documentSchema.safeParse(parsed(body));
+  const { success, data } = documentSchema.safeParse(migratedBaseline(parsed(body)));
   if (!success) throw new BaselineError("it is damaged: not what a baseline holds");
-  return recordedIn(data);
+  return { ...recordedIn(data), ...(baselineHasOldFingerprints(found) ? { hasOldFingerprints: true } : {}) };
 }
 
 /** Null for what is no YAML. Baselines have no aliases, with which a small file can stand for a huge one. */
@@ -70,15 +73,14 @@ function parsed(text: string): unknown {
   }
 }
 
-const format = "gossipsim-baseline/2";
+const format = "gossipsim-baseline/3";
 
-function otherFormat(found: string): BaselineError {
-  const [, version] = /^gossipsim-baseline\/(\d{1,9})$/.exec(found) ?? [];
-  if (version === undefined) {
-    return new BaselineError(`it is not a baseline: its format is ${JSON.stringify(found.slice(0, 60))}`);
-  }
-  if (Number(version) < 2) return new BaselineError(`its format ${found} is older than ${format}, which is read here`);
-  return new BaselineError(`its format ${found} is of a newer gossipsim; this one reads ${format}`, false);
+/** Every earlier version is read. */
+function checkFormat(found: string): void {
+  if (formatAge(found, format) === "other")
+    throw new BaselineError(`it is not a baseline: its format is ${JSON.stringify(found.slice(0, 60))}`);
+  const newer = newerFormat(found, format);
+  if (newer !== null) throw new BaselineError(newer, false);
 }
 
 /** As `serializeBaseline` writes it. The digest detects accidents, not forgery. */
@@ -86,7 +88,12 @@ const documentSchema = z
   .object({
     scenario: z.string().max(100),
     settings: z.string().max(100),
-    metrics: z.record(z.string(), z.array(z.number().or(z.literal(Number.POSITIVE_INFINITY)).nullable())),
+    metrics: z.record(
+      z.string(),
+      z.array(
+        z.union([z.number(), z.literal(Number.POSITIVE_INFINITY), z.string().regex(/^>\d[\d.e+-]{0,30}$/)]).nullable(),
+      ),
+    ),
     runs: z
       .array(
         z.object({
@@ -108,9 +115,16 @@ function recordedIn({ scenario, settings, metrics, runs }: z.infer<typeof docume
       seed,
       fingerprint,
       course: { events, marks },
-      metrics: Object.fromEntries(Object.entries(metrics).map(([name, values]) => [name, present(values[column])])),
+      ...storedMetrics(Object.entries(metrics).map(([name, values]) => [name, present(values[column])])),
     })),
   };
+}
+
+/** The metrics of a run from their stored values, of which a censored one is a text: `>55`. */
+export function storedMetrics(values: readonly (readonly [name: string, value: number | string | null])[]): RunMetrics {
+  const censored = values.filter(([, value]) => typeof value === "string").map(([name]) => name);
+  const numbers = values.map(([name, value]) => [name, typeof value === "string" ? Number(value.slice(1)) : value]);
+  return { metrics: Object.fromEntries(numbers), ...(censored.length === 0 ? {} : { censored }) };
 }
 
 /** Quotes names that YAML could read as something else; the keys of infos may contain anything. */
@@ -119,10 +133,8 @@ function quoted(name: string): string {
 }
 
 /** Only the keys of infos differ from seed to seed: where there were none, none were sent. */
-function written(value: number | null | undefined = 0): string {
-  return value === Number.POSITIVE_INFINITY ? ".inf" : JSON.stringify(value);
-}
-
-function lineOf(text: string, index: number): number {
-  return text.slice(0, index).split("\n").length;
+function written(run: RecordedRun, name: string): string {
+  const { [name]: value = 0 } = run.metrics;
+  if (value === Number.POSITIVE_INFINITY) return ".inf";
+  return JSON.stringify(value !== null && isCensored(run, name) ? `>${value}` : value);
 }

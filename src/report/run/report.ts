@@ -1,3 +1,4 @@
+import { withOldReportNames } from "../../compat/old-names.ts";
 import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
@@ -14,7 +15,7 @@ import { type Verdict, verdictsOn } from "./verdicts.ts";
 /** The results of one scenario: a pure function of it and its runs. Times in nanoseconds, sizes in bytes. */
 export interface Report {
   /** Incremented with every change that affects readers of report.json. */
-  readonly format: "gossipsim-report/2";
+  readonly format: "gossipsim-report/3";
   readonly scenario: ReportedScenario;
   /** In the order of the scenario's seeds. */
   readonly runs: readonly ReportedRun[];
@@ -24,6 +25,8 @@ export interface Report {
   readonly verdicts: readonly Verdict[];
   /** Seeds of the scenario that are missing above. Absent from a complete report. */
   readonly failed?: readonly FailedRun[];
+  /** Of a migrated report whose fingerprints were computed in another way, and cannot be compared with today's. */
+  readonly hasOldFingerprints?: true;
 }
 
 /** A run that failed. */
@@ -77,7 +80,7 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     measurements,
   }));
   return {
-    format: "gossipsim-report/2",
+    format: "gossipsim-report/3",
     scenario: reportedScenario(scenario),
     runs: reported,
     replications: runs.length === 1 ? [] : metrics.map((metric) => replicationOf(reported, metric)),
@@ -94,7 +97,7 @@ export function countSeeds({ runs, failed = [] }: Report): string {
 
 /** `report.json`: deterministic to the byte, no dates, no names of machines. */
 export function serializeReport(report: Report): string {
-  return writeJson(report);
+  return writeJson(withOldReportNames(report));
 }
 
 /** One metric over the runs of several seeds. */

@@ -1,7 +1,9 @@
+import { withOldSweepNames } from "../../compat/old-sweeps.ts";
 import { present } from "../../kernel/assert.ts";
 import { writeJson } from "../json.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { isGrid } from "./grid.ts";
+import { sizeAxisOf } from "./size-axis.ts";
 import type { MetricStatistics, PointStatistics } from "./statistics.ts";
 import { pointInWords } from "./words.ts";
 
@@ -9,8 +11,8 @@ import { pointInWords } from "./words.ts";
 export function sweepJson(analysis: SweepAnalysis): string {
   const { sweep, metrics, points, differences, growths, front, runs, missing } = analysis;
   const axisName = (axis: number) => present(sweep.axes[axis]).name;
-  return writeJson({
-    format: "gossipsim-sweep/1",
+  const fields = {
+    format: "gossipsim-sweep/2",
     name: sweep.name,
     description: sweep.description,
     kind: isGrid(sweep) ? "grid" : "sample",
@@ -25,7 +27,8 @@ export function sweepJson(analysis: SweepAnalysis): string {
     front,
     failed: sweep.failed,
     missing,
-  });
+  };
+  return writeJson(withOldSweepNames(fields, sizeAxisOf(sweep.axes)));
 }
 
 function pointFields({ sweep }: SweepAnalysis, { point, levels, seeds, metrics }: PointStatistics) {

@@ -1,3 +1,4 @@
+import { oldColumns } from "../../compat/old-sweeps.ts";
 import { present } from "../../kernel/assert.ts";
 import { metrics } from "../../metrics/catalog.ts";
 import type { Axis } from "../../scenario/sweep/sweep.ts";
@@ -12,30 +13,40 @@ interface SettingColumn extends Column {
 }
 
 /**
- * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels of their own, the seed, all metrics and
- * the fingerprint. A cell is empty where a metric has no value.
+ * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels of their own, the seed, all metrics,
+ * the fingerprint, the names of the censored metrics, and the deprecated columns. A cell is empty where a metric has no value.
  */
 export function runsTable({ axes, points, runsOf }: SweepResult): Table {
   const settings = settingColumns(axes);
-  return {
-    columns: [
-      ...settings.map(({ name, type }) => ({ name, type })),
-      { name: "seed", type: "integer" },
-      ...metrics.map(({ name, unit }) => ({ name: nameWithUnit(name, unit), type: "number" }) as const),
-      { name: "fingerprint", type: "text" },
-    ],
-    rows: rowsOf(),
-  };
+  const columns: Column[] = [
+    ...settings.map(({ name, type }) => ({ name, type })),
+    { name: "seed", type: "integer" },
+    ...metrics.map(({ name, unit }) => ({ name: nameWithUnit(name, unit), type: "number" }) as const),
+    { name: "fingerprint", type: "text" },
+    { name: "censored", type: "text" },
+  ];
+  const old = oldColumns(
+    axes,
+    columns.map(({ name }) => name),
+  );
+  return { columns: [...columns, ...old.map(({ name, type }) => ({ name, type }))], rows: rowsOf() };
 
   function* rowsOf(): Generator<Cell[]> {
     for (const [point, levels] of points.entries()) {
       const cells = settings.map(({ cellAt }) => cellAt(levels));
-      for (const { seed, metrics: found, fingerprint } of runsOf(point)) {
+      for (const { seed, metrics: found, fingerprint, censored } of runsOf(point)) {
         const values = metrics.map(({ name }) => {
           const value = present(found[name]);
           return Number.isFinite(value) ? value : null;
         });
-        yield [...cells, seed, ...values, fingerprint];
+        yield [
+          ...cells,
+          seed,
+          ...values,
+          fingerprint,
+          censored?.join(" ") ?? null,
+          ...old.map(({ cellOf }) => cellOf(levels, found)),
+        ];
       }
     }
   }

@@ -1,4 +1,4 @@
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../metrics/catalog.ts";
 import type { Axis, PointLevels } from "../../scenario/sweep/sweep.ts";
 
@@ -21,7 +21,7 @@ export interface SweepResult {
 }
 
 /** One finished run. */
-export interface SweepRun {
+export interface SweepRun extends RunMetrics {
   readonly seed: number;
   /** Digest of everything that happened. */
   readonly fingerprint: string;

@@ -4,9 +4,11 @@ import type { Study } from "../../scenario/sweep/study.ts";
 import { exitCode } from "../exit-code.ts";
 import type { Io } from "../io.ts";
 import { firstLine, reportFailure } from "../report-failure.ts";
+import { engineVersion } from "./engine-version.ts";
 import type { SweepEstimate } from "./estimate.ts";
 import type { JournalWriter } from "./journal.ts";
 import { type PlannedRun, type SeededStudy, scenarioOf } from "./plan.ts";
+import type { JournalEntry } from "./sweep-journal.ts";
 import { createSweepProgress } from "./sweep-progress.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 import { expectedTimeLeft, timeLeftByPace } from "./time-left.ts";
@@ -31,10 +33,10 @@ export interface DoneRuns {
  * done also when interrupted; rejects when the journal cannot be written.
  */
 export async function doRuns(
-  { study, commandFor }: SeededStudy,
+  { study, source, commandFor }: SeededStudy,
   { runs, quiet, estimate }: RunsToDo,
   runner: SweepRunner,
-  journal: JournalWriter,
+  journal: JournalWriter<JournalEntry>,
   io: Io,
 ): Promise<DoneRuns> {
   const timeLeft =
@@ -68,9 +70,9 @@ export async function doRuns(
       failed.push({ point, seed, reason: firstLine(error) });
       return;
     }
-    const { fingerprint, milliseconds, metrics } = summary;
-    await journal.append({ key, fingerprint, milliseconds, metrics });
-    underWay.end(milliseconds);
+    const { events: _, ...result } = summary;
+    await journal.append({ key, engine: engineVersion(), source, point: study.settingsAt(point), seed, ...result });
+    underWay.end(summary.milliseconds);
   };
 
   const planned = runs.values();

@@ -2,21 +2,20 @@ import { resolve } from "node:path";
 import { pageTemplate } from "../../files/page-template.ts";
 import { writeReportFolder } from "../../files/report-folder.ts";
 import { present } from "../../kernel/assert.ts";
-import type { MetricName } from "../../metrics/catalog.ts";
+import { type MetricName, metrics } from "../../metrics/catalog.ts";
 import { renderPage } from "../../report/html/page.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { analyseSweep } from "../../report/sweep/analysis.ts";
 import { sweepJson } from "../../report/sweep/json.ts";
 import { runsTable } from "../../report/sweep/runs-table.ts";
 import { sweepMarkdown } from "../../report/sweep/summary.ts";
-import type { FailedSweepRun, SweepResult } from "../../report/sweep/sweep.ts";
+import type { FailedSweepRun, SweepResult, SweepRun } from "../../report/sweep/sweep.ts";
 import { sweepTerminal } from "../../report/sweep/terminal.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import type { Io } from "../io.ts";
 import { tableFiles } from "../table-files.ts";
-import type { JournalReader } from "./journal.ts";
-import type { Plan } from "./plan.ts";
+import type { Plan, PlannedRun } from "./plan.ts";
 
 export interface SweepOutput {
   /** Folder of the report, as the user would name it. */
@@ -34,15 +33,19 @@ export interface SweepOutput {
   readonly json: boolean;
 }
 
+/** What a journal holds of a run. */
+export type FinishedRun = Omit<SweepRun, "seed">;
+
+interface SweepOutcome {
+  /** Null for a run that no journal holds. */
+  readonly finished: (run: PlannedRun) => FinishedRun | null;
+  readonly failed: readonly FailedSweepRun[];
+}
+
 /** Writes the report on the runs of a plan that the journals hold, and prints its summary. */
-export async function finishSweep(
-  plan: Plan,
-  { journals, failed }: { readonly journals: readonly JournalReader[]; readonly failed: readonly FailedSweepRun[] },
-  output: SweepOutput,
-  io: Io,
-): Promise<void> {
+export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: SweepOutput, io: Io): Promise<void> {
   const { folder, quiet } = output;
-  const result = resultOf(plan, journals, failed);
+  const result = resultOf(plan, outcome);
   const analysis = analyseSweep(result);
   const files = new Map<string, string | Uint8Array | Iterable<string | Uint8Array>>();
   // An interrupted sweep still ends with a report.
@@ -71,11 +74,7 @@ export async function finishSweep(
   else if (!quiet) io.out(visibleText(`${sweepTerminal(analysis, io.textWidth())}  report            ${folder}\n`));
 }
 
-function resultOf(
-  { study, seeds, runs }: Plan,
-  journals: readonly JournalReader[],
-  failed: readonly FailedSweepRun[],
-): SweepResult {
+function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutcome): SweepResult {
   const { scenario, sweep } = study;
   const { points } = sweep;
   return {
@@ -87,13 +86,15 @@ function resultOf(
     metrics: sweep.metrics ?? usualMetrics(scenario),
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
-        const { key } = present(runs[index * points.length + point]);
-        const entry = journals.find((journal) => journal.has(key))?.read(key);
-        return entry ? [{ seed, fingerprint: entry.fingerprint, metrics: entry.metrics }] : [];
+        const run = finished(present(runs[index * points.length + point]));
+        return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded, ...run.metrics } }];
       }),
     failed,
   };
 }
+
+/** A run of an older version has no value for newer metrics. */
+const unrecorded = Object.fromEntries(metrics.map(({ name }) => [name, null]));
 
 /** Most studies ask for time against bytes. */
 function usualMetrics({ cluster }: Scenario): MetricName[] {

@@ -3,13 +3,11 @@ import { type FileHandle, mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import crc32 from "crc-32";
-import * as z from "zod";
+import { newerFormat } from "../../compat/formats.ts";
 import { fileError } from "../../files/file-error.ts";
 import { openRegularFile } from "../../files/read-file.ts";
 import { UserError } from "../../files/user-error.ts";
 import { present } from "../../kernel/assert.ts";
-import { metrics } from "../../metrics/catalog.ts";
-import type { RunSummary } from "../simulator.ts";
 
 // A journal is a file with a line for each finished run, each with a checksum. Whatever ends the program, earlier lines stay readable, and a torn last line
 // is detected.
@@ -24,16 +22,13 @@ export interface JournalFormat<Entry extends Keyed> {
   readonly read: (data: unknown) => Entry | null;
 }
 
-interface Keyed {
+export interface Keyed {
   /** Identifies the run: equal keys, equal results. */
   readonly key: string;
 }
 
-/** A finished run of a sweep. */
-export interface JournalEntry extends Keyed, Omit<RunSummary, "events"> {}
-
 /** The entries of a journal when it was opened. Keeps only their places in memory. */
-export class JournalReader<Entry extends Keyed = JournalEntry> {
+export class JournalReader<Entry extends Keyed> {
   /** As the user would name it. */
   readonly shown: string;
   /** Lines that are torn or damaged. */
@@ -79,6 +74,11 @@ export class JournalReader<Entry extends Keyed = JournalEntry> {
     return this.#lines.has(key);
   }
 
+  /** In the order of the file, one at a time. */
+  *entries(): Generator<Entry> {
+    for (const key of this.#lines.keys()) yield present(this.read(key) ?? undefined);
+  }
+
   /** Null for a run that is not there. Throws `UserError` when it cannot be read any more. */
   read(key: string): Entry | null {
     const line = this.#lines.get(key);
@@ -100,7 +100,7 @@ export class JournalReader<Entry extends Keyed = JournalEntry> {
 }
 
 /** Appends to a journal. Several writers at once, in any processes, do not damage it. */
-export class JournalWriter<Entry extends Keyed = JournalEntry> {
+export class JournalWriter<Entry extends Keyed> {
   readonly #shown: string;
   readonly #file: FileHandle;
   #waiting = "";
@@ -126,7 +126,7 @@ export class JournalWriter<Entry extends Keyed = JournalEntry> {
       try {
         const { size } = await file.stat();
         if (size === 0) await writeFirstLine(file, format.name);
-        else await checkFirstLine(file, shown, format.name);
+        else checkFormat(firstLineOf(file.fd), shown, format.name);
         // Ends a torn line, so that the next one stays readable.
         if (size > 0 && (await lastByte(file, size)) !== newline) await file.appendFile("\n");
         return new JournalWriter(shown, file, format);
@@ -184,7 +184,7 @@ async function findLines<Entry extends Keyed>(
   let dropped = 0;
   for await (const { start, bytes } of linesIn(file)) {
     if (start === 0) {
-      if (`${bytes}` !== format.name) throw notAJournal(shown);
+      checkFormat(`${bytes}`.trimEnd(), shown, format.name);
       continue;
     }
     const entry = bytes === null ? null : entryOf(bytes.toString("utf8"), format);
@@ -195,7 +195,7 @@ async function findLines<Entry extends Keyed>(
   return { lines, dropped };
 }
 
-/** Bytes; a line has one or two thousand. Longer ones are damaged, and not held in memory. */
+/** Bytes; a line has less than ten thousand. Longer ones are damaged, and not held in memory. */
 const maxLine = 64 * 1024;
 
 /** The lines of a file with their offsets, also a last one without an end; `bytes` is null for a line that is too long. */
@@ -226,15 +226,30 @@ async function* linesIn(file: number): AsyncGenerator<{ readonly start: number; 
   if (isTooLong || rest.length > 0) yield { start, bytes: isTooLong ? null : rest };
 }
 
-function notAJournal(shown: string): UserError {
-  return new UserError(`${shown}: not a journal of this version of gossipsim`);
+/** The first line of a file; null when it cannot be read, which opening it as a journal reports. */
+export function formatOfJournal(path: string): string | null {
+  try {
+    const file = openRegularFile(path);
+    try {
+      return firstLineOf(file);
+    } finally {
+      closeSync(file);
+    }
+  } catch {
+    return null;
+  }
 }
 
-async function checkFirstLine(file: FileHandle, shown: string, name: string): Promise<void> {
-  const expected = `${name}\n`;
-  const bytes = Buffer.alloc(expected.length);
-  await file.read(bytes, 0, bytes.length, 0);
-  if (bytes.toString("utf8") !== expected) throw new UserError(`${shown}: not a journal of this version of gossipsim`);
+/** Empty when it has no end, or is too long to name a format. */
+function firstLineOf(file: number): string {
+  const bytes = Buffer.alloc(64);
+  readSync(file, bytes, 0, bytes.length, 0);
+  return bytes.toString("utf8", 0, Math.max(0, bytes.indexOf(newline))).trimEnd();
+}
+
+function checkFormat(found: string, shown: string, name: string): void {
+  if (found === name) return;
+  throw new UserError(`${shown}: ${newerFormat(found, name) ?? "not a journal of this version of gossipsim"}`);
 }
 
 /** Completely or not at all: half of it would make the file that of another program. */
@@ -254,38 +269,12 @@ async function lastByte(file: FileHandle, size: number): Promise<number> {
   return present(byte[0]);
 }
 
-/** Metrics are in the order of the catalog: a key includes the version of the program, and so of the catalog. */
-export const sweepFormat: JournalFormat<JournalEntry> = {
-  name: "gossipsim-journal/1",
-  write: ({ key, fingerprint, milliseconds, metrics: values }) => [
-    key,
-    fingerprint,
-    Math.round(milliseconds),
-    ...metrics.map(({ name }) => values[name]),
-  ],
-  read(data) {
-    const entry = entrySchema.safeParse(data);
-    if (!entry.success) return null;
-    const [key, fingerprint, milliseconds, ...values] = entry.data;
-    return {
-      key,
-      fingerprint,
-      milliseconds,
-      metrics: Object.fromEntries(metrics.map(({ name }, index) => [name, values[index] ?? null])),
-    };
-  },
-};
-
 /** Null for a line that is torn or damaged, or says something else. */
 function entryOf<Entry extends Keyed>(line: string, format: JournalFormat<Entry>): Entry | null {
-  const json = line.slice(checksumLength + 1);
+  // A transfer may have changed the line ends.
+  const json = line.slice(checksumLength + 1).trimEnd();
   return checksum(json) === line.slice(0, checksumLength) ? format.read(parsed(json)) : null;
 }
-
-/** A checksum finds accidents, not intentions: anybody can write a line with a right one. */
-const entrySchema = z
-  .tuple([z.string().regex(/^\w{1,64}$/), z.string().regex(/^\w{1,64}$/), z.number().min(0)], z.number().nullable())
-  .refine((entry) => entry.length === metrics.length + 3);
 
 function parsed(json: string): unknown {
   try {

@@ -4,14 +4,17 @@ import type { Source } from "../../files/piped.ts";
 import { UserError } from "../../files/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
-import { readStudy, type Study } from "../../scenario/sweep/study.ts";
+import type { Study } from "../../scenario/sweep/study.ts";
 import { runCommand, sweepCommand } from "../command-lines.ts";
 import { runKeys } from "./run-key.ts";
+import { readWithDigest } from "./source-digest.ts";
 
 /** A study with its seeds, and the shell commands that repeat it. */
 export interface SeededStudy {
   readonly study: Study;
   readonly seeds: readonly number[];
+  /** Digest of the scenario as it is written, by which runs of another version are recognized. */
+  readonly source: string;
   /** Repeats the whole sweep. */
   readonly command: string;
   /** Repeats one run. */
@@ -37,9 +40,10 @@ export function loadSweep(
   source: Source,
 ): SeededStudy {
   try {
-    const study = readStudy(readSource(file, overrides, source));
+    const { study, digest } = readWithDigest(readSource(file, overrides, source));
     return {
       study,
+      source: digest,
       seeds: seeds ?? study.scenario.seeds,
       command: sweepCommand(file, seeds, overrides),
       commandFor: (point, seed) => runCommand(file, seed, [...overrides, ...study.settingsAt(point)]),

@@ -4,9 +4,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { engineVersion } from "./engine-version.ts";
 
 /** Returns a function from seed to run key. Runs with equal keys have equal results. */
-export function runKeys(scenario: Scenario): (seed: number) => string {
+export function runKeys(scenario: Scenario, engine = engineVersion()): (seed: number) => string {
   // These do not affect a run.
   const { name, description, seeds, expect, tolerances, remarks, ...settings } = scenario;
-  const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
+  const whole = createHash("sha256").update(`${engine}\n`).update(writeJson(settings));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);
 }

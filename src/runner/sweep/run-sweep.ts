@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { withLock } from "../../files/lock.ts";
 import { checkReportFolder } from "../../files/report-folder.ts";
@@ -9,10 +10,12 @@ import { announce, runsInWords } from "./announce.ts";
 import { type DoneRuns, doRuns } from "./do-runs.ts";
 import { type ExecutorChoice, withExecutor } from "./executor.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
-import { JournalReader, JournalWriter, sweepFormat } from "./journal.ts";
+import { JournalReader, JournalWriter } from "./journal.ts";
+import { isOlderJournal } from "./older-journals.ts";
 import { withJournals } from "./open-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "./plan.ts";
 import { isInShard, type Shard } from "./shard.ts";
+import { type JournalEntry, sweepFormat } from "./sweep-journal.ts";
 
 export interface RunSweepOptions {
   readonly executor: ExecutorChoice;
@@ -35,7 +38,7 @@ const maxRuns = 10_000;
 export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io: Io): Promise<number> {
   const { study, seeds } = sweep;
   const { shard, output, dryRun } = options;
-  const journal = journalOf(output.folder, shard);
+  const { journal, older } = journalOf(output.folder, shard, io.cwd);
   if (shard === null) checkReportFolder(resolve(io.cwd, output.folder), output.folder);
   const total = study.sweep.points.length * seeds.length;
   return withExecutor(options.executor, { sweep, quiet: output.quiet }, io, async (executor) => {
@@ -57,6 +60,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     const finished = part.length - missing.length;
     const announcement = announce(sweep, [
       ...(shard === null ? [] : [["this shard", countOf(part.length, "run")] as const]),
+      ...(older === null ? [] : [["older", olderInWords(older, journal)] as const]),
       ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
       ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
       ["to do", missing.length === 0 ? "nothing" : runsInWords(points, { seeds: 1, estimate }, executor)],
@@ -78,7 +82,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
 async function withWriter(
   journal: string,
   cwd: string,
-  action: (writer: JournalWriter) => Promise<DoneRuns>,
+  action: (writer: JournalWriter<JournalEntry>) => Promise<DoneRuns>,
 ): Promise<DoneRuns> {
   const path = resolve(cwd, journal);
   return withLock(path, journal, async () => {
@@ -91,9 +95,18 @@ async function withWriter(
   });
 }
 
-/** As the user would name it: beside the folder of the report, one for each shard. */
-function journalOf(folder: string, shard: Shard | null): string {
-  return `${folder}${shard === null ? "" : `.${shard.number}-of-${shard.count}`}.journal`;
+/** As the user would name it: beside the folder of the report, one for each shard. A journal of version 1 keeps its name and stays as it is. */
+function journalOf(folder: string, shard: Shard | null, cwd: string): { journal: string; older: string | null } {
+  const name = `${folder}${shard === null ? "" : `.${shard.number}-of-${shard.count}`}`;
+  const [usual, beside] = [`${name}.journal`, `${name}.v2.journal`];
+  if (isOlderJournal(usual, cwd)) return { journal: beside, older: usual };
+  // Removing the older journal must not lose the runs since.
+  const isMoved = !existsSync(resolve(cwd, usual)) && existsSync(resolve(cwd, beside));
+  return { journal: isMoved ? beside : usual, older: null };
+}
+
+function olderInWords(older: string, journal: string): string {
+  return `${older} is from an older gossipsim and stays as it is ("sweep merge" reads it); new runs go to ${journal}`;
 }
 
 function partOf({ study, runs }: Plan, shard: Shard | null): readonly PlannedRun[] {
@@ -121,10 +134,11 @@ interface FinishedPart extends Pick<DoneRuns, "failed"> {
 
 /** Reports on all finished runs, also after an interrupt; a shard only says how many there are. */
 async function report(plan: Plan, { part, shard, journal, failed }: FinishedPart, output: SweepOutput, io: Io) {
-  await withJournals([journal], io.cwd, async (journals) => {
-    const finished = part.filter(({ key }) => journals.some((reader) => reader.has(key))).length;
+  await withJournals([journal], { format: sweepFormat, cwd: io.cwd }, async ([reader]) => {
+    const finished = part.filter(({ key }) => reader?.has(key)).length;
+    const read = ({ key }: PlannedRun) => reader?.read(key) ?? null;
     const saved = `${finished} of ${countOf(part.length, "run")}`;
-    if (shard === null && finished > 0) await finishSweep(plan, { journals, failed }, output, io);
+    if (shard === null && finished > 0) await finishSweep(plan, { finished: read, failed }, output, io);
     else if (!output.quiet) io.out(`${journal}: ${saved}\n`);
     if (finished < part.length && !output.quiet) {
       io.err(`gossipsim: ${saved} saved in ${journal}; rerun the same command to resume\n`);

@@ -1,3 +1,4 @@
+import { presentPath } from "../../compat/old-scenario-fields.ts";
 import { isMapping } from "../fields.ts";
 import { suggestion } from "../nearest-name.ts";
 import { outlinesAt, sectionsWith } from "../outline.ts";
@@ -22,7 +23,7 @@ export function checkVariedField(
   add: (path: FieldPath, problem: string) => void,
 ): boolean {
   const { path, at } = column;
-  const steps = overridePath(path);
+  const steps = presentPath(overridePath(path));
   const found = steps.findIndex((_, index) => outlinesAt(steps.slice(0, index + 1)).length === 0);
   const unknown = steps[found];
   if (unknown !== undefined) {

@@ -3,11 +3,16 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../../src/files/user-error.ts";
 import { metrics } from "../../../src/metrics/catalog.ts";
-import { type JournalEntry, JournalReader, JournalWriter, sweepFormat } from "../../../src/runner/sweep/journal.ts";
+import { JournalReader, JournalWriter } from "../../../src/runner/sweep/journal.ts";
+import { type JournalEntry, sweepFormat } from "../../../src/runner/sweep/sweep-journal.ts";
 import { folderWith } from "../support.ts";
 
 const entry = (key: string): JournalEntry => ({
   key,
+  engine: "0.2.0+0",
+  source: "0",
+  point: ["cluster.nodes=3"],
+  seed: 1,
   fingerprint: `f${key}`,
   milliseconds: 12,
   metrics: Object.fromEntries(metrics.map(({ name }, index) => [name, index % 7 === 0 ? null : index / 3])),
@@ -106,11 +111,15 @@ describe("a journal", () => {
   });
 
   test.each([
-    ["something else", "name: tiny\n"],
-    ["of a newer format", "gossipsim-journal/2\n"],
-  ])("%s is refused, and left as it is", async (_, text) => {
+    ["something else", "name: tiny\n", "not a journal of this version of gossipsim"],
+    [
+      "of a newer format",
+      "gossipsim-journal/3\n",
+      "its format gossipsim-journal/3 was written by a newer gossipsim; this one reads gossipsim-journal/2",
+    ],
+  ])("%s is refused, and left as it is", async (_, text, problem) => {
     const path = join(folderWith({ "x.journal": text }), "x.journal");
-    const refusal = new UserError("x.journal: not a journal of this version of gossipsim");
+    const refusal = new UserError(`x.journal: ${problem}`);
     await expect(JournalReader.open(path, "x.journal", sweepFormat)).rejects.toEqual(refusal);
     await expect(JournalWriter.open(path, "x.journal", sweepFormat)).rejects.toEqual(refusal);
     expect(readFileSync(path, "utf8")).toBe(text);

@@ -1,0 +1,9 @@
+import { migratedReport } from "../compat/old-reports.ts";
+import type { Report } from "../report/run/report.ts";
+import { terminalSummary as summary } from "../report/run/terminal.ts";
+import { width as usualWidth } from "../report/text-layout.ts";
+
+/** The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a newline. */
+export function terminalSummary(report: Report, width: number = usualWidth): string {
+  return summary(migratedReport(report), width);
+}
