@@ -56,8 +56,8 @@ export interface Probe {
   /** Packets left, or arrived: see `PacketObserver`. Acknowledgements that travel alone come as late as with `wireControl`. */
   packetSent?(time: Time, link: PacketLink, content: PacketContent, bytes: number): void;
   packetReceived?(link: PacketLink, bytes: number): void;
-  /** A fault began or was over, with the same object both times. */
-  fault?(time: Time, effect: FaultEffect, active: boolean): void;
+  /** A fault began or was over, with the same object both times. `source` is its index among the scenario's faults. */
+  fault?(time: Time, effect: FaultEffect, active: boolean, source: number): void;
   ended?(time: Time): void;
 }
 
@@ -250,8 +250,8 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#probes) probe.connection?.(time, node, event);
   }
 
-  fault(time: Time, effect: FaultEffect, active: boolean): void {
-    for (const probe of this.#probes) probe.fault?.(time, effect, active);
+  fault(time: Time, effect: FaultEffect, active: boolean, source: number): void {
+    for (const probe of this.#probes) probe.fault?.(time, effect, active, source);
   }
 
   ended(time: Time): void {

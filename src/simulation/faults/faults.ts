@@ -20,8 +20,9 @@ const never = Number.POSITIVE_INFINITY;
 /** Schedules the scenario's faults; returns the timeline that knows when they are over. */
 export function scheduleFaults(world: World, faults: readonly Fault[]): FaultTimeline {
   const timeline = new FaultTimeline(world.scheduler);
-  const schedule = new Schedule(world, timeline);
-  for (const [index, fault] of faults.entries()) schedule.add(fault, world.random.fork(`fault ${index}`));
+  const partitions: Partition[] = [];
+  for (const [index, fault] of faults.entries())
+    new Schedule({ world, timeline, partitions }, index).add(fault, world.random.fork(`fault ${index}`));
   return timeline;
 }
 
@@ -34,15 +35,25 @@ function momentsOf({ at, within, every, times }: Exclude<Fault, Kind<"churn">>, 
   });
 }
 
+/** Healing one again does nothing. */
+interface Partition {
+  readonly name: string | null;
+  readonly heal: () => void;
+}
+
+/** Carries out one fault of the scenario. */
 class Schedule {
   readonly #world: World;
   readonly #timeline: FaultTimeline;
-  /** In the order in which they began; healing one again does nothing. */
-  readonly #partitions: { readonly name: string | null; readonly heal: () => void }[] = [];
+  /** Those of all faults, in the order in which they began. */
+  readonly #partitions: Partition[];
+  readonly #index: number;
 
-  constructor(world: World, timeline: FaultTimeline) {
-    this.#world = world;
-    this.#timeline = timeline;
+  constructor(shared: { world: World; timeline: FaultTimeline; partitions: Partition[] }, index: number) {
+    this.#world = shared.world;
+    this.#timeline = shared.timeline;
+    this.#partitions = shared.partitions;
+    this.#index = index;
   }
 
   add(fault: Fault, random: Random): void {
@@ -269,7 +280,7 @@ class Schedule {
 
   #report(effect: FaultEffect, active: boolean): void {
     const { trace, scheduler } = this.#world;
-    trace.fault(scheduler.now, effect, active);
+    trace.fault(scheduler.now, effect, active, this.#index);
   }
 }
 
