@@ -11,6 +11,8 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Standard output: results and nothing else. */
   readonly out: (text: string) => void;
+  /** Standard output for GitHub's workflow commands, which `out` disarms; absent where `out` does not. */
+  readonly annotate?: (commands: string) => void;
   /** Standard error: progress, warnings, errors. */
   readonly err: (text: string) => void;
   /** Columns of the terminal behind `err`; null when it is not a terminal. */
