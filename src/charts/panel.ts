@@ -127,12 +127,15 @@ function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: 
 function drawIntervals(
   ctx: Chart["ctx"],
   { x, y, area }: PanelScales,
-  { points, intervals = [], look, shaded }: Curve,
+  { points, intervals = [], look, shaded, kind }: Curve,
 ): void {
   ctx.beginPath();
   const known = points.flatMap((point, index) => ({ ...point, across: intervals[index]?.x, up: intervals[index]?.y }));
   if (shaded !== undefined) {
-    const upright = known.flatMap(({ x: at, up }) => (up ? { at, up } : []));
+    const upright = known.flatMap(({ x: at, up }, index) => {
+      const until = kind === "steps" ? known[index + 1]?.x : undefined;
+      return up ? [{ at, up }, ...(until === undefined ? [] : [{ at: until, up }])] : [];
+    });
     for (const { at, up } of upright) ctx.lineTo(x(at), y(up[0]));
     for (const { at, up } of upright.reverse()) ctx.lineTo(x(at), y(up[1]));
     ctx.fillStyle = shaded;

@@ -7,6 +7,8 @@ import type { MetricUnit } from "../metrics/catalog.ts";
 export interface Picture {
   /** Name of the file, without folder and extension. */
   readonly file: string;
+  /** Whether it is written as SVG too without being asked for. */
+  readonly hasSvg?: boolean;
   /** What it shows, for captions and alternative texts. */
   readonly title: string;
   /** Of one line or more. */

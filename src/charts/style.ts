@@ -43,6 +43,16 @@ export function looksOf(count: number): Required<Look>[] {
   }));
 }
 
+/** For alternatives without an order: hues that the colour-blind can tell apart, on a light or a dark page, and dashes for where lines coincide. */
+export function categoryLooks(count: number): Look[] {
+  return Array.from({ length: count }, (_, index) => ({ colour: cycled(hues, index), dash: cycled(dashes, index) }));
+}
+
+/** The palette of Okabe and Ito without its yellow and black, then others; one for each of `maxLines`. */
+const hues = [
+  ..."#0072b2 #d55e00 #009e73 #cc79a7 #e69f00 #56b4e9 #8a5fd0 #7f7f7f #a6761d #d81b60 #8db600 #17becf".split(" "),
+] as [string, ...string[]];
+
 /** The same colour for an area through which others can be seen. */
 export function paler(colour: string): string {
   return `${colour}26`;

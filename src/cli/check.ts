@@ -32,6 +32,7 @@ export const check: Command = {
       describe: "Runs at a time (default: as many as there are cores); same results",
     },
     yes: yesOption,
+    verbose: { type: "boolean", describe: "Print details of every scenario that is not ok, not only of the worst" },
     quiet: { type: "boolean", alias: "q", describe: "Print no table and no progress, only errors" },
   },
   examples: [
@@ -72,6 +73,7 @@ function readRequest(given: Arguments): CheckRequest {
     html: !given.flag("no-html"),
     quiet: given.flag("quiet"),
     yes: given.flag("yes"),
+    verbose: given.flag("verbose"),
     jobs: readJobs(jobs),
   };
 }

@@ -7,14 +7,21 @@ import { readJobs } from "./jobs.ts";
 import { setOption, yesOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
 
-/** `compare`: two reports, or two scenarios, seed by seed. */
+/** `compare`: two to eight reports or scenarios, seed by seed. */
 export const compare: Command = {
   usage: "compare [files..]",
   summary: "Compare two reports or two scenarios, metric by metric and seed by seed",
-  positional: { name: "files", describe: "Two of: a report (its folder or report.json), a scenario file" },
+  positional: {
+    name: "files",
+    describe: "Two to eight scenario files or reports (folder or report.json); or one scenario with a sweep",
+  },
   options: {
-    set: { ...setOption, describe: "Replace one value of the second, or of the only scenario; may be repeated" },
-    "set-both": { ...setOption, describe: "Replace one value of both scenarios; may be repeated" },
+    set: { ...setOption, describe: "Replace one value of all but the first, or of the only scenario; may be repeated" },
+    "set-both": { ...setOption, describe: "Replace one value of every scenario; may be repeated" },
+    vary: {
+      type: "string",
+      describe: "Compare the only scenario at each value of a field, as in cluster.nodes=10,20,40",
+    },
     seed: { type: "string", describe: "Run scenarios with this seed" },
     seeds: { type: "string", describe: "Run scenarios once for each seed: how many, or a list such as 1,7,9" },
     jobs: { type: "string", alias: "j", describe: "Runs at a time (default: as many as there are cores)" },
@@ -29,6 +36,7 @@ export const compare: Command = {
   examples: [
     ["compare old.yaml new.yaml", "run both, print what differs, write reports/old-vs-new/"],
     ["compare my.yaml --set protocol.batchDelay=10ms --seeds 20", "what does this setting change?"],
+    ["compare my.yaml --vary cluster.overlay=ring,star,tree,random", "four topologies in one chart"],
     ["compare my.yaml --real --seeds 5", "how far is the simulation from real processes?"],
     ["compare a/reports/my b/reports/my", "two existing reports"],
   ],
@@ -42,6 +50,8 @@ export const compare: Command = {
   },
 };
 
+const maxSides = 8;
+
 function readRequest(given: Arguments): CompareRequest {
   const files = given.list("files");
   const overrides = given.list("set");
@@ -49,15 +59,23 @@ function readRequest(given: Arguments): CompareRequest {
   const jobs = given.text("jobs");
   const isReal = given.flag("real");
   if (isReal && jobs !== undefined) throw new UserError("compare: --jobs does not go with --real");
-  const [before, after = overrides.length > 0 || isReal ? before : undefined, third] = files;
-  if (before === undefined || after === undefined || third !== undefined) {
+  if (files.length === 0 || files.length > maxSides) {
     throw new UserError(
-      `compare: expected two reports or scenario files, or one scenario file with --set or --real, found ${files.length === 1 ? "one" : files.length}`,
+      `compare: expected two to eight reports or scenario files, or one scenario file, found ${files.length}`,
+    );
+  }
+  const vary = readVary(given.text("vary"));
+  if (vary !== null && files.length > 1) {
+    throw new UserError(`compare: --vary takes one scenario file, found ${files.length}`);
+  }
+  if (vary !== null && (overrides.length > 0 || isReal)) {
+    throw new UserError(
+      `compare: --vary does not go with ${isReal ? "--real" : "--set; --set-both changes every side"}`,
     );
   }
   return {
-    before,
-    after,
+    files,
+    vary,
     overrides,
     both: given.list("set-both"),
     seeds: readSeeds(given.text("seed"), given.text("seeds")),
@@ -70,4 +88,24 @@ function readRequest(given: Arguments): CompareRequest {
     jobs: isReal ? 1 : readJobs(jobs),
     isReal,
   };
+}
+
+/** `path=a,b,c`; commas within brackets belong to a value. */
+function readVary(text: string | undefined): CompareRequest["vary"] {
+  if (text === undefined) return null;
+  const [, path, list = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  const values = [""];
+  let depth = 0;
+  for (const character of list) {
+    depth += Number("[{".includes(character)) - Number("]}".includes(character));
+    if (character === "," && depth === 0) values.push("");
+    else values[values.length - 1] += character;
+  }
+  const trimmed = values.map((value) => value.trim());
+  const isDistinct = new Set(trimmed).size === trimmed.length && !trimmed.includes("");
+  if (path !== undefined && isDistinct && values.length >= 2 && values.length <= maxSides)
+    return { path, values: trimmed };
+  throw new UserError(
+    `--vary: expected a field and two to eight different values, such as cluster.nodes=10,20,40, found ${JSON.stringify(text)}`,
+  );
 }

@@ -160,7 +160,7 @@ function isReport(path: string): boolean {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT";
   }
-  return /^\{\s*"format": "gossipsim-(?:report|comparison|sweep|exploration)\//.test(head.toString("utf8"));
+  return /^\{\s*"format": "gossipsim-(?:report|comparisons?|sweep|exploration)\//.test(head.toString("utf8"));
 }
 
 function existingAncestor(folder: string, shown: string): string {

@@ -3,6 +3,7 @@ import { readTextFile, sizeLimit } from "../files/read-file.ts";
 import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
 import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
+import { deliveredLessInWords } from "../report/compare/shortfall.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -41,7 +42,11 @@ export function compareWithBaseline(
 
 /** The differences in a few lines, for the message of an assertion; empty when there are none. */
 export function comparisonInWords(comparison: Comparison): string {
-  return comparison.verdict === "same" ? "" : comparisonLines(comparison, null).join("\n");
+  const { verdict, shortfall } = comparison;
+  if (verdict === "same") return "";
+  return [...(shortfall === null ? [] : [deliveredLessInWords(shortfall)]), ...comparisonLines(comparison, null)].join(
+    "\n",
+  );
 }
 
 function textOf(file: string | URL): string {

@@ -32,7 +32,7 @@ export async function drawCharts(
       interrupted.throwIfAborted();
       const file = `${picture.file}.png`;
       files.set(file, await renderPng(picture));
-      if (charts === "svg") files.set(`${picture.file}.svg`, await renderSvg(picture));
+      if (charts === "svg" || picture.hasSvg) files.set(`${picture.file}.svg`, await renderSvg(picture));
       drawn.push({ file, title: picture.title });
     }
   } catch (error) {

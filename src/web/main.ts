@@ -1,23 +1,18 @@
 import "./style.css";
-import type { SweepData } from "../report/html/sweep-data.ts";
 import { completeCommands } from "./command-block.ts";
 import { make } from "./dom.ts";
 import { firstDifferenceTime } from "./first-difference.ts";
-import { readBlock, readRecordingBlocks, readRunData } from "./page-data.ts";
+import { readRecordingBlocks, readRunData } from "./page-data.ts";
 import type { ReportedModel } from "./reported-series.ts";
+import { startResults } from "./results.ts";
 import { RunModel } from "./run-model.ts";
 import { searchTable } from "./search.ts";
-import { startPlane } from "./sweep-plane.ts";
 import { startViewer } from "./viewer.ts";
 
 function start(): void {
   searchTable();
   completeCommands();
-  const plane = document.getElementById("plane");
-  if (plane !== null) {
-    const sweep = readBlock<SweepData>("sweep");
-    if (sweep !== null) startPlane(plane, sweep.header);
-  }
+  startResults();
   const viewer = document.getElementById("viewer");
   if (viewer === null) return;
   const models = ["", "-a", "-b"].map(readModel).filter((model) => model !== null);

@@ -23,7 +23,10 @@ describe("check", () => {
   test("passes when nothing has changed since the baseline was recorded", async () => {
     const folder = await recorded();
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
-    expect({ code, out }).toEqual({ code: 0, out: "ok        tiny  (tiny.yaml)\n1 scenario: 1 ok\n" });
+    expect(code).toBe(0);
+    expect(out).toMatch(
+      /^ +scenario +bytes .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB\n$/,
+    );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });
 
@@ -32,12 +35,12 @@ describe("check", () => {
     const before = read(folder);
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/^CHANGED {3}tiny /);
+    expect(out).toMatch(/^CHANGED +tiny .* \+[\d.]+ % /m);
     expect(out).toContain("\n  its settings, defaults included, are not those that were recorded\n");
     expect(out).toMatch(/\n {2}bytes\.total .* B {2}→ .* B .*%\s+worse\n/);
     expect(out).toMatch(/\n {2}protobuf bytes: /);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
-    expect(out).toMatch(/\n1 scenario: 1 changed\n$/);
+    expect(out).toMatch(/\n1 scenario: 1 changed\nbandwidth: .* → .* \(\+.*\)\n$/);
     expect(read(folder)).toBe(before);
   });
 
@@ -46,10 +49,10 @@ describe("check", () => {
     edit(folder, (text) => text.replace("nodes: 2", "nodes: 3"));
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^updated {3}tiny .*\n[\s\S]*bytes\.total [\s\S]*\n1 scenario: 1 updated\n$/);
+    expect(out).toMatch(/^updated +tiny .*\n[\s\S]*bytes\.total [\s\S]*\n1 scenario: 1 updated\n/m);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({ code: 0 });
     const again = await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
-    expect(again.out).toBe("as before tiny  (tiny.yaml)\n1 scenario: 1 as before\n");
+    expect(again.out).toMatch(/^as before +tiny .*\n\n1 scenario: 1 as before\n/m);
   });
 
   test("a scenario listed in table.txt is compared by the metrics in the table's header", {
@@ -73,7 +76,7 @@ describe("check", () => {
     edit(folder, (text) => `${text}<<<<<<< HEAD\n`, table);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({
       code: 2,
-      err: `gossipsim: ${table}: line 5 does not fit the head of the table\n`,
+      err: `gossipsim: ${table}: line 6 does not fit the head of the table\n`,
     });
   });
 
@@ -94,7 +97,7 @@ describe("check", () => {
     await gossipsim(folder, ["check", "--update"]);
     const { code, out } = await gossipsim(folder, ["check"]);
     expect(code).toBe(0);
-    expect(out).toBe("ok        b  (scenarios/b.yaml)\nok        a  (scenarios/deeper/a.yml)\n2 scenarios: 2 ok\n");
+    expect(out).toMatch(/\nok +b .*\nok +a .*\n\n2 scenarios: 2 ok\n/);
   });
 
   test("warns about a baseline without a scenario", { tags: "slow" }, async () => {
@@ -109,7 +112,7 @@ describe("check", () => {
     expect((await gossipsim(folder, ["check", "scenarios/a.yaml"])).err).not.toContain("b.yaml");
   });
 
-  test("reports in the order of the files, whichever finishes first", async () => {
+  test("reports equal results in the order of the files, whichever finishes first", async () => {
     const folder = folderWith({ "a.yaml": tiny.replace("tiny", "a"), "b.yaml": tiny.replace("tiny", "b") });
     const inner = createInlineSimulator();
     let secondDone = (): void => {};
@@ -126,14 +129,14 @@ describe("check", () => {
       },
     });
     const { out } = await gossipsim(folder, ["check", "a.yaml", "b.yaml", "--update"], { cores: 2, createSimulator });
-    expect(out).toBe("new       a  (a.yaml)\nnew       b  (b.yaml)\n2 scenarios: 2 new\n");
+    expect(out).toMatch(/\nnew +a .*\nnew +b .*\n\n2 scenarios: 2 new\n$/);
   });
 
   test("accepts changes that the scenario tolerates", { tags: "slow" }, async () => {
     const folder = await recorded(`${tiny}baseline: { tolerance: { "*": 50 %, "dissemination.*": 100 % } }\n`);
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "network.sites.latency=1.1ms"]);
     expect({ code, out }).toMatchObject({ code: 0 });
-    expect(out).toMatch(/^tolerated tiny /);
+    expect(out).toMatch(/^tolerated +tiny /m);
     expect(out).toMatch(/membership\.time .* tolerated\n/);
     expect((await gossipsim(folder, ["check", "tiny.yaml", "--set", "network.sites.latency=3ms"])).code).toBe(1);
   });
@@ -259,7 +262,7 @@ describe("baselines are not updated", () => {
     expect(err).toContain("b, seed 1: internal error");
     expect(err).toContain("\n  npx gossipsim run b.yaml --seed 1\n");
     expect(err).toMatch(/gossipsim: baselines not updated: not all runs finished\n$/);
-    expect(out).toMatch(/^CHANGED {3}a /);
+    expect(out).toMatch(/^FAILED +b .*\nCHANGED +a /m);
     expect(["a", "b"].map((name) => read(folder, `reports/baselines/${name}.yaml`))).toEqual(before);
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["a.yaml", "b.yaml"]);
   });

@@ -40,7 +40,7 @@ test("its commands for getting started, reading and accepting changes work", { t
   const [ask] = blocks("Reading a change", "sh");
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));
-  expect(answer.out).toMatch(/^CHANGED +cold-start/);
+  expect(answer.out).toMatch(/^CHANGED +cold-start/m);
   expect(answer.out).toContain("mainly identity");
 
   writeFileSync(join(folder, "scenarios/cold-start.yaml"), tiny.replace("tiny", "cold-start"));

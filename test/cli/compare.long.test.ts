@@ -13,13 +13,22 @@ describe("compare", () => {
     const folder = folderWith({ "tiny.yaml": tiny, "three.yaml": three });
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml"]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny → three: seed 1\n {2}cluster\.nodes: 2 → 3\n/);
+    expect(out).toMatch(
+      /^tiny → three: seed 1\n {2}.*worse: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
+    );
     expect(out).toMatch(/\n {2}bytes\.total .*worse\n/);
     expect(out).toMatch(/\n {2}protobuf bytes: /);
     expect(out).toMatch(/event \d+ is the first that differs[\s\S]*\n {4}before .*\n {4}now .*\n/);
     expect(out).toMatch(/\n {2}comparison: reports\/tiny-vs-three\n$/);
     const written = join(folder, "reports", "tiny-vs-three");
-    expect(readdirSync(written)).toEqual(["comparison.json", "comparison.png", "report.html", "summary.md"]);
+    expect(readdirSync(written)).toEqual([
+      "comparison.json",
+      "comparison.png",
+      "convergence.png",
+      "convergence.svg",
+      "report.html",
+      "summary.md",
+    ]);
     const page = read(written, "summary.md");
     expect(page).toContain("](comparison.png)");
     expect(page).toContain("npx gossipsim compare tiny.yaml three.yaml");
@@ -49,7 +58,7 @@ describe("compare", () => {
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "b", "--no-charts", "--set", "cluster.nodes=3"]);
     const { code, out } = await gossipsim(folder, ["compare", "a/tiny", "b/tiny/report.json", "--out", "c"]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^a\/tiny → b\/tiny\/report\.json: seed 1\n {2}cluster\.nodes: 2 → 3\n/);
+    expect(out).toMatch(/^a\/tiny → b\/tiny\/report\.json: seed 1\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
     expect(out).toMatch(/first difference: seed 1: /);
     expect(readdirSync(join(folder, "c", "tiny-vs-tiny"))).toContain("comparison.png");
   });
@@ -58,10 +67,10 @@ describe("compare", () => {
     const folder = folderWith({ "tiny.yaml": `${tiny}seeds: 3\n` });
     await gossipsim(folder, ["run", "tiny.yaml", "--no-charts"]);
     const { code, out } = await gossipsim(folder, ["compare", "reports/tiny", "tiny.yaml", "--no-charts"]);
-    expect({ code, out }).toEqual({
-      code: 0,
-      out: "reports/tiny → tiny.yaml: 3 seeds\n  nothing differs: all runs are the same, event by event\n  comparison: reports/tiny-vs-tiny\n",
-    });
+    expect(code).toBe(0);
+    expect(out).toMatch(
+      /^reports\/tiny → tiny\.yaml: 3 seeds\n {2}nothing differs: all runs are the same, event by event\n/,
+    );
   });
 
   test("compares the seeds that both sides have", async () => {
@@ -126,6 +135,53 @@ test("comparisons with different values do not replace each other; --set-both ch
   ]);
 });
 
+describe("more than two sides", () => {
+  const four = tiny.replace("name: tiny", "name: four").replace("nodes: 2", "nodes: 4");
+  const overlays = `name: overlays
+duration: 1 s
+cluster: { nodes: 8, overlay: ring }
+network: { sites: { latency: 5 ms } }
+`;
+
+  test("may be scenarios and reports; each gets a row and a curve", async () => {
+    const folder = folderWith({ "tiny.yaml": tiny, "three.yaml": three, "four.yaml": four });
+    await gossipsim(folder, ["run", "three.yaml", "--no-charts", "--no-html"]);
+    const args = ["compare", "tiny.yaml", "reports/three", "four.yaml"];
+    const { code, out } = await gossipsim(folder, args);
+    expect(code).toBe(0);
+    expect(out).toMatch(/^tiny, three, four: seed 1\n[\s\S]*\n {2}tiny .*KiB\n {2}three .*KiB\n {2}four .*KiB\n/);
+    const written = join(folder, "reports/tiny-vs-three-vs-four");
+    expect(readdirSync(written)).toEqual([
+      "comparison.json",
+      "convergence.png",
+      "convergence.svg",
+      "report.html",
+      "summary.md",
+    ]);
+    const { format, sides, comparisons } = JSON.parse(read(written, "comparison.json"));
+    expect(format).toBe("gossipsim-comparisons/1");
+    expect(sides[2].figures["bytes.total"]).toBe(
+      comparisons[1].changes.find(({ metric }: { metric: string }) => metric === "bytes.total").after,
+    );
+    expect((await gossipsim(folder, [...args, "--no-charts"])).code).toBe(0);
+  });
+
+  test("come from the values of --vary, or from the points of a sweep", async () => {
+    const sweep = "sweep: { cluster.overlay: [line, star, { kind: tree, children: 2 }] }\n";
+    const folder = folderWith({ "plain.yaml": overlays, "swept.yaml": overlays + sweep });
+    const figures = async (...args: string[]) =>
+      JSON.parse((await gossipsim(folder, ["compare", ...args, "--json"])).out);
+    const varied = await figures("plain.yaml", "--vary", "cluster.overlay=line,star,{ kind: tree, children: 2 }");
+    expect(varied.sides.map(({ name }: { name: string }) => name)).toEqual([
+      "line",
+      "star",
+      "{ kind: tree, children: 2 }",
+    ]);
+    expect(varied.ranking).toContainEqual(expect.stringMatching(/^fastest dissemination: star, /));
+    expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
+  });
+});
+
 describe("mistakes", () => {
   const wrong = async (folder: string, ...args: string[]) => {
     const { code, out, err } = await gossipsim(folder, ["compare", ...args]);
@@ -136,11 +192,15 @@ describe("mistakes", () => {
 
   test("the arguments", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const expected =
-      "gossipsim: compare: expected two reports or scenario files, or one scenario file with --set or --real";
+    const expected = "gossipsim: compare: expected two to eight reports or scenario files, or one scenario file";
     expect(await wrong(folder)).toBe(`${expected}, found 0\n`);
-    expect(await wrong(folder, "tiny.yaml")).toBe(`${expected}, found one\n`);
-    expect(await wrong(folder, "a", "b", "c")).toBe(`${expected}, found 3\n`);
+    expect(await wrong(folder, ..."abcdefghi")).toBe(`${expected}, found 9\n`);
+    expect(await wrong(folder, "tiny.yaml")).toContain("nothing to compare tiny.yaml with; name more files, or");
+    for (const vary of ["cluster.nodes", "cluster.nodes=3", "cluster.nodes=3,3", "cluster.nodes=3,,4"]) {
+      expect(await wrong(folder, "tiny.yaml", "--vary", vary)).toContain("--vary: expected a field and two to eight");
+    }
+    expect(await wrong(folder, "tiny.yaml", "--vary", "cluster.nodes=3,many")).toContain("cluster.nodes=many");
+    expect(await wrong(folder, "tiny.yaml", "tiny.yaml", "--vary", "cluster.nodes=3,4")).toContain("one scenario file");
     expect(await wrong(folder, "tiny.yaml", "missing.yaml")).toBe("gossipsim: missing.yaml: no such file or folder\n");
     expect(await wrong(folder, "tiny.yaml", "--set", "cluster.node=3")).toContain('did you mean "nodes"?');
   });

@@ -142,7 +142,7 @@ describe("baselines", () => {
       }
       expect((await outcome(start(folder, ["check", ...files, "--update"]))).code).toBe(0);
       const { code, out } = await outcome(start(folder, ["check", ...files]));
-      expect({ code, out: out.split("\n").at(-2) }).toEqual({ code: 0, out: "4 scenarios: 4 ok" });
+      expect({ code, out: out.split("\n").at(-3) }).toEqual({ code: 0, out: "4 scenarios: 4 ok" });
     },
   );
 

@@ -55,6 +55,15 @@ export const madeChecks: Readonly<Record<string, () => CheckedScenario>> = {
       divergence: { seed: 1, time: null, words: "```\n::error::no", lines: ["\u0007 ``` @all"] },
     };
   },
+  split: () => {
+    const whole = { ...usual, ...delivered(0, 1), "dissemination.t99.max": 400_000_000 };
+    const cheaper = { "bytes.total": 550_000, "bytes.infos": 150_000, "dissemination.t50.p50": 1_000_000 };
+    const times = { "dissemination.t99.p50": 25_000_000_000, "dissemination.t99.max": 55_000_000_000 };
+    const after = record([{ ...usual, ...delivered(787, 0.52), ...cheaper, ...times }], "b");
+    const runs = after.runs.map((run) => ({ ...run, censored: Object.keys(times) }));
+    const before = record([{ ...whole, "dissemination.t50.p50": 2_000_000 }], "a");
+    return checked("split", compareRecords(before, { ...after, runs }));
+  },
   new: () => checked("new", null),
 };
 
@@ -80,6 +89,24 @@ const usual: Metrics = {
   "hops.max": 4,
 };
 
+function delivered(incomplete: number, ratio: number): Metrics {
+  return {
+    "dissemination.published": 902,
+    "dissemination.complete": 902 - incomplete,
+    "dissemination.incomplete": incomplete,
+    "dissemination.delivered": ratio,
+  };
+}
+
+/** Scenarios whose bytes grew by 1, 2, 3 … per cent. */
+export function grownChecks(count: number): CheckedScenario[] {
+  return Array.from({ length: count }, (_, index) => {
+    const more = 10_000 * (index + 1);
+    const after = { ...usual, "bytes.total": 1_000_000 + more, "bytes.infos": 600_000 + more };
+    return checked(`grown-${index + 1}`, compared(usual, after));
+  });
+}
+
 const leeway: Tolerances = [{ metrics: "bytes.*", tolerance: 0.01 }];
 
 function compared(before: Metrics, after: Metrics, tolerances: Tolerances = []) {
@@ -100,5 +127,6 @@ function checked(name: string, comparison: CheckedScenario["comparison"], seeds 
     first?.divergence == null
       ? null
       : { seed: first.seed, time: null, words: divergenceInWords(first.divergence, 3), lines: [] };
-  return { name, file: `scenarios/${name}.yaml`, seeds, expectations: [], comparison, divergence, failed: [] };
+  const current = comparison?.after ?? record([usual], "a");
+  return { name, file: `scenarios/${name}.yaml`, seeds, expectations: [], current, comparison, divergence, failed: [] };
 }

@@ -6,15 +6,15 @@ import { headline } from "../../src/report/check/headline.ts";
 import { checkedJson } from "../../src/report/check/json.ts";
 import { checkedJunit } from "../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../src/report/check/markdown.ts";
-import { checkedText, checkedTotals } from "../../src/report/check/text.ts";
-import { hugeCheck, madeChecks } from "./made-checks.ts";
+import { checkedText } from "../../src/report/check/text.ts";
+import { checkPage } from "../../src/report/html/check-page.ts";
+import { grownChecks, hugeCheck, madeChecks } from "./made-checks.ts";
 
 const made = Object.values(madeChecks).map((make) => make());
 
 describe("checked scenarios", () => {
   const all = made;
-  const text = (recording: Recording) =>
-    all.map((one) => checkedText(one, recording)).join("") + checkedTotals(all, recording);
+  const text = (recording: Recording) => checkedText(all, recording, true);
 
   test.each([
     ["text", "txt", text],
@@ -30,7 +30,7 @@ describe("that were recorded instead of compared", () => {
   const all = made.filter(({ failed, expectations }) => failed.length === 0 && expectations.length === 0);
 
   test("a failed run", async () => {
-    const text = all.map((one) => checkedText(one, "done")).join("");
+    const text = checkedText(all, "done");
     await expect(text).toMatchFileSnapshot("snapshots/checked-recorded-text.txt");
   });
 
@@ -65,10 +65,65 @@ describe("the summary line", () => {
   test("is in every report for people", () => {
     const all = [madeChecks.better!()];
     const words = "better: protobuf bytes -20 %, mainly stamps";
-    expect(checkedText(all[0]!, "none")).toContain(words);
+    expect(checkedText(all, "none")).toContain(words);
     expect(checkedMarkdown(all, "none")).toContain(words);
     expect(checkedGithub(all, "none")).toContain(words.replace("%", "%25"));
     expect(checkedJunit(all, "none")).toContain(words);
+  });
+});
+
+describe("the overview", () => {
+  test("has a row for each scenario, worst first, details of the worst alone, and ends with the bandwidth", () => {
+    const lines = checkedText([madeChecks.better!(), madeChecks.ok!(), ...grownChecks(3)], "none")
+      .trimEnd()
+      .split("\n");
+    const rows = lines.slice(1, 6).map((line) => line.split(/ +/).slice(0, 2).join(" "));
+    expect(rows).toEqual(["CHANGED grown-3", "CHANGED grown-2", "CHANGED grown-1", "CHANGED better", "ok ok"]);
+    expect(lines[1]).toMatch(/ 1,?006 KiB +\+3 % +1\.32 s +310 ms$/);
+    expect(lines.filter((line) => line.includes("(scenarios/"))).toEqual(["grown-3 (scenarios/grown-3.yaml)"]);
+    expect(lines.slice(-2)).toEqual([
+      "5 scenarios: 4 changed, 1 ok (--verbose: details of 3 more)",
+      "bandwidth: 4.77 MiB → 4.63 MiB (-2.80 %, on the wire -2.86 %); up in 3 and down in 1 of 5 scenarios",
+    ]);
+  });
+
+  test("gives the reason of every violation without being asked", () => {
+    const text = checkedText(made, "none");
+    expect(text).toContain("VIOLATED: bytes.total at most 500 KB: 1,000,000 B, 100 % over");
+    expect(text).toContain("FAILED: seed 2: not enough memory");
+  });
+
+  test("of 60 changed scenarios is a comment of one screen before its folded parts", () => {
+    const text = checkedMarkdown(grownChecks(60), "none");
+    const open = text.slice(0, text.indexOf("<details>")).trimEnd().split("\n");
+    expect(open.length).toBeLessThanOrEqual(18);
+    expect(open.join("\n")).toMatch(/\*\*Bandwidth:\*\* .*\+30\.5 %[\s\S]*`grown-60` .*\+60 %\) 🔴/);
+    expect(text).toContain("`grown-1` ");
+    expect(text.match(/<details>/g)).toHaveLength(text.match(/<\/details>/g)!.length);
+  });
+});
+
+describe("a run that is cheaper because it delivered less", () => {
+  const all = [madeChecks.split!()];
+  const page = () => checkPage(all, { recording: "none", commandOf: () => "" }).body.text;
+
+  test.each([
+    ["text", () => checkedText(all, "none")],
+    ["markdown", () => checkedMarkdown(all, "none")],
+    ["github", () => checkedGithub(all, "none")],
+    ["junit", () => checkedJunit(all, "none")],
+    ["json", () => checkedJson(all, "none")],
+    ["html", page],
+  ])("is said to have, and never called better, in %s", (_, render) => {
+    expect(render()).toContain("worse: delivered less: 787 of 902 versions did not reach every node");
+    expect(render()).not.toMatch(/better|faster|🟢/);
+  });
+
+  test("has its censored times shown as lower bounds", () => {
+    expect(checkedText(all, "none")).toMatch(
+      /split +537 KiB +-45 % +1\.32 s +> 25 s +> \+7,?9\d\d % +delivered less\n/,
+    );
+    expect(checkedMarkdown(all, "none")).toMatch(/`dissemination\.t99\.max` +\| +400 ms \| +> 55 s \| +> \+54\.6 s /);
   });
 });
 

@@ -1,5 +1,6 @@
 import type { Comparison } from "../compare/comparison.ts";
 import type { ShownDivergence } from "../compare/comparison-text.ts";
+import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
 
 /** The result of checking one scenario against its expectations and its baseline. */
@@ -11,6 +12,8 @@ export interface CheckedScenario {
   readonly seeds: readonly number[];
   /** In the order of the scenario's `expect`. */
   readonly expectations: readonly CheckedExpectation[];
+  /** All metrics of the runs, also those that a short baseline omits; null when every run failed. */
+  readonly current: Recorded | null;
   /** Null: there is no baseline to compare with. */
   readonly comparison: Comparison | null;
   /** Of the first seed whose events differ. */
@@ -38,4 +41,20 @@ export function outcomeOf({ expectations, comparison, failed }: CheckedScenario)
   if (failed.length > 0) return "failed";
   if (expectations.some(({ met }) => !met)) return "violated";
   return comparison?.verdict === "changed" ? "changed" : "ok";
+}
+
+/** With `--update`, what happened to the baseline; otherwise whether it matches. */
+export type State = Outcome | "tolerated" | "new" | "as before" | "updated";
+
+export function stateOf(checked: CheckedScenario, recording: Recording): State {
+  const outcome = outcomeOf(checked);
+  const verdict = checked.comparison?.verdict;
+  if (outcome === "failed" || outcome === "violated") return outcome;
+  if (recording !== "done") return verdict === "tolerated" ? verdict : outcome;
+  return verdict === undefined ? "new" : verdict === "same" ? "as before" : "updated";
+}
+
+/** Whether there is more to say than its row in the overview. */
+export function hasDetails(checked: CheckedScenario): boolean {
+  return outcomeOf(checked) !== "ok" || checked.comparison?.verdict === "tolerated";
 }

@@ -4,6 +4,7 @@ import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
 import { headline, otherSettings } from "./headline.ts";
+import { worstFirst } from "./overview.ts";
 
 /**
  * Workflow commands that make GitHub show an annotation for each scenario that is not ok or, with `--update`, was recorded.
@@ -14,7 +15,7 @@ export function checkedGithub(
   recording: Recording,
   fileOf = (file: string) => file,
 ): string {
-  const told = all.filter((checked) => isTold(checked, recording));
+  const told = worstFirst(all).filter((checked) => isTold(checked, recording));
   const most = told.length > maxShown ? maxShown - 1 : maxShown;
   const lines = told.slice(0, most).map((checked) => annotation(checked, recording, fileOf));
   const rest = told.slice(most);

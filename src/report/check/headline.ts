@@ -1,9 +1,11 @@
 import { present } from "../../kernel/assert.ts";
 import { attribute } from "../compare/attribution.ts";
-import { differenceInWords, relativeInWords } from "../compare/change-words.ts";
+import { differenceInWords, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
 import { mostTelling } from "../compare/comparison-text.ts";
+import { deliveredLessInWords } from "../compare/shortfall.ts";
 import { countOf } from "../format.ts";
+import { keyMetrics } from "../run/key-metrics.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
 
 /**
@@ -28,7 +30,8 @@ export function headline(checked: CheckedScenario): string {
 /** Printed with the headline when the scenario is not the one that was recorded. */
 export const otherSettings = "its settings, defaults included, are not those that were recorded";
 
-function violationInWords(expectations: CheckedScenario["expectations"]): string {
+/** `violates bytes.total and 1 more expectation`; at least one must be violated. */
+export function violationInWords(expectations: CheckedScenario["expectations"]): string {
   const violated = expectations.filter(({ met }) => !met);
   const more = violated.length > 1 ? ` and ${countOf(violated.length - 1, "more expectation")}` : "";
   return `violates ${present(violated[0]).label}${more}`;
@@ -39,17 +42,46 @@ export function changeInWords(comparison: Comparison): string {
   const { verdict, changes } = comparison;
   if (verdict === "same") return "as recorded";
   if (changes.length === 0) return "other events, with the same metrics";
-  // Tolerated changes are not the reason for a failure.
-  const intolerable = changes.filter(({ isTolerated }) => !isTolerated);
-  const telling = tellingChanges({ ...comparison, changes: intolerable.length > 0 ? intolerable : changes });
-  const told = telling.map(({ words }) => words).join("; ");
-  const within = verdict === "tolerated" ? "within tolerance: " : "";
-  return `${within}${onTheWhole(telling.map(({ change }) => change))}: ${told}`;
+  const told = tellings(comparison).map(({ words }) => words);
+  return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join("; ")}`;
+}
+
+export type Overall = "better" | "worse" | "better and worse" | "different";
+
+/** The direction of the changes that a headline names. */
+export function overallOf(comparison: Comparison): Overall {
+  const directions = new Set(tellings(comparison).map(({ direction }) => direction));
+  if (directions.has("better") && directions.has("worse")) return "better and worse";
+  return directions.has("worse") ? "worse" : directions.has("better") ? "better" : "different";
 }
 
 interface Telling {
-  readonly change: Change;
+  readonly direction: Change["direction"];
   readonly words: string;
+}
+
+/** A loss comes first. That there was merely less to deliver matters only next to a saving. */
+function tellings(comparison: Comparison): Telling[] {
+  const { changes, shortfall } = comparison;
+  // Tolerated changes are not the reason for a failure.
+  const intolerable = changes.filter(({ isTolerated }) => !isTolerated);
+  const telling = tellingChanges({ ...comparison, changes: intolerable.length > 0 ? intolerable : changes });
+  if (shortfall === null) return [...recovered(changes), ...telling];
+  const less = { direction: "worse", words: deliveredLessInWords(shortfall) } as const;
+  if (shortfall.isLoss) return [less, ...telling];
+  return savesAnything(comparison) ? [...telling, less] : telling;
+}
+
+/** Whether any key metric looks better. */
+export function savesAnything({ changes }: Comparison): boolean {
+  return changes.some(({ metric, direction }) => direction === "better" && keyMetrics.has(metric.name));
+}
+
+/** Healing a split costs bytes, which alone would read as a regression. */
+function recovered(changes: readonly Change[]): Telling[] {
+  const change = changes.find(({ metric }) => metric.name === "dissemination.incomplete");
+  if (change?.direction !== "better" || change.after !== 0) return [];
+  return [{ direction: "better", words: "delivered more: every version now reaches every node" }];
 }
 
 /** Bytes, then time; what changed most of the rest where neither did. */
@@ -68,7 +100,7 @@ function tellingChanges(comparison: Comparison): Telling[] {
   if (telling.length > 0) return telling;
   return mostTelling(comparison.changes)
     .slice(0, 2)
-    .map((change) => ({ change, words: `${change.metric.name} ${amountInWords(change)}` }));
+    .map((change) => ({ direction: change.direction, words: `${change.metric.name} ${amountInWords(change)}` }));
 }
 
 /** A time that changed by less than a thousandth is left out when bytes changed. */
@@ -83,17 +115,17 @@ function sumInWords(name: string, total: Change, parts: readonly Change[]): Tell
   const [most] = parts;
   const mainly =
     most !== undefined && present(amounts[0]) * 2 > all ? `, mainly ${most.metric.name.replace(/^\w+\./, "")}` : "";
-  return { change: total, words: `${name} ${amountInWords(total)}${mainly}` };
+  return { direction: total.direction, words: `${name} ${amountInWords(total)}${mainly}` };
 }
 
 function timeInWords(change: Change): Telling {
   const { metric, direction } = change;
   const worse = direction === "worse";
   if (comesOrGoes(change) > 0) {
-    return { change, words: `${metric.name} ${worse ? "no longer reached" : "now reached"}${someSeeds(change)}` };
+    return { direction, words: `${metric.name} ${worse ? "no longer reached" : "now reached"}${someSeeds(change)}` };
   }
   const word = metric.unit === "ns" ? (worse ? "slower" : "faster") : direction;
-  return { change, words: `${word}: ${metric.name} ${amountInWords(change)}` };
+  return { direction, words: `${word}: ${metric.name} ${amountInWords(change)}` };
 }
 
 function someSeeds(change: Change): string {
@@ -109,12 +141,6 @@ function comesOrGoes({ pairs }: Change): number {
 
 /** Runs that differ from seed to seed may show a change where there is none. */
 function amountInWords(change: Change): string {
-  const amount = relativeInWords(change) || differenceInWords(change);
+  const amount = relativeOf(change) || differenceInWords(change);
   return change.metric.worse !== "neither" && isUnclear(change) ? `${amount} (unclear)` : amount;
-}
-
-function onTheWhole(changes: readonly Change[]): string {
-  const directions = new Set(changes.map(({ direction }) => direction));
-  if (directions.has("better") && directions.has("worse")) return "better and worse";
-  return directions.has("worse") ? "worse" : directions.has("better") ? "better" : "different";
 }

@@ -2,6 +2,7 @@ import { comparisonFields } from "../compare/comparison-json.ts";
 import { writeJson } from "../json.ts";
 import { type CheckedScenario, type Outcome, outcomeOf, type Recording } from "./checked.ts";
 import { headline } from "./headline.ts";
+import { bandwidthOf } from "./overview.ts";
 
 /** All that is known of checked scenarios, as JSON; docs/ci.md says what the fields are. */
 export function checkedJson(all: readonly CheckedScenario[], recording: Recording): string {
@@ -10,6 +11,7 @@ export function checkedJson(all: readonly CheckedScenario[], recording: Recordin
     format: "gossipsim-check/1",
     recording,
     counts: { ok: count("ok"), changed: count("changed"), violated: count("violated"), failed: count("failed") },
+    bandwidth: { protobuf: bandwidthOf(all, "bytes.total"), wire: bandwidthOf(all, "bytes.wire") },
     scenarios: all.map(scenario),
   });
 }

@@ -1,12 +1,20 @@
 import { present } from "../../kernel/assert.ts";
 import { attribute } from "../compare/attribution.ts";
-import { differenceInWords, relativeInWords } from "../compare/change-words.ts";
 import { comparisonTable, foldedMetrics } from "../compare/comparison-markdown.ts";
 import { attributionInWords, mostTelling } from "../compare/comparison-text.ts";
+import { countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
-import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
+import { type CheckedScenario, hasDetails, type Recording } from "./checked.ts";
 import { headline, otherSettings } from "./headline.ts";
+import {
+  bandwidthInWords,
+  type OverviewCell,
+  type OverviewRow,
+  overviewColumns,
+  overviewOf,
+  statesInWords,
+} from "./overview.ts";
 
 /** The first line, by which bots find the comment. */
 export const markdownMarker = "<!-- gossipsim-check -->";
@@ -15,19 +23,20 @@ export const markdownMarker = "<!-- gossipsim-check -->";
 export const commentLimit = 65_536;
 
 /**
- * Checked scenarios as a comment on a pull request: what changed, where from and where it begins; all else folded away. Of at
- * most `limit` bytes: what matters least is left out first, and said to be.
+ * Checked scenarios as a comment on a pull request: the effect on bandwidth and the worst scenarios, within one screen; all else folded
+ * away. Of at most `limit` bytes: what matters least is left out first, and said to be.
  */
 export function checkedMarkdown(
   all: readonly CheckedScenario[],
   recording: Recording,
   limit: number = commentLimit,
 ): string {
+  const rows = overviewOf(all, recording);
   for (const detail of details) {
-    const text = joined(blocks(all, recording, detail));
+    const text = joined(blocks(rows, recording, detail));
     if (bytesOf(text) <= limit) return text;
   }
-  return cut(blocks(all, recording, present(details.at(-1))), limit);
+  return cut(blocks(rows, recording, present(details.at(-1))), limit);
 }
 
 /** How much detail a scenario gets. */
@@ -48,14 +57,48 @@ const details: readonly Detail[] = [
   { otherMetrics: 0, origin: false, keyMetrics: false, note: "all metrics" },
 ];
 
-function blocks(all: readonly CheckedScenario[], recording: Recording, detail: Detail): string[] {
-  const others = all.filter((checked) => !isShown(checked, recording));
+/** Rows above the folded parts. */
+const maxRows = 10;
+
+/** Each block is whole in itself, so that the comment can end after any. */
+function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Detail): string[] {
+  const detailed = rows.filter(({ checked }) => hasDetails(checked));
+  const shown = detailed.slice(0, maxRows);
+  const others = rows.filter((row) => !shown.includes(row));
+  const bandwidth = bandwidthInWords(rows.map(({ checked }) => checked));
+  const withheld = recording === "withheld" ? "; nothing was recorded" : "";
+  const sections = detailed.map((row) => section(row, detail)).join("\n\n");
+  const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
   return [
-    `${markdownMarker}\n### ${title(all, recording)}`,
+    `${markdownMarker}\n### gossipsim check: ${statesInWords(rows)}${withheld}`,
+    ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
+    ...(shown.length === 0 ? [] : [overviewTable(shown)]),
     ...(detail.note === null ? [] : [`_Omitted for length: ${detail.note}._`]),
-    ...all.filter((checked) => isShown(checked, recording)).map((checked) => section(checked, recording, detail)),
-    ...(others.length === 0 ? [] : [othersInWords(others, recording)]),
+    ...(others.length === 0 ? [] : [folded(`${more}: ${statesInWords(others)}`, overviewTable(others))]),
+    ...(detailed.length === 0 ? [] : [folded(`Details of ${countOf(detailed.length, "scenario")}`, sections)]),
   ];
+}
+
+function folded(summary: string, content: string): string {
+  return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>`;
+}
+
+function overviewTable(rows: readonly OverviewRow[]): string {
+  return markdownTable(
+    `ll${"r".repeat(overviewColumns.length)}`,
+    ["scenario", "result", ...overviewColumns.map(({ title }) => title)],
+    rows.map(({ checked, state, cells, note }) => [
+      code(checked.name),
+      note === "" ? state : note.startsWith("violates") ? `**${plain(note)}**` : `${state}: ${plain(note)}`,
+      ...cells.map(cellInWords),
+    ]),
+  );
+}
+
+const marks = { worse: " 🔴", better: " 🟢", neither: "" } as const;
+
+function cellInWords({ after, change, direction }: OverviewCell): string {
+  return plain(`${after?.words ?? "–"}${change === "" ? "" : ` (${change})`}${marks[direction]}`);
 }
 
 function joined(blocks: readonly string[]): string {
@@ -72,47 +115,9 @@ function cut(blocks: readonly string[], limit: number): string {
   return "";
 }
 
-/** The number of scenarios by result; for a single change, also its most important metrics. */
-function title(all: readonly CheckedScenario[], recording: Recording): string {
-  const counts = new Map<string, number>();
-  for (const checked of all) {
-    const word = stateInWords(checked, recording);
-    counts.set(word, (counts.get(word) ?? 0) + 1);
-  }
-  const parts = [...counts].map(([word, count]) => `${count} ${word}`);
-  const changed = all.filter(({ comparison }) => comparison !== null && comparison.verdict !== "same");
-  const moved = changed.length === 1 ? movedInWords(present(changed[0])) : "";
-  const withheld = recording === "withheld" ? "; nothing was recorded" : "";
-  return `gossipsim check: ${parts.join(", ")}${withheld}${moved}`;
-}
-
-function movedInWords({ name, comparison }: CheckedScenario): string {
-  const changes = comparison?.changes ?? [];
-  const moved = ["bytes.total", "membership.time"].flatMap((metric) => {
-    const change = changes.find((change) => change.metric.name === metric);
-    return change === undefined ? [] : [`${metric} ${relativeInWords(change) || differenceInWords(change)}`];
-  });
-  return moved.length === 0 ? "" : `; ${name}: ${moved.join(", ")}`;
-}
-
-function stateInWords(checked: CheckedScenario, recording: Recording): string {
-  const outcome = outcomeOf(checked);
-  if (outcome === "failed" || outcome === "violated") return outcome;
-  const { comparison } = checked;
-  if (recording === "done") {
-    return comparison === null ? "recorded" : comparison.verdict === "same" ? "as before" : "recorded anew";
-  }
-  return outcome;
-}
-
-function isShown(checked: CheckedScenario, recording: Recording): boolean {
-  const verdict = checked.comparison?.verdict;
-  return outcomeOf(checked) !== "ok" || verdict === "tolerated" || (recording !== "none" && verdict === "changed");
-}
-
-function section(checked: CheckedScenario, recording: Recording, detail: Detail): string {
+function section({ checked, state }: OverviewRow, detail: Detail): string {
   const { name, file, comparison } = checked;
-  const head = `**${name}** ${stateInWords(checked, recording)}: ${plain(headline(checked))} (${code(file)})`;
+  const head = `**${plain(name)}** ${state}: ${plain(headline(checked))} (${code(file)})`;
   const blocks = [head, ...failedRuns(checked), ...violatedExpectations(checked)];
   if (checked.failed.length > 0 || comparison === null || comparison.verdict === "same") return blocks.join("\n\n");
   if (!comparison.sameSettings) blocks.push(`${present(otherSettings[0]).toUpperCase()}${otherSettings.slice(1)}.`);
@@ -154,16 +159,6 @@ function originLines({ comparison, divergence }: CheckedScenario): string[] {
     `first difference: seed ${divergence.seed}: ${divergence.words}`,
     ...divergence.lines.map((line) => `  ${line}`),
   ];
-}
-
-/** Scenarios without details. */
-function othersInWords(others: readonly CheckedScenario[], recording: Recording): string {
-  const states = [...new Set(others.map((checked) => stateInWords(checked, recording)))];
-  const lines = states.map((state) => {
-    const names = others.filter((checked) => stateInWords(checked, recording) === state).map(({ name }) => name);
-    return `${state}: ${names.join(", ")}`;
-  });
-  return `_${lines.join("; ")}_`;
 }
 
 function bytesOf(text: string): number {

@@ -1,41 +1,71 @@
 import { comparisonLines } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
-import { type CheckedScenario, type Outcome, outcomeOf, type Recording } from "./checked.ts";
+import { alignedTable } from "../text-table.ts";
+import { type CheckedScenario, hasDetails, type Recording, type State } from "./checked.ts";
 import { headline, otherSettings } from "./headline.ts";
+import { bandwidthInWords, type OverviewRow, overviewColumns, overviewOf, statesInWords } from "./overview.ts";
 
-/** One scenario of `check` for people: a line when it is ok, otherwise followed by a headline and the changes. Ends with a newline. */
-export function checkedText(checked: CheckedScenario, recording: Recording): string {
-  const { name, file, expectations, comparison, divergence, failed } = checked;
-  const outcome = outcomeOf(checked);
-  const head = `${words(outcome, checked, recording).padEnd(9)} ${name}  (${file})`;
-  if (outcome === "failed") {
-    return [head, ...failed.map(({ seed, reason }) => `  seed ${seed}: ${reason}`), ""].join("\n");
-  }
-  const violated = expectations.filter(({ met }) => !met).map(({ label, words }) => `VIOLATED: ${label}: ${words}`);
-  if (outcome === "ok" && (comparison === null || comparison.verdict === "same")) return `${head}\n`;
-  const changes = comparison === null || comparison.verdict === "same" ? [] : comparisonLines(comparison, divergence);
-  const settings = comparison?.sameSettings === false ? [otherSettings] : [];
-  const lines = [headline(checked), ...violated, ...settings, ...changes];
-  return [head, ...lines.map((line) => `  ${visibleText(line.replaceAll("\n", " "))}`), ""].join("\n");
+/**
+ * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the totals. Ends with a
+ * newline.
+ */
+export function checkedText(all: readonly CheckedScenario[], recording: Recording, isVerbose = false): string {
+  const rows = overviewOf(all, recording);
+  const detailed = rows.map(({ checked }) => checked).filter(hasDetails);
+  const [shown, others] = isVerbose ? [detailed, []] : [detailed.slice(0, 1), detailed.slice(1)];
+  const bandwidth = bandwidthInWords(all);
+  const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
+  const blocks = [
+    table(rows),
+    ...shown.map((checked) => section(checked, detailLines(checked, isVerbose))),
+    // Why a scenario fails is never left for a second run.
+    ...others.flatMap((checked) => (reasons(checked).length === 0 ? [] : [section(checked, reasons(checked))])),
+    [
+      `${countOf(all.length, "scenario")}: ${statesInWords(rows)}${hint}`,
+      ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
+    ],
+  ];
+  return `${blocks.map((lines) => lines.map(oneLine).join("\n")).join("\n\n")}\n`;
 }
 
-/** The last line: the number of scenarios by result. */
-export function checkedTotals(all: readonly CheckedScenario[], recording: Recording): string {
-  const counts = new Map<string, number>();
-  for (const checked of all) {
-    const word = words(outcomeOf(checked), checked, recording).toLowerCase();
-    counts.set(word, (counts.get(word) ?? 0) + 1);
-  }
-  const parts = [...counts].map(([word, count]) => `${count} ${word}`);
-  return `${countOf(all.length, "scenario")}: ${parts.join(", ")}\n`;
+function oneLine(line: string): string {
+  return visibleText(line.replaceAll("\n", " "));
 }
 
-/** With `--update`, says what happened to the baseline; otherwise whether it matches. */
-function words(outcome: Outcome, { comparison }: CheckedScenario, recording: Recording): string {
-  if (outcome === "failed" || outcome === "violated") return outcome.toUpperCase();
-  if (recording !== "done") {
-    return outcome === "changed" ? "CHANGED" : comparison?.verdict === "tolerated" ? "tolerated" : "ok";
-  }
-  return comparison === null ? "new" : comparison.verdict === "same" ? "as before" : "updated";
+function table(rows: readonly OverviewRow[]): string[] {
+  return alignedTable(`ll${"rl".repeat(overviewColumns.length)}l`, [
+    ["", "scenario", ...overviewColumns.flatMap(({ title }) => [title, ""]), ""],
+    ...rows.map(({ state, checked, cells, note }) => [
+      loudStates.includes(state) ? state.toUpperCase() : state,
+      checked.name,
+      ...cells.flatMap(({ after, change }) => [after?.words ?? "–", change]),
+      note,
+    ]),
+  ]);
 }
+
+/** Those that fail the check. */
+const loudStates: readonly State[] = ["failed", "violated", "changed"];
+
+function section({ name, file }: CheckedScenario, lines: readonly string[]): string[] {
+  return [`${name} (${file})`, ...lines.map((line) => `  ${line}`)];
+}
+
+function reasons({ failed, expectations }: CheckedScenario): string[] {
+  if (failed.length > 0) return failed.map(({ seed, reason }) => `FAILED: seed ${seed}: ${reason}`);
+  return expectations.filter(({ met }) => !met).map(({ label, words }) => `VIOLATED: ${label}: ${words}`);
+}
+
+function detailLines(checked: CheckedScenario, isVerbose: boolean): string[] {
+  const { comparison, divergence, failed } = checked;
+  if (failed.length > 0 || comparison === null || comparison.verdict === "same") return reasons(checked);
+  return [
+    headline(checked),
+    ...reasons(checked),
+    ...(comparison.sameSettings ? [] : [otherSettings]),
+    ...comparisonLines(comparison, divergence, isVerbose ? undefined : maxMetrics),
+  ];
+}
+
+const maxMetrics = 6;

@@ -1,12 +1,16 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Metric, MetricUnit } from "../../metrics/catalog.ts";
 import { absentMetric, formatMean, formatMetric } from "../format.ts";
-import type { Change } from "./comparison.ts";
+import { type Change, isUndecided } from "./comparison.ts";
 
 /** A value of a change, exact where a change of one would not show otherwise: `613,304,512 B`. */
-export function exactMetric({ name, unit }: Pick<Metric, "name" | "unit">, value: number | null): string {
+export function exactMetric(
+  { name, unit }: Pick<Metric, "name" | "unit">,
+  value: number | null,
+  isCensored: boolean,
+): string {
   if (value === null) return absentMetric(name);
-  return unit === "B" ? `${formatMean(value)} B` : formatMetric(value, unit);
+  return unit === "B" ? `${formatMean(value)} B` : formatMetric(value, unit, isCensored);
 }
 
 /** `+123 B`, `-1.2 ms`; `new` and `gone` where there was or is no value; the number of seeds where they differ in that. */
@@ -18,12 +22,31 @@ export function differenceInWords(change: Change): string {
   const comesOrGoes = [...times(appeared, "new"), ...times(vanished, "gone")].join(", ");
   if (difference === 0 && comesOrGoes !== "") return comesOrGoes;
   const rest = comesOrGoes === "" ? "" : ` (${comesOrGoes})`;
-  return `${signed(difference, metric.unit)}${give(change)}${rest}`;
+  if (isUndecided(change)) return `unknown${rest}`;
+  return `${boundSign(change)}${signed(difference, metric.unit)}${give(change)}${rest}`;
 }
 
 /** `+1.24 %`; empty where there is nothing to relate it to. */
 export function relativeInWords({ relative }: Pick<Change, "relative">): string {
   return relative === null || relative === 0 ? "" : `${sign(relative)}${formatPercent(Math.abs(relative))}`;
+}
+
+/** `+1.24 %`, `> +900 %`; the difference itself where there is nothing to relate it to, or a value comes or goes. */
+export function changeSize(change: Change): string {
+  const relative = relativeOf(change);
+  const comesOrGoes = change.pairs.some(({ before, after }) => (before === null) !== (after === null));
+  return relative === "" || comesOrGoes ? differenceInWords(change) : relative;
+}
+
+/** `relativeInWords` of values that may be censored. */
+export function relativeOf(change: Change): string {
+  const relative = isUndecided(change) ? "" : relativeInWords(change);
+  return relative === "" ? "" : `${boundSign(change)}${relative}`;
+}
+
+/** A difference to a censored value is itself a bound. */
+function boundSign({ censored }: Change): string {
+  return censored.after ? "> " : censored.before ? "< " : "";
 }
 
 /** Half the 95 % confidence interval of a mean over seeds, where there is any. */

@@ -4,7 +4,7 @@ import type { Change, Comparison } from "./comparison.ts";
 
 /** All that is known of a comparison, for JSON; docs/ci.md says what the fields are. */
 export function comparisonFields(comparison: Comparison) {
-  const { before, after, seeds, sameSettings, changes, unpaired, divergences, verdict } = comparison;
+  const { before, after, seeds, sameSettings, changes, unpaired, divergences, shortfall, verdict } = comparison;
   const runOf = ({ runs }: typeof before, seed: number) => {
     const { fingerprint, course } = present(runs.find((run) => run.seed === seed));
     return { fingerprint, events: course.events };
@@ -12,6 +12,7 @@ export function comparisonFields(comparison: Comparison) {
   return {
     verdict,
     sameSettings,
+    deliveredLess: shortfall,
     runs: seeds.map((seed) => ({ seed, before: runOf(before, seed), after: runOf(after, seed) })),
     changes: changes.map(change),
     unpaired,
@@ -29,7 +30,7 @@ export function comparisonFields(comparison: Comparison) {
   };
 }
 
-function change({ metric, pairs, before, after, difference, interval, relative, direction, isTolerated }: Change) {
+function change({ metric, pairs, before, after, difference, interval, relative, ...judged }: Change) {
   return {
     metric: metric.name,
     label: metric.label,
@@ -39,8 +40,9 @@ function change({ metric, pairs, before, after, difference, interval, relative, 
     difference: finite(difference),
     interval: interval?.every(Number.isFinite) ? interval : null,
     relative: finite(relative),
-    direction,
-    tolerated: isTolerated,
+    direction: judged.direction,
+    tolerated: judged.isTolerated,
+    censored: judged.censored,
     seeds: pairs,
   };
 }

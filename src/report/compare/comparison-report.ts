@@ -1,83 +1,177 @@
+import { present } from "../../kernel/assert.ts";
 import { changeInWords } from "../check/headline.ts";
 import { countOf } from "../format.ts";
 import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
-import type { Report } from "../run/report.ts";
-import { code, codeBlock, plain } from "../safe-text.ts";
+import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
+import { hanging } from "../text-layout.ts";
+import { alignedTable } from "../text-table.ts";
 import { attribute } from "./attribution.ts";
 import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { attributionInWords, comparisonLines, mostTelling, type ShownDivergence } from "./comparison-text.ts";
 import type { SettingsDifference } from "./settings-difference.ts";
+import { figuresNote, type NamedReport, rankingInWords, type SideBySide, warningsInWords } from "./sides.ts";
 
-/** Two reports, and how they differ. */
+/** Two to eight reports, and how they differ. */
 export interface ComparedReports {
-  readonly names: { readonly a: string; readonly b: string };
-  readonly before: Report;
-  readonly after: Report;
+  readonly table: SideBySide;
+  /** Each later side against the first. */
+  readonly pairs: readonly ComparedPair[];
+}
+
+export interface ComparedPair {
+  readonly before: NamedReport;
+  readonly after: NamedReport;
   readonly comparison: Comparison;
+  /** Only looked for between two sides. */
   readonly divergence: ShownDivergence | null;
   readonly settings: readonly SettingsDifference[];
 }
 
-/** Plain text for people. Ends with a newline. `folder`: where the files are; null for nowhere. */
-export function comparisonText(
-  { names, comparison, divergence, settings }: ComparedReports,
-  folder: string | null,
-): string {
-  const isSame = comparison.verdict === "same";
-  const lines = [
+/** Two sides are a before and an after; more are alternatives. Null for those. */
+export function onlyPair({ pairs }: ComparedReports): ComparedPair | null {
+  return pairs.length === 1 ? present(pairs[0]) : null;
+}
+
+/** `a → b`, or `a, b, c`. */
+export function comparisonName({ table: { sides } }: ComparedReports): string {
+  return sides.map(({ name }) => name).join(sides.length === 2 ? " → " : ", ");
+}
+
+export function seedsInWords({ seeds }: SideBySide): string {
+  return seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed");
+}
+
+/** The answer, in a line or a few. */
+export function verdictLines(compared: ComparedReports): string[] {
+  if (compared.pairs.every(({ comparison }) => comparison.verdict === "same")) {
+    return ["nothing differs: all runs are the same, event by event"];
+  }
+  const pair = onlyPair(compared);
+  return pair === null ? rankingInWords(compared.table) : [changeInWords(pair.comparison)];
+}
+
+/** `warningsInWords`, without what the verdict has said. */
+export function warningLines(compared: ComparedReports): string[] {
+  const verdict = verdictLines(compared).join();
+  const name = onlyPair(compared)?.after.name;
+  const isSaid = (line: string) => line.startsWith(`${name} delivered less`) && verdict.includes("delivered less");
+  return warningsInWords(compared.table).filter((line) => !isSaid(line));
+}
+
+/** Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files are; null for nowhere. */
+export function comparisonText(compared: ComparedReports, folder: string | null, width: number): string {
+  const { table } = compared;
+  const pair = onlyPair(compared);
+  const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
+  const answer = [...verdictLines(compared), ...warningLines(compared)];
+  const blocks = [
+    [
+      visibleLine(`${comparisonName(compared)}: ${seedsInWords(table)}`),
+      ...answer.flatMap((line) => hanging("  ", line, width)),
+    ],
+    indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
+    indented(pair === null ? [] : differenceLines(pair)),
+    indented(folder === null ? [] : [`comparison: ${folder}`]),
+  ];
+  const filled = blocks.filter(({ length }) => length > 0);
+  return `${filled.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+}
+
+function figureRows({ columns, sides }: SideBySide): string[][] {
+  return [
+    ["", ...columns.map(({ title }) => title)],
+    ...sides.map(({ name, figures }) => [visibleLine(name, 48), ...figures.map(({ words }) => words)]),
+  ];
+}
+
+function differenceLines({ comparison, divergence, settings }: ComparedPair): string[] {
+  return [
     ...settings.slice(0, maxSettings).map(({ path, before, after }) => `${path}: ${before} → ${after}`),
     ...(settings.length > maxSettings ? [`and ${countOf(settings.length - maxSettings, "more setting")}`] : []),
-    ...(isSame ? ["nothing differs: all runs are the same, event by event"] : [changeInWords(comparison)]),
-    ...(isSame ? [] : comparisonLines(comparison, divergence)),
-    ...(folder === null ? [] : [`comparison: ${folder}`]),
+    ...(comparison.verdict === "same" ? [] : comparisonLines(comparison, divergence)),
   ];
-  return `${[title(names, comparison), ...lines.map((line) => `  ${line}`)].join("\n")}\n`;
 }
 
 /** Settings shown where there is no room for all. */
 const maxSettings = 8;
 
-/** `comparison.json`: the fields of `check`'s json reporter, with the settings that differ. */
-export function comparisonJson({ names, before, after, comparison, divergence, settings }: ComparedReports): string {
+/** `comparison.json`. Of two sides: the fields of `check`'s json reporter, with the settings that differ. Of more: a list of those. */
+export function comparisonJson(compared: ComparedReports): string {
+  const { seeds, columns } = compared.table;
+  const sides = compared.table.sides.map(({ name, report, figures, loss }) => ({
+    name,
+    scenario: report.scenario.name,
+    figures: Object.fromEntries(columns.map(({ metric }, column) => [metric, present(figures[column]).value])),
+    censored: columns.filter((_, column) => figures[column]?.isCensored).map(({ metric }) => metric),
+    deliveredLess: loss,
+  }));
+  const pair = onlyPair(compared);
+  if (pair !== null) return writeJson({ format: "gossipsim-comparison/1", ...pairFields(pair), sides });
+  const ranking = rankingInWords(compared.table);
   return writeJson({
-    format: "gossipsim-comparison/1",
-    before: { name: names.a, scenario: before.scenario.name },
-    after: { name: names.b, scenario: after.scenario.name },
+    format: "gossipsim-comparisons/1",
+    seeds,
+    ranking,
+    sides,
+    comparisons: compared.pairs.map(pairFields),
+  });
+}
+
+function pairFields({ before, after, comparison, divergence, settings }: ComparedPair) {
+  return {
+    before: { name: before.name, scenario: before.report.scenario.name },
+    after: { name: after.name, scenario: after.report.scenario.name },
     headline: changeInWords(comparison),
     settings,
     ...comparisonFields(comparison),
     firstDifference: divergence,
-  });
+  };
 }
 
-/** `summary.md`: the comparison as a page. Ends with a newline. */
-export function comparisonPage(
-  { names, comparison, divergence, settings }: ComparedReports,
+/** `summary.md`. Ends with a newline. */
+export function comparisonSummary(
+  compared: ComparedReports,
   options: { readonly charts: readonly { readonly file: string; readonly title: string }[]; readonly command: string },
 ): string {
-  const telling = mostTelling(comparison.changes);
-  const others = comparison.changes.filter((change) => !telling.includes(change)).sort(bySize);
-  const [larger, smaller] = [others.filter(isNoticeable), others.filter((change) => !isNoticeable(change))];
+  const { table, pairs } = compared;
+  const [head = [], ...rows] = figureRows(table).map((row) => row.map(plain));
+  const pair = onlyPair(compared);
   const blocks = [
-    `# ${plain(title(names, comparison))}`,
-    `${plain(changeInWords(comparison))}.`,
-    ...(settings.length === 0 ? [] : ["## Settings that differ", settingsTable(settings)]),
-    ...(telling.length === 0 ? [] : ["## Metrics that differ", comparisonTable(telling)]),
+    `# ${plain(comparisonName(compared))}: ${seedsInWords(table)}`,
+    [...verdictLines(compared), ...warningLines(compared)].map((line) => `- ${plain(line)}`).join("\n"),
+    markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
+    figuresNote(table),
     ...options.charts.map(({ file, title }) => `![${title}](${file})`),
-    ...originBlocks(comparison, divergence),
-    ...(larger.length === 0 ? [] : ["## All other metrics that differ", comparisonTable(larger)]),
-    ...(smaller.length === 0 ? [] : [foldedMetrics(smaller, smaller.length, "that differ by less than 0.1 %")]),
+    ...(pair === null ? pairs.flatMap(alternativeBlocks) : pairBlocks(pair)),
     "## Reproduce",
     codeBlock([options.command]),
   ];
-  return `${blocks.join("\n\n")}\n`;
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-function title({ a, b }: ComparedReports["names"], { seeds }: Comparison): string {
-  return `${a} → ${b}: ${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}`;
+function alternativeBlocks({ before, after, comparison }: ComparedPair): string[] {
+  const telling = mostTelling(comparison.changes);
+  return [
+    `## ${plain(before.name)} → ${plain(after.name)}`,
+    comparison.verdict === "same" ? "Nothing differs." : `${plain(changeInWords(comparison))}.`,
+    ...(telling.length === 0 ? [] : [comparisonTable(telling)]),
+  ];
+}
+
+function pairBlocks({ comparison, divergence, settings }: ComparedPair): string[] {
+  const telling = mostTelling(comparison.changes);
+  const others = comparison.changes.filter((change) => !telling.includes(change)).sort(bySize);
+  const [larger, smaller] = [others.filter(isNoticeable), others.filter((change) => !isNoticeable(change))];
+  return [
+    ...(settings.length === 0 ? [] : ["## Settings that differ", settingsTable(settings)]),
+    ...(telling.length === 0 ? [] : ["## Metrics that differ", comparisonTable(telling)]),
+    ...originBlocks(comparison, divergence),
+    ...(larger.length === 0 ? [] : ["## All other metrics that differ", comparisonTable(larger)]),
+    ...(smaller.length === 0 ? [] : [foldedMetrics(smaller, smaller.length, "that differ by less than 0.1 %")]),
+  ];
 }
 
 function settingsTable(settings: readonly SettingsDifference[]): string {

@@ -4,9 +4,10 @@ import { formatCount } from "../../kernel/units.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import { keysOf } from "../run/record.ts";
+import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
-import { differenceInWords, exactMetric, relativeInWords } from "./change-words.ts";
-import { bySize, type Change, type Comparison, isNoticeable, isUnclear } from "./comparison.ts";
+import { differenceInWords, exactMetric, relativeOf } from "./change-words.ts";
+import { bySize, type Change, type Comparison, isNoticeable, isUnclear, isUndecided } from "./comparison.ts";
 
 /** Where two runs diverge, and the events there, as far as they are known. */
 export interface ShownDivergence {
@@ -17,11 +18,21 @@ export interface ShownDivergence {
   readonly lines: readonly string[];
 }
 
-/** What differs, for people: plain text of lines without an end of line, the longest about 100 columns. */
-export function comparisonLines(comparison: Comparison, divergence: ShownDivergence | null): string[] {
+/**
+ * What differs, for people: plain text of lines without an end of line, the longest about 100 columns. Of more than `maxRows` telling metrics,
+ * bytes and time come first.
+ */
+export function comparisonLines(
+  comparison: Comparison,
+  divergence: ShownDivergence | null,
+  maxRows = Number.POSITIVE_INFINITY,
+): string[] {
   const { changes, unpaired, divergences, seeds } = comparison;
-  const lines = comparisonRows(mostTelling(changes));
-  const more = changes.length - mostTelling(changes).length;
+  const telling = mostTelling(changes);
+  const isMain = ({ metric }: Change) => Number(mainMetrics.includes(metric.name));
+  const kept = telling.toSorted((a, b) => isMain(b) - isMain(a)).slice(0, maxRows);
+  const lines = comparisonRows(telling.filter((change) => kept.includes(change)));
+  const more = changes.length - kept.length;
   if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
   lines.push(...attribute(comparison).map(attributionInWords));
   if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${unpaired.join(", ")}`);
@@ -36,6 +47,8 @@ export function comparisonLines(comparison: Comparison, divergence: ShownDiverge
   }
   return lines;
 }
+
+const mainMetrics = ["bytes.total", "membership.time", "dissemination.t99.p50"];
 
 /** `stamps -543 MiB, infos +1.2 KiB (node +1 KiB)`: in which parts, the one that moved most first. */
 export function attributionInWords({ area, parts, keys }: Attribution): string {
@@ -58,7 +71,7 @@ const areaNames = {
 } as const;
 
 function relativeIn(change: Change): string {
-  const relative = relativeInWords(change);
+  const relative = relativeOf(change);
   return relative === "" ? "" : ` (${relative})`;
 }
 
@@ -83,31 +96,27 @@ export function comparisonRows(changes: readonly Change[]): string[] {
     const [before, ...rest] = changeCells(change);
     return [change.metric.name, before, "→", ...rest];
   });
-  const widths = (rows[0] ?? []).map((_, column) =>
-    rows.reduce((most, row) => Math.max(most, present(row[column]).length), 0),
-  );
-  return rows.map((row) =>
-    row
-      .map((cell, column) =>
-        column === 0 || column === 6 ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0),
-      )
-      .join("  ")
-      .trimEnd(),
-  );
+  return alignedTable("lrrrrrl", rows);
 }
 
 /** Both values, difference, in per cent, and what that is: worse, better, or unclear between seeds. */
 export function changeCells(change: Change): [string, string, string, string, string] {
-  const { metric, before, after, pairs, isTolerated, direction } = change;
-  const verdict =
-    direction !== "neither" ? direction : metric.worse !== "neither" && isUnclear(change) ? "unclear" : "";
+  const { metric, before, after, pairs, censored } = change;
   return [
-    exactMetric(metric, before ?? present(pairs[0]).before),
-    exactMetric(metric, after ?? present(pairs[0]).after),
+    exactMetric(metric, before ?? present(pairs[0]).before, censored.before),
+    exactMetric(metric, after ?? present(pairs[0]).after, censored.after),
     differenceInWords(change),
-    relativeInWords(change),
-    isTolerated ? "tolerated" : verdict,
+    relativeOf(change),
+    judgementOf(change),
   ];
+}
+
+function judgementOf(change: Change): string {
+  const { metric, direction, isTolerated, isFromLoss } = change;
+  if (isFromLoss) return "delivered less";
+  if (isTolerated) return "tolerated";
+  if (direction !== "neither") return direction;
+  return metric.worse !== "neither" && (isUnclear(change) || isUndecided(change)) ? "unclear" : "";
 }
 
 /** "the first 272 of 12,345 events are the same, the 273rd is not". */

@@ -1,8 +1,10 @@
 import { type Divergence, divergenceOf } from "../../measure/digest-trail.ts";
+import { isCensored } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, replicate } from "../../measure/statistics.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { metricNamed, type Recorded, type RecordedMetric, type RecordedRun } from "../run/record.ts";
+import { isDeliveryMetric, type Shortfall, shortfallOf } from "./shortfall.ts";
 
 /** How the runs of one record differ from those of another, seed by seed. */
 export interface Comparison {
@@ -18,6 +20,8 @@ export interface Comparison {
   readonly unpaired: readonly string[];
   /** Seeds whose events differ, and where the difference begins. */
   readonly divergences: readonly { readonly seed: number; readonly divergence: Divergence | null }[];
+  /** How `after` delivered less than `before`; null if it did not. */
+  readonly shortfall: Shortfall | null;
   /** `tolerated`: what differs is within the tolerances that were given. */
   readonly verdict: "same" | "tolerated" | "changed";
 }
@@ -35,7 +39,12 @@ export interface Change {
   readonly interval: readonly [number, number] | null;
   /** Difference over `before`; null where that is 0. */
   readonly relative: number | null;
+  /** Never `better` for a gain that came with lost deliveries, or where a censored value leaves the direction open. */
   readonly direction: "better" | "worse" | "neither";
+  /** It looks better, but the run left nodes without versions or members. */
+  readonly isFromLoss: boolean;
+  /** Whether that side's value is censored for any seed: the true value is larger. */
+  readonly censored: { readonly before: boolean; readonly after: boolean };
   readonly isTolerated: boolean;
 }
 
@@ -44,6 +53,11 @@ export function isUnclear({ interval, pairs }: Pick<Change, "interval" | "pairs"
   if (interval !== null) return interval[0] <= 0 && interval[1] >= 0;
   const differences = pairs.map(({ before, after }) => (before === null || after === null ? 0 : after - before));
   return differences.some((difference) => difference < 0) && differences.some((difference) => difference > 0);
+}
+
+/** The smaller of the two values is censored, so it may well be the larger one. */
+export function isUndecided({ censored, difference }: Pick<Change, "censored" | "difference">): boolean {
+  return (difference ?? 0) > 0 ? censored.before : censored.after;
 }
 
 /** Relative changes below this are not mentioned next to larger ones. */
@@ -68,10 +82,15 @@ export function compareRecords(before: Recorded, after: Recorded, tolerances: Sc
   const paired = pairRuns(before, after);
   const names = [...new Set([...namesIn(after), ...namesIn(before)])];
   const unpaired = names.filter((name) => !isOfKeys(name) && !paired.every((pair) => isIn(name, pair)));
+  const shortfall = shortfallOf(
+    paired.map(([, run]) => run),
+    paired.map(([run]) => run),
+  );
   const changes = names
     .filter((name) => !unpaired.includes(name))
     .map((name) => changeOf(name, paired, toleranceOf(name, tolerances)))
-    .filter((change) => change !== null);
+    .filter((change) => change !== null)
+    .map((change) => (shortfall?.isLoss ? withoutGain(change) : change));
   const divergences = paired
     .filter(([a, b]) => a.fingerprint !== b.fingerprint)
     .map(([a, b]) => ({ seed: a.seed, divergence: divergenceOf(a.course, b.course) }));
@@ -83,8 +102,15 @@ export function compareRecords(before: Recorded, after: Recorded, tolerances: Sc
     changes,
     unpaired,
     divergences,
+    shortfall,
     verdict: verdictOf(changes, divergences.length > 0, tolerances.length > 0),
   };
+}
+
+/** A cluster that is split sends less, and what does arrive has less far to go. */
+function withoutGain(change: Change): Change {
+  if (change.direction !== "better" || isDeliveryMetric(change.metric.name)) return change;
+  return { ...change, direction: "neither", isFromLoss: true };
 }
 
 /** Different events are a change even if no metric differs, unless the scenario has tolerances. */
@@ -135,6 +161,11 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
   const interval = complete.length < minSeedsForInterval ? null : (over?.interval ?? null);
   const appeared = pairs.filter((pair) => pair.before === null && pair.after !== null).length;
   const vanished = pairs.filter((pair) => pair.before !== null && pair.after === null).length;
+  const censored = {
+    before: paired.some(([run]) => isCensored(run, name)),
+    after: paired.some(([, run]) => isCensored(run, name)),
+  };
+  const isOpen = isUnclear({ interval, pairs }) || isUndecided({ censored, difference });
   return {
     metric,
     pairs,
@@ -143,7 +174,9 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
     difference,
     interval,
     relative: before === null || difference === null || before === 0 ? null : difference / Math.abs(before),
-    direction: directionOf(metric, appeared, vanished, isUnclear({ interval, pairs }) ? 0 : (difference ?? 0)),
+    direction: directionOf(metric, appeared, vanished, isOpen ? 0 : (difference ?? 0)),
+    isFromLoss: false,
+    censored,
     isTolerated:
       tolerance > 0 &&
       complete.length === pairs.length &&

@@ -18,7 +18,7 @@ export function changeTables(titleId: string, changes: readonly Change[]): Marku
 
 function changeTable(titleId: string, changes: readonly Change[]): Markup {
   const number = (name: string) => ({ name, isNumber: true });
-  return dataTable({
+  return html`<div class="changes">${dataTable({
     titleId,
     columns: [
       { name: "metric" },
@@ -27,12 +27,11 @@ function changeTable(titleId: string, changes: readonly Change[]): Markup {
       number("difference"),
       number("%"),
       { name: "direction" },
-      { name: "name" },
     ],
-    rows: changes.map((change) => [
-      change.metric.label,
-      ...changeCells(change),
-      html`<code>${change.metric.name}</code>`,
-    ]),
-  });
+    rows: changes.map((change) => {
+      const [before, after, ...judged] = changeCells(change);
+      const metric = html`${change.metric.label} <code>${change.metric.name}</code>`;
+      return [metric, before, after, ...judged.map((text) => html`<span class="${change.direction}">${text}</span>`)];
+    }),
+  })}</div>`;
 }

@@ -1,77 +1,121 @@
+import type { Picture } from "../../charts/picture.ts";
+import { categoryLooks } from "../../charts/style.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { changeInWords } from "../check/headline.ts";
-import type { ComparedReports } from "../compare/comparison-report.ts";
+import { changeInWords, overallOf } from "../check/headline.ts";
+import {
+  type ComparedPair,
+  type ComparedReports,
+  comparisonName,
+  onlyPair,
+  seedsInWords,
+  verdictLines,
+  warningLines,
+} from "../compare/comparison-report.ts";
+import { figuresNote, type SideBySide, winnersOf } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
-import type { ReportedRun } from "../run/report.ts";
 import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
+import { convergenceBlock } from "./convergence-block.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
 import { picturesOf, type RenderedPicture } from "./run-page.ts";
 
-/** A comparison as a page, with both runs side by side where both were recorded. */
+/** A comparison as a page: its verdict, the key figures and the curves of every side; of two recorded sides also both runs in motion. */
 export function comparePage(
-  { names, before, after, comparison, divergence, settings }: ComparedReports,
+  compared: ComparedReports,
   options: {
     /** Of the first run of each side; null: there is none. */
-    readonly recordings: readonly [Uint8Array | null, Uint8Array | null];
+    readonly recordings: readonly (Uint8Array | null)[];
+    readonly convergence: Picture | null;
     readonly pictures: readonly RenderedPicture[];
     readonly command: string;
   },
 ): Page {
-  const { recordings, pictures, command } = options;
-  const [a, b] = recordings;
-  const [runA, runB] = [before.runs[0], after.runs[0]];
-  const data = new Map<string, Uint8Array>(
-    a === null || b === null || runA === undefined || runB === undefined
-      ? []
-      : [
-          ["run-a", packRunData(names.a, runA)],
-          ["run-b", packRunData(names.b, runB)],
-          ...recordingBlocks("recording-a", a),
-          ...recordingBlocks("recording-b", b),
-        ],
-  );
-  const isInteractive = data.size > 0;
+  const { table, pairs } = compared;
+  const pair = onlyPair(compared);
+  const curves = convergenceBlock(options.convergence);
+  const runs = pair === null ? [] : runBlocks(pair, options.recordings);
+  const tone =
+    pair === null || pair.comparison.verdict === "same" ? "" : overallOf(pair.comparison).replaceAll(" ", "-");
   return {
-    title: `${names.a} → ${names.b}`,
+    title: comparisonName(compared),
     kind: "compare",
-    data,
+    data: new Map([...runs, ...curves.data]),
     body: html`
 <header class="intro">
-<h1>${names.a} → ${names.b}</h1>
-<p class="question">${before.scenario.description.trim()}</p>
-<p class="answer">${changeInWords(comparison)}</p>
+<h1>${comparisonName(compared)} <small>${seedsInWords(table)}</small></h1>
+<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${line}</p>`)}</div>
+${warningLines(compared).map((line) => html`<p class="warning">${line}</p>`)}
 </header>
-${settingsChanged(settings)}
-${isInteractive && divergence?.time != null ? html`<p class="note">The runs are the same up to ${formatDuration(divergence.time)}, where the picture begins.</p>` : null}
-${isInteractive ? html`<h2 class="unseen">Both runs on one clock</h2><div id="viewer" data-difference="${differenceIn(runA, divergence)}"></div>` : html`<p class="note">Both runs in motion need two recordings: compare scenarios, or reports with their recording.bin.</p>`}
-${picturesOf(pictures, isInteractive)}
+${sideCards(table)}
+<p class="note">${figuresNote(table)}</p>
+${pair === null ? null : settingsChanged(pair.settings)}
+${curves.markup}
+${picturesOf(options.pictures, true)}
+${pair === null ? html`<section><h2 id="changes">Against ${table.sides[0]?.name ?? ""}</h2>${pairs.map(alternative)}</section>` : pairSections(pair, runs.length > 0)}
+<section><h2>Repeat this comparison</h2>${commandBlock(options.command)}</section>`,
+  };
+}
+
+/** Empty unless both sides were recorded. */
+function runBlocks({ before, after }: ComparedPair, [a, b]: readonly (Uint8Array | null)[]): [string, Uint8Array][] {
+  const [runA, runB] = [before.report.runs[0], after.report.runs[0]];
+  if (!a || !b || runA === undefined || runB === undefined) return [];
+  return [
+    ["run-a", packRunData(before.name, runA)],
+    ["run-b", packRunData(after.name, runB)],
+    ...recordingBlocks("recording-a", a),
+    ...recordingBlocks("recording-b", b),
+  ];
+}
+
+/** Each in the colour of its curves. */
+function sideCards(table: SideBySide): Markup {
+  const looks = categoryLooks(table.sides.length);
+  const winners = table.columns.map(({ metric }) => winnersOf(table, metric));
+  const cards = table.sides.map((side, index) => {
+    const figures = table.columns.map(({ title, metric }, column) => {
+      const { words = "", isCensored = false, value = null } = side.figures[column] ?? {};
+      const isBad =
+        isCensored || words.startsWith("never") || (metric === "dissemination.delivered" && (value ?? 1) < 1);
+      const tone = isBad ? "worse" : winners[column]?.includes(side) ? "better" : "";
+      return html`<dt title="${metric}">${title}</dt><dd class="${tone}">${words}</dd>`;
+    });
+    return html`<li style="border-top-color: ${looks[index]?.colour ?? ""}"><h2>${side.name}</h2><dl>${figures}</dl></li>\n`;
+  });
+  return html`<ul class="sides">${cards}</ul>`;
+}
+
+function alternative({ after, comparison, settings }: ComparedPair): Markup {
+  const words = comparison.verdict === "same" ? "nothing differs" : changeInWords(comparison);
+  return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${words}</summary>
+${settingsChanged(settings)}${changeTables("changes", comparison.changes)}</details>`;
+}
+
+function pairSections({ before, comparison, divergence }: ComparedPair, isRecorded: boolean): Markup {
+  // When the shown runs part, in nanoseconds, where that is known exactly.
+  const parting = divergence?.seed === before.report.runs[0]?.seed ? (divergence?.time ?? null) : null;
+  const viewer = html`<h2>Both runs on one clock</h2>
+${parting === null ? null : html`<p class="note">The runs are the same up to ${formatDuration(parting)}, where the picture begins.</p>`}
+<div id="viewer" data-difference="${parting}"></div>`;
+  return html`${isRecorded ? viewer : html`<p class="note">Both runs in motion need two recordings: compare scenarios, or reports with their recording.bin.</p>`}
 ${comparison.changes.length === 0 ? null : html`<section><h2 id="changes">Metrics that differ</h2>${changeTables("changes", comparison.changes)}</section>`}
 ${
   divergence === null
     ? null
     : html`<section><h2>First difference</h2><p>Seed ${divergence.seed}: ${divergence.words}</p>
 <pre tabindex="0">${divergence.lines.join("\n")}</pre></section>`
-}
-<section><h2>Repeat this comparison</h2>${commandBlock(command)}</section>`,
-  };
+}`;
 }
 
 /** Few of them stand above the picture, where they explain it. */
-function settingsChanged(settings: ComparedReports["settings"]): Markup | null {
+function settingsChanged(settings: ComparedPair["settings"]): Markup | null {
   if (settings.length === 0) return null;
   const list = html`<ul class="settings-changed">${settings.map(
     ({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`,
   )}</ul>`;
   if (settings.length <= 3) return list;
-  return html`<details><summary>${countOf(settings.length, "setting")} ${settings.length === 1 ? "differs" : "differ"}</summary>${list}</details>`;
-}
-
-/** When the shown runs part, in nanoseconds; empty where it is not known exactly. */
-function differenceIn(shown: ReportedRun | undefined, divergence: ComparedReports["divergence"]): string {
-  const isShown = divergence !== null && divergence.seed === shown?.seed;
-  return isShown ? String(divergence.time ?? "") : "";
+  return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
 }

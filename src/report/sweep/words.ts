@@ -18,7 +18,14 @@ export function pointInWords({ axes }: Pick<SweepResult, "axes">, levels: PointL
     .join(" · ");
 }
 
-/** The same of the axes for which there is a level. */
+/** `195 · v2.1, delta`: the same without the names of the axes, for a legend that has them. */
+export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLevels): string {
+  return variedAxes(axes)
+    .map((axis) => levelAt(axes, levels, axis).label)
+    .join(" · ");
+}
+
+/** `pointInWords` of the axes for which there is a level. */
 export function someLevelsInWords({ axes }: Pick<SweepResult, "axes">, levels: readonly (number | null)[]): string {
   const known = levels.flatMap((level, axis) => {
     const { name = "", levels = [] } = axes[axis] ?? {};

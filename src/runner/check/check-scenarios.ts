@@ -7,7 +7,7 @@ import { UserError } from "../../files/user-error.ts";
 import { notNull, present } from "../../kernel/assert.ts";
 import { BaselineError } from "../../report/check/baseline.ts";
 import { type CheckedScenario, outcomeOf } from "../../report/check/checked.ts";
-import { checkedText, checkedTotals } from "../../report/check/text.ts";
+import { checkedText } from "../../report/check/text.ts";
 import { compareRecords } from "../../report/compare/comparison.ts";
 import { type Recorded, recordOf, settingsOf } from "../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report } from "../../report/run/report.ts";
@@ -38,6 +38,8 @@ export interface CheckRequest {
   readonly quiet: boolean;
   /** Start even runs that need several times the machine's memory. */
   readonly yes: boolean;
+  /** Details of every scenario that is not ok, instead of the worst one's. */
+  readonly verbose: boolean;
   /** Parallel runs; null: one per core. */
   readonly jobs: number | null;
 }
@@ -52,12 +54,10 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   const planned = plan(request, folder, io);
   if (update) notNull(folder).prepare();
   if (folder !== null && request.files === null && !quiet) warnOfOrphans(folder, planned, io);
-  const reporters = new Reporters(request.reporters, overrides, io);
-  const showsTable = reporters.showsTable && !quiet;
+  const reporters = new Reporters(request, io);
   const inOrder = longestFirst(planned);
   const checked = new Map<PlannedCheck, CheckedScenario>();
   const baselines: { record: Recorded; recordedBy: string }[] = [];
-  let printed = 0;
 
   const code = await runBatch(
     {
@@ -67,20 +67,12 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
       quiet,
       yes: request.yes,
       reproduction: ({ file }, seed) => runCommand(file, seed, overrides),
-      async onDone({ loaded: { file, scenario }, index, runs, failed }, { out }) {
+      async onDone({ loaded: { file, scenario }, index, runs, failed }) {
         const check = present(inOrder[index]);
         const report = runs.length === 0 ? null : buildReport(scenario, runs, failed);
         const record = report === null || folder === null ? null : folder.heldOf(recordOf(report));
         if (record !== null) baselines.push({ record, recordedBy: recordingOf(file) });
         checked.set(check, await checkedScenario(check, { report, record, failed }, update ? null : simulator));
-        // Whether baselines are recorded is known only at the end.
-        if (!showsTable || update) return;
-        for (const next of planned.slice(printed)) {
-          const result = checked.get(next);
-          if (result === undefined) break;
-          out(checkedText(result, "none"));
-          printed++;
-        }
       },
     },
     simulator,
@@ -90,10 +82,7 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   const obstacle = update ? obstacleTo(done) : null;
   const recording = !update ? "none" : obstacle === null ? "done" : "withheld";
   if (recording === "done") notNull(folder).write(baselines);
-  if (showsTable) {
-    for (const one of done.slice(printed)) io.out(checkedText(one, recording));
-    io.out(checkedTotals(done, recording));
-  }
+  if (reporters.showsTable && !quiet) io.out(checkedText(done, recording, request.verbose));
   const page = request.html ? await reporters.writePage(done, recording) : null;
   if (page !== null && !quiet && done.some((one) => outcomeOf(one) !== "ok")) io.err(`report: ${page}\n`);
   if (obstacle !== null) io.err(`gossipsim: baselines not updated: ${obstacle}\n`);
@@ -153,6 +142,7 @@ async function checkedScenario(
   simulator: Simulator | null,
 ): Promise<CheckedScenario> {
   const { name, seeds, tolerances } = scenario;
+  const current = report === null ? null : recordOf(report);
   const comparison = baseline === null || record === null ? null : compareRecords(baseline, record, tolerances);
   const divergence =
     comparison === null || simulator === null
@@ -163,13 +153,13 @@ async function checkedScenario(
     met,
     words: finding,
   }));
-  return { name, file, seeds, expectations, comparison, divergence, failed };
+  return { name, file, seeds, expectations, current, comparison, divergence, failed };
 }
 
 /** For a scenario whose comparison failed with an internal error, which has been reported. */
 function failedCheck({ file, scenario: { name, seeds } }: LoadedScenario): CheckedScenario {
   const failed = seeds.map((seed) => ({ seed, reason: "an internal error prevented the comparison" }));
-  return { name, file, seeds, expectations: [], comparison: null, divergence: null, failed };
+  return { name, file, seeds, expectations: [], current: null, comparison: null, divergence: null, failed };
 }
 
 /** Why baselines must not be recorded; null when they may be. */

@@ -7,6 +7,12 @@ import { runCommand } from "../command-lines.ts";
 import type { Io } from "../io.ts";
 import type { Reporter } from "./reporter-choice.ts";
 
+interface ReporterOptions {
+  readonly reporters: readonly Reporter[];
+  readonly overrides: readonly string[];
+  readonly verbose: boolean;
+}
+
 /** Writes the results of a check in every requested format. */
 export class Reporters {
   /** Whether standard output shows the table for people. */
@@ -15,13 +21,15 @@ export class Reporters {
   readonly #io: Io;
   /** The values that the scenarios were run with. */
   readonly #overrides: readonly string[];
+  readonly #isVerbose: boolean;
   /** GitHub's job summary file; null outside GitHub Actions, or without the github reporter. */
   readonly #summary: string | null;
 
   /** Throws `UserError` when a file cannot be written. */
-  constructor(reporters: readonly Reporter[], overrides: readonly string[], io: Io) {
+  constructor({ reporters, overrides, verbose }: ReporterOptions, io: Io) {
     this.#reporters = reporters;
     this.#overrides = overrides;
+    this.#isVerbose = verbose;
     this.#io = io;
     this.showsTable = !reporters.some(({ name, file }) => file === null && name !== "text" && name !== "github");
     this.#summary = reporters.some(({ name }) => name === "github") ? io.env.GITHUB_STEP_SUMMARY || null : null;
@@ -40,10 +48,10 @@ export class Reporters {
   /** Throws `UserError`. */
   async report(all: readonly CheckedScenario[], recording: Recording): Promise<void> {
     for (const { name, file } of this.#reporters) {
-      // The table was printed as results came in.
+      // The table has been printed.
       if (name === "text" && file === null) continue;
       const text = await this.#render(name, all, recording);
-      if (file === null) this.#io.out(text);
+      if (file === null) (name === "github" ? (this.#io.annotate ?? this.#io.out) : this.#io.out)(text);
       else writeReportFile(resolve(this.#io.cwd, file), file, text);
     }
     if (this.#summary !== null) await this.#summarize(this.#summary, all, recording);
@@ -67,10 +75,8 @@ export class Reporters {
 
   async #render(name: Reporter["name"], all: readonly CheckedScenario[], recording: Recording): Promise<string> {
     switch (name) {
-      case "text": {
-        const { checkedText, checkedTotals } = await import("../../report/check/text.ts");
-        return all.map((one) => checkedText(one, recording)).join("") + checkedTotals(all, recording);
-      }
+      case "text":
+        return (await import("../../report/check/text.ts")).checkedText(all, recording, this.#isVerbose);
       case "junit":
         return (await import("../../report/check/junit.ts")).checkedJunit(all, recording);
       case "github":

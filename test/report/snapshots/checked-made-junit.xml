@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gossipsim check" tests="71" failures="17" errors="1">
+<testsuites name="gossipsim check" tests="77" failures="20" errors="1">
   <testsuite name="ok" file="scenarios/ok.yaml" tests="6" failures="0" errors="0" skipped="0">
     <testcase classname="ok" name="baseline: protobuf bytes"/>
     <testcase classname="ok" name="baseline: on the wire"/>
@@ -69,7 +69,7 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     </testcase>
     <testcase classname="worse" name="baseline: on the wire"/>
     <testcase classname="worse" name="baseline: time">
-      <failure type="baseline" message="membership.time 1.32 s → never gone worse">membership.time  1.32 s  →  never  gone    worse
+      <failure type="baseline" message="membership.time 1.32 s → never gone worse">membership.time  1.32 s  →  never  gone  worse
 </failure>
     </testcase>
     <testcase classname="worse" name="baseline: overlay"/>
@@ -131,8 +131,8 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="several-seeds" name="baseline: protobuf bytes"/>
     <testcase classname="several-seeds" name="baseline: on the wire"/>
     <testcase classname="several-seeds" name="baseline: time">
-      <failure type="baseline" message="membership.time 1.32 s → 1.32 s gone for 1 seed worse, and 1 more metric">membership.time  1.32 s  →  1.32 s  gone for 1 seed    worse
-settled.time      4.1 s  →   4.1 s   new for 1 seed    better
+      <failure type="baseline" message="membership.time 1.32 s → 1.32 s gone for 1 seed worse, and 1 more metric">membership.time  1.32 s  →  1.32 s  gone for 1 seed  worse
+settled.time      4.1 s  →   4.1 s   new for 1 seed  better
 </failure>
     </testcase>
     <testcase classname="several-seeds" name="baseline: overlay"/>
@@ -173,6 +173,30 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
 first difference: seed 1: ```
 ::error::no
 \u0007 ``` @all
+</failure>
+    </testcase>
+  </testsuite>
+  <testsuite name="split" file="scenarios/split.yaml" tests="6" failures="3" errors="0" skipped="0">
+    <testcase classname="split" name="baseline: protobuf bytes">
+      <failure type="baseline" message="bytes.total 1,000,000 B → 550,000 B -439 KiB -45 % delivered less, and 1 more metric">bytes.total  1,000,000 B  →  550,000 B  -439 KiB  -45 %  delivered less
+bytes.infos    600,000 B  →  150,000 B  -439 KiB  -75 %  delivered less
+</failure>
+    </testcase>
+    <testcase classname="split" name="baseline: on the wire"/>
+    <testcase classname="split" name="baseline: time">
+      <failure type="baseline" message="dissemination.t99.p50 310 ms → &gt; 25 s &gt; +24.7 s &gt; +7965 % worse, and 5 more metrics">dissemination.t99.p50     310 ms  →  &gt; 25 s   &gt; +24.7 s   &gt; +7965 %  worse
+dissemination.complete       902  →     115        -787     -87.3 %  worse
+dissemination.incomplete       0  →     787        +787              worse
+dissemination.delivered    100 %  →    52 %  -48 points       -48 %  worse
+dissemination.t50.p50       2 ms  →    1 ms       -1 ms       -50 %  delivered less
+dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  worse
+</failure>
+    </testcase>
+    <testcase classname="split" name="baseline: overlay"/>
+    <testcase classname="split" name="baseline: other metrics"/>
+    <testcase classname="split" name="baseline: course">
+      <failure type="baseline" message="worse: delivered less: 787 of 902 versions did not reach every node; protobuf bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 versions did not reach every node; protobuf bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
+first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
   </testsuite>

@@ -1,0 +1,157 @@
+import { formatBytes } from "../../kernel/units.ts";
+import { changeSize, relativeInWords } from "../compare/change-words.ts";
+import type { Change, Comparison } from "../compare/comparison.ts";
+import { type Figure, figureOf } from "../compare/figure.ts";
+import { lossInWords } from "../compare/shortfall.ts";
+import { countOf } from "../format.ts";
+import { metricNamed, type Recorded } from "../run/record.ts";
+import { type CheckedScenario, outcomeOf, type Recording, type State, stateOf } from "./checked.ts";
+import { changeInWords, headline, overallOf, savesAnything, violationInWords } from "./headline.ts";
+
+/** What every reporter shows of each scenario at a glance. */
+export const overviewColumns = [
+  { title: "bytes", metric: "bytes.total" },
+  { title: "membership", metric: "membership.time" },
+  { title: "dissemination", metric: "dissemination.t99.p50" },
+] as const;
+
+export interface OverviewRow {
+  readonly checked: CheckedScenario;
+  readonly state: State;
+  /** In the order of `overviewColumns`. */
+  readonly cells: readonly OverviewCell[];
+  /** What the cells do not show; may be empty. */
+  readonly note: string;
+}
+
+export interface OverviewCell {
+  /** Null without a baseline. */
+  readonly before: Figure | null;
+  /** Null where the metric has no meaning, or a run failed. */
+  readonly after: Figure | null;
+  /** `+1.24 %`; empty where nothing changed. */
+  readonly change: string;
+  readonly direction: Change["direction"];
+}
+
+/** A row for each scenario, the worst first. */
+export function overviewOf(all: readonly CheckedScenario[], recording: Recording): OverviewRow[] {
+  return worstFirst(all).map((checked) => {
+    const cells = overviewColumns.map(({ metric }) => cellOf(checked, metric));
+    return { checked, state: stateOf(checked, recording), cells, note: noteOf(checked, cells) };
+  });
+}
+
+/** By outcome, then losses, then by the largest regression, then by the largest change. Equal ones keep their order. */
+export function worstFirst(all: readonly CheckedScenario[]): CheckedScenario[] {
+  const ranked = all.map((checked) => ({ checked, ranks: ranksOf(checked) }));
+  ranked.sort((a, b) => a.ranks.reduce((order, rank, index) => order || (b.ranks[index] ?? 0) - rank, 0));
+  return ranked.map(({ checked }) => checked);
+}
+
+function ranksOf(checked: CheckedScenario): number[] {
+  const { comparison } = checked;
+  const changes = overviewColumns.flatMap(({ metric }) => changeOf(comparison, metric) ?? []);
+  const size = ({ relative, difference }: Change) => (difference && relative ? Math.abs(relative) : Number.MAX_VALUE);
+  const isChanged = comparison !== null && comparison.verdict !== "same";
+  return [
+    ["ok", "changed", "violated", "failed"].indexOf(outcomeOf(checked)),
+    Number(comparison?.shortfall?.isLoss === true),
+    Math.max(0, ...changes.filter(({ direction }) => direction === "worse").map(size)),
+    Number(isChanged && overallOf(comparison).endsWith("worse")),
+    Math.max(0, ...changes.map(size)),
+    Number(isChanged),
+  ];
+}
+
+function changeOf(comparison: Comparison | null, name: string): Change | undefined {
+  return comparison?.changes.find(({ metric }) => metric.name === name);
+}
+
+function cellOf({ current, comparison, failed }: CheckedScenario, name: string): OverviewCell {
+  if (current === null || failed.length > 0) return { before: null, after: null, change: "", direction: "neither" };
+  const change = changeOf(comparison, name);
+  const figure = ({ runs }: Recorded) => figureOf(runs, metricNamed(name));
+  // Nodes without descriptors have no membership, which is not the same as never completing it.
+  const isMeant =
+    name !== "membership.time" || current.runs.some(({ metrics }) => metrics["membership.share"] !== null);
+  return {
+    before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
+    after: isMeant ? figure(current) : null,
+    change: change === undefined ? "" : changeSize(change),
+    direction: change === undefined || change.isTolerated ? "neither" : change.direction,
+  };
+}
+
+function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): string {
+  const { comparison, expectations } = checked;
+  const outcome = outcomeOf(checked);
+  if (outcome === "failed") return headline(checked);
+  const violation = outcome === "violated" ? [violationInWords(expectations)] : [];
+  if (hasDeliveredLess(checked)) return [...violation, "delivered less"].join("; ");
+  // A cluster that was as broken when it was recorded is still broken.
+  const lost = lossInWords(checked.current?.runs ?? []);
+  const notes = [...violation, ...(lost === null ? [] : [lost])];
+  if (notes.length > 0 || comparison === null || comparison.verdict !== "changed") return notes.join("; ");
+  const isHidden = overallOf(comparison).endsWith("worse") && cells.every(({ direction }) => direction !== "worse");
+  return isHidden || cells.every(({ change }) => change === "") ? changeInWords(comparison) : "";
+}
+
+/** Whether its savings have to be qualified. */
+export function hasDeliveredLess({ comparison }: CheckedScenario): boolean {
+  if (comparison?.shortfall == null || comparison.verdict === "same") return false;
+  const sendsLess = (changeOf(comparison, "bytes.total")?.difference ?? 0) < 0;
+  return comparison.shortfall.isLoss || sendsLess || savesAnything(comparison);
+}
+
+/** `1 violated, 2 changed, 57 ok`. */
+export function statesInWords(rows: readonly OverviewRow[]): string {
+  const states = rows.map(({ state }) => state);
+  return [...new Set(states)].map((state) => `${states.filter((other) => other === state).length} ${state}`).join(", ");
+}
+
+/** Bytes of one run of each scenario that has them on both sides. */
+export interface Bandwidth {
+  readonly scenarios: number;
+  readonly before: number;
+  readonly after: number;
+  /** Scenarios that send more, and less. */
+  readonly more: number;
+  readonly less: number;
+}
+
+/** Null where no scenario has both a baseline and a result. */
+export function bandwidthOf(all: readonly CheckedScenario[], name: "bytes.total" | "bytes.wire"): Bandwidth | null {
+  const pairs = all.flatMap((checked) => {
+    const { before, after } = cellOf(checked, name);
+    return before?.value == null || after?.value == null ? [] : [{ before: before.value, after: after.value }];
+  });
+  if (pairs.length === 0) return null;
+  return {
+    scenarios: pairs.length,
+    before: pairs.reduce((sum, { before }) => sum + before, 0),
+    after: pairs.reduce((sum, { after }) => sum + after, 0),
+    more: pairs.filter(({ before, after }) => after > before).length,
+    less: pairs.filter(({ before, after }) => after < before).length,
+  };
+}
+
+/** `12 MiB → 13 MiB (+8.3 %; on the wire +6.1 %), up in 2 scenarios, down in 1`; null without anything to compare. */
+export function bandwidthInWords(all: readonly CheckedScenario[]): string | null {
+  const [protobuf, wire] = [bandwidthOf(all, "bytes.total"), bandwidthOf(all, "bytes.wire")];
+  if (protobuf === null) return null;
+  const { scenarios, before, after, more, less } = protobuf;
+  const relative = ({ before, after }: Bandwidth) => relativeInWords({ relative: before ? after / before - 1 : null });
+  const onWire = wire === null || relative(wire) === "" ? [] : [`on the wire ${relative(wire)}`];
+  const total =
+    more + less === 0
+      ? [`unchanged at ${formatBytes(after)}`, ...onWire].join(", ")
+      : `${formatBytes(before)} → ${formatBytes(after)} (${[relative(protobuf) || "±0 %", ...onWire].join(", ")})`;
+  const moved = [...(more > 0 ? [`up in ${more}`] : []), ...(less > 0 ? [`down in ${less}`] : [])];
+  const short = all.filter(hasDeliveredLess).length;
+  return [
+    total,
+    ...(moved.length > 0 && scenarios > 1 ? [`${moved.join(" and ")} of ${countOf(scenarios, "scenario")}`] : []),
+    ...(short > 0 ? [`${countOf(short, "scenario")} delivered less`] : []),
+  ].join("; ");
+}

@@ -1,0 +1,33 @@
+import type { Picture } from "../../charts/picture.ts";
+import { convergenceCurves } from "../../measure/convergence-curves.ts";
+import { faultBands } from "../run/chart-parts.ts";
+import { metricNamed } from "../run/record.ts";
+import { visibleLine } from "../safe-text.ts";
+import { convergencePicture } from "./chart-convergence.ts";
+import { type ComparedReports, comparisonName, seedsInWords } from "./comparison-report.ts";
+import { figureOf } from "./figure.ts";
+
+/** The convergence curves of all sides in one picture. */
+export function sidesPicture(compared: ComparedReports): Picture | null {
+  const { sides } = compared.table;
+  const series = sides.map(({ name, runs, loss }) => ({
+    label: visibleLine(name, 48),
+    runs: runs.map(({ measurements, metrics }) => convergenceCurves(measurements, metrics)),
+    bound: figureOf(runs, metricNamed("bound.time")).value,
+    deliveredLess: loss !== null,
+  }));
+  const sizes = [...new Set(sides.map(({ report }) => report.scenario.cluster.nodes))];
+  const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
+  // Of a fault that does not end alike on all sides, only the beginning is marked.
+  const endsAlike = (end: number) => runs.every(({ faults }) => faults.some(({ to }) => to === end));
+  const faults = faultBands(runs);
+  return convergencePicture(series, {
+    heading: visibleLine(comparisonName(compared), 80),
+    notes: [`${sizes.join(", ")} nodes · ${seedsInWords(compared.table)}`],
+    faults: faults.map(({ from, to }, index) => ({
+      from,
+      to: endsAlike(to) ? to : from,
+      label: index === 0 ? "fault" : "",
+    })),
+  });
+}

@@ -1,0 +1,27 @@
+import type { RunMetrics } from "../../measure/metric-values.ts";
+import type { Metric } from "../../metrics/catalog.ts";
+import { absentMetric, formatMetric } from "../format.ts";
+import { shareInWords } from "./shortfall.ts";
+
+/** One metric over the runs of one side. */
+export interface Figure {
+  /** The mean; null unless every run has a value, since the mean of the others would flatter the side. */
+  readonly value: number | null;
+  /** The value of some run is only a lower bound, and so is the mean. */
+  readonly isCensored: boolean;
+  /** `1.32 s`, `> 55 s`, `never`, `never (1 of 3 seeds)`. */
+  readonly words: string;
+}
+
+export function figureOf(runs: readonly RunMetrics[], { name, unit }: Pick<Metric, "name" | "unit">): Figure {
+  const values = runs.flatMap(({ metrics }) => metrics[name] ?? []).filter(Number.isFinite);
+  const missing = runs.length - values.length;
+  if (runs.length === 0) return { value: null, isCensored: false, words: absentMetric("") };
+  if (missing > 0) {
+    const some = values.length === 0 ? "" : ` (${missing} of ${runs.length} seeds)`;
+    return { value: null, isCensored: false, words: `${absentMetric(name)}${some}` };
+  }
+  const value = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const isCensored = runs.some(({ censored }) => censored?.includes(name));
+  return { value, isCensored, words: unit === "share" ? shareInWords(value) : formatMetric(value, unit, isCensored) };
+}

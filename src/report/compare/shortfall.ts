@@ -1,0 +1,93 @@
+import { formatPercent } from "../../kernel/units.ts";
+import type { RunMetrics } from "../../measure/metric-values.ts";
+import { deliveredLess, shortfallInWords } from "../delivery.ts";
+
+/** How one side delivered less than another. Its savings in time and bytes must never be reported without this. */
+export interface Shortfall {
+  /**
+   * Live nodes were left without versions or members: whatever the side saved is no gain. False where there was merely less to deliver, as with
+   * fewer nodes or a lighter workload, and where both sides lost about as much.
+   */
+  readonly isLoss: boolean;
+  /** `787 of 902 versions did not reach every node`. */
+  readonly words: string;
+}
+
+type Runs = readonly Pick<RunMetrics, "metrics">[];
+
+/** How `runs` delivered less than `others`, in the mean; null if they did not. */
+export function shortfallOf(runs: Runs, others: Runs): Shortfall | null {
+  const found = [lostVersions(runs, others), lostMembers(runs, others), lessToDeliver(runs, others)];
+  return found.find((shortfall) => shortfall?.isLoss) ?? found.find((shortfall) => shortfall !== null) ?? null;
+}
+
+/** What runs left live nodes without, whatever other runs did; null for nothing. */
+export function lossInWords(runs: Runs): string | null {
+  const known = meanOf(runs, "membership.share") ?? 1;
+  return shortfallInWords(runs) ?? (known < 1 ? membersInWords(known) : null);
+}
+
+/** `delivered less: 787 of 902 versions did not reach every node`. */
+export function deliveredLessInWords({ words }: Shortfall): string {
+  return `delivered less: ${words}`;
+}
+
+/** The metrics from which a shortfall is judged. */
+export function isDeliveryMetric(name: string): boolean {
+  return /^(?:dissemination\.(?:published|complete|incomplete|delivered)|membership\.share|infos\.fresh)$/.test(name);
+}
+
+/** Two runs of a cluster that is split in both differ by a few versions. Up to this factor, neither is the more broken one. */
+const lossNoise = 1.02;
+
+function lostVersions(runs: Runs, others: Runs): Shortfall | null {
+  // A short baseline may say nothing of versions.
+  if (meanOf(others, "dissemination.published") === null || !deliveredLess(runs, others)) return null;
+  const words = shortfallInWords(runs);
+  if (words === null) {
+    const isRecorded = meanOf(runs, "dissemination.incomplete") !== null;
+    return isRecorded ? null : { isLoss: true, words: "a smaller share of its versions reached every node" };
+  }
+  const [is, was] = [meanOf(runs, "dissemination.delivered") ?? 0, meanOf(others, "dissemination.delivered") ?? 1];
+  const against = was < 1 ? ` (delivery ratio ${shareInWords(is)} against ${shareInWords(was)})` : "";
+  return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${words}${against}` };
+}
+
+function lostMembers(runs: Runs, others: Runs): Shortfall | null {
+  const [is, was] = [meanOf(runs, "membership.share"), meanOf(others, "membership.share")];
+  if (is === null || was === null || is >= was) return null;
+  const against = was < 1 ? ` (against ${shareInWords(was)})` : "";
+  return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${membersInWords(is)}${against}` };
+}
+
+function membersInWords(share: number): string {
+  return `${shareInWords(share)} of membership known at the end`;
+}
+
+/** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
+export function shareInWords(share: number): string {
+  return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
+}
+
+/** Publications vary with the course of a run, since nodes gossip about their connections. A small drop counts only where it explains half of a saving. */
+function lessToDeliver(runs: Runs, others: Runs): Shortfall | null {
+  const saving = 1 - (meanOf(runs, "bytes.total") ?? 0) / (meanOf(others, "bytes.total") || 1);
+  const least = Math.min(0.2, Math.max(0.05, saving / 2));
+  for (const [name, what] of volumes) {
+    const [is, was] = [meanOf(runs, name), meanOf(others, name)];
+    if (!was || is === null || is >= was * (1 - least)) continue;
+    return { isLoss: false, words: `${formatPercent(1 - is / was)} fewer ${what}` };
+  }
+  return null;
+}
+
+const volumes = [
+  ["dissemination.complete", "versions reached every node"],
+  ["infos.fresh", "fresh infos arrived"],
+] as const;
+
+/** Null: no run has a value. */
+function meanOf(runs: Runs, name: string): number | null {
+  const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
+  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
+}

@@ -1,0 +1,130 @@
+import { formatPercent } from "../../kernel/units.ts";
+import { isMeant } from "../../metrics/catalog.ts";
+import { formatMetric } from "../format.ts";
+import { metricNamed } from "../run/record.ts";
+import type { Report, ReportedRun } from "../run/report.ts";
+import { type Figure, figureOf } from "./figure.ts";
+import { deliveredLessInWords, lossInWords, type Shortfall, shortfallOf } from "./shortfall.ts";
+
+/** One of the scenarios or reports that are compared. */
+export interface NamedReport {
+  readonly name: string;
+  readonly report: Report;
+}
+
+/** The key figures of every side, over the seeds that all have. */
+export interface SideBySide {
+  readonly seeds: readonly number[];
+  /** Those that some side has a value of. */
+  readonly columns: readonly SideColumn[];
+  readonly sides: readonly SideFigures[];
+}
+
+export interface SideColumn {
+  readonly title: string;
+  readonly metric: string;
+}
+
+export interface SideFigures extends NamedReport {
+  readonly runs: readonly ReportedRun[];
+  /** In the order of the columns. */
+  readonly figures: readonly Figure[];
+  /** What it lost and another side did not; null for nothing. */
+  readonly loss: Shortfall | null;
+}
+
+const sideColumns: readonly SideColumn[] = [
+  { title: "membership", metric: "membership.time" },
+  { title: "99 % reached", metric: "dissemination.t99.p50" },
+  { title: "all reached", metric: "dissemination.t100.p50" },
+  { title: "bound", metric: "bound.time" },
+  { title: "delivered", metric: "dissemination.delivered" },
+  { title: "bytes", metric: "bytes.total" },
+  { title: "steady/node", metric: "steady.bytesPerSecondPerNode" },
+];
+
+export function sideBySide(named: readonly NamedReport[]): SideBySide {
+  const seeds = commonSeeds(named.map(({ report }) => report.runs.map(({ seed }) => seed)));
+  const all = named.map((side) => ({ ...side, runs: side.report.runs.filter(({ seed }) => seeds.includes(seed)) }));
+  const columns = sideColumns.filter(({ metric }) =>
+    all.some(({ report, runs }) =>
+      metric === "membership.time"
+        ? isMeant(metric, report.scenario)
+        : runs.some(({ metrics }) => metrics[metric] != null),
+    ),
+  );
+  const sides = all.map((side) => ({
+    ...side,
+    figures: columns.map(({ metric }) =>
+      figureOf(isMeant(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
+    ),
+    loss: all.map(({ runs }) => shortfallOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
+  }));
+  return { seeds, columns, sides };
+}
+
+/** In the order of the first list. */
+export function commonSeeds([first = [], ...others]: readonly (readonly number[])[]): number[] {
+  return first.filter((seed) => others.every((seeds) => seeds.includes(seed)));
+}
+
+/** What the winner of a metric is called. */
+const contests = [
+  { metric: "membership.time", title: "fastest membership" },
+  { metric: "dissemination.t99.p50", title: "fastest dissemination" },
+  { metric: "bytes.total", title: "fewest bytes" },
+] as const;
+
+/** The sides with the lowest value of a metric, if another has a higher one. A side that delivered less, or has a censored value, does not compete. */
+export function winnersOf({ columns, sides }: SideBySide, metric: string): SideFigures[] {
+  const column = columns.findIndex((column) => column.metric === metric);
+  if (column < 0 || metricNamed(metric).worse !== "higher") return [];
+  const exact = ({ loss, figures }: SideFigures) =>
+    loss !== null || figures[column]?.isCensored ? null : figures[column]?.value;
+  const lowest = Math.min(...sides.flatMap((side) => exact(side) ?? []));
+  const winners = sides.filter((side) => exact(side) === lowest);
+  const isBeaten = (side: SideFigures) => (side.figures[column]?.value ?? Number.POSITIVE_INFINITY) > lowest;
+  return sides.some(isBeaten) ? winners : [];
+}
+
+/** `fewest bytes: tree, 1.2 MiB; ring takes 1.4 × as much`, for each contest that has a winner. */
+export function rankingInWords(table: SideBySide): string[] {
+  return contests.flatMap(({ metric, title }) => {
+    const column = table.columns.findIndex((column) => column.metric === metric);
+    const winners = winnersOf(table, metric);
+    const [first] = winners;
+    const best = first?.figures[column];
+    if (first === undefined || best?.value == null) return [];
+    const costOf = ({ figures }: SideFigures) => figures[column]?.value ?? 0;
+    const others = table.sides.filter((side) => side.loss === null && costOf(side) > costOf(first));
+    const behind = others
+      .toSorted((a, b) => costOf(a) - costOf(b))
+      .map((side) => `${side.name} ${leadInWords(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
+    const less = others.map(({ runs }) => shortfallOf(first.runs, runs)).find((shortfall) => shortfall !== null);
+    const against = behind.length === 0 || best.value === 0 ? "" : ` (${behind.join(", ")})`;
+    const names = winners.map(({ name }) => name).join(" and ");
+    return [`${title}: ${names}, ${best.words}${against}${less ? `, but it ${deliveredLessInWords(less)}` : ""}`];
+  });
+}
+
+function leadInWords(factor: number, isCensored = false): string {
+  return factor < 2 && !isCensored ? `+${formatPercent(factor - 1)}` : formatMetric(factor, "ratio", isCensored);
+}
+
+/** What is wrong with each side: what it did not deliver, and the expectations that it violates. */
+export function warningsInWords({ sides }: SideBySide): string[] {
+  return sides.flatMap(({ name, runs, loss, report }) => {
+    const lost = lossInWords(runs);
+    return [
+      ...(loss !== null ? [`${name} ${deliveredLessInWords(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
+      ...report.verdicts
+        .filter(({ met }) => !met)
+        .map(({ subject, finding }) => `${name} violates ${subject}: ${finding}`),
+    ];
+  });
+}
+
+/** What the figures are, for a reader who sees only their titles. */
+export function figuresNote({ seeds }: SideBySide): string {
+  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are protobuf bytes of the whole run.`;
+}
