@@ -1,6 +1,4 @@
-import { readdirSync } from "node:fs";
-import { isAbsolute, join, relative } from "node:path";
-import { packageFolder } from "../files/package-folder.ts";
+import { builtInNames, builtInPath } from "../files/named-scenario.ts";
 import { UserError } from "../files/user-error.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import type { Command } from "./command.ts";
@@ -14,11 +12,7 @@ export const list: Command = {
   examples: [["list", "paths with one-line summaries"]],
   prepare: (given) => async (io) => {
     const { loadScenarios } = await import("../files/load-scenarios.ts");
-    const folder = shortest(join(packageFolder, "scenarios"), io.cwd);
-    const files = readdirSync(join(packageFolder, "scenarios"))
-      .filter((name) => name.endsWith(".yaml"))
-      .sort()
-      .map((name) => join(folder, name));
+    const files = builtInNames().map((name) => builtInPath(`${name}.yaml`, io.cwd));
     const { loaded, problems } = loadScenarios(files, [], io);
     if (problems.length > 0) throw new UserError(...problems);
     if (given.flag("json")) {
@@ -34,12 +28,6 @@ export const list: Command = {
     return exitCode.ok;
   },
 };
-
-/** Relative to the current folder if it is inside, else absolute. */
-function shortest(path: string, cwd: string): string {
-  const fromHere = relative(cwd, path);
-  return fromHere.startsWith("..") || isAbsolute(fromHere) ? path : fromHere;
-}
 
 function firstSentence(text: string): string {
   const line = text.trim().replace(/\s+/g, " ");

@@ -1,8 +1,10 @@
 import { resolve } from "node:path";
 import type { ScenarioSource } from "../scenario/layers.ts";
+import { suggestion } from "../scenario/nearest-name.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
+import { builtInNames, isName, scenarioNamed } from "./named-scenario.ts";
 import type { Source } from "./piped.ts";
 import { readTextFile, sizeLimit } from "./read-file.ts";
 import { SystemError } from "./user-error.ts";
@@ -12,8 +14,9 @@ export function readScenarioFile(file: string, overrides: readonly string[], sou
   return parseScenario(readSource(file, overrides, source));
 }
 
-/** Reads a scenario file without parsing it. Throws `ScenarioError` when it cannot be read, or `SystemError`. */
-export function readSource(file: string, overrides: readonly string[], source: Source): ScenarioSource {
+/** Reads a scenario, given by its file or its name, without parsing it. Throws `ScenarioError` when it cannot be read, or `SystemError`. */
+export function readSource(named: string, overrides: readonly string[], source: Source): ScenarioSource {
+  const file = scenarioNamed(named, source.cwd);
   const read = fileReader(source);
   return { file, text: readScenario(file, read), read, overrides };
 }
@@ -34,6 +37,7 @@ function readScenario(file: string, read: (path: string) => string): string {
     return read(file);
   } catch (error) {
     if (error instanceof SystemError) throw error;
-    throw new ScenarioError({ file, line: 0, column: 0 }, (error as Error).message);
+    const hint = isName(file) ? suggestion(file, builtInNames()) : "";
+    throw new ScenarioError({ file, line: 0, column: 0 }, (error as Error).message + hint);
   }
 }

@@ -1,6 +1,8 @@
 import { dirname, join } from "node:path";
 import { inflateSync } from "node:zlib";
 import * as z from "zod";
+import { newerFormat } from "../compat/formats.ts";
+import { oldRecordingFormat } from "../compat/old-reports.ts";
 import { fileError, UnsuitableFile } from "../files/file-error.ts";
 import { inflated } from "../files/inflated.ts";
 import { readRegularFile } from "../files/read-file.ts";
@@ -27,10 +29,12 @@ export function readRecording(path: string, shown: string): Uint8Array | null {
   }
 }
 
+const format: RecordingHeader["format"] = "gossipsim-recording/2";
+
 const names = z.array(z.string());
 const time = z.number().min(0);
 const headerSchema = z.looseObject({
-  format: z.literal("gossipsim-recording/1" satisfies RecordingHeader["format"]),
+  format: z.literal([oldRecordingFormat, format]),
   scenario: z.string(),
   seed: time,
   endTime: time,
@@ -47,6 +51,10 @@ const headerSchema = z.looseObject({
 });
 
 function checkRecording(bytes: Uint8Array): void {
+  // The header comes first, and its format first in it; the columns of a newer version may not unpack.
+  const found = /"format":"([^"]*)"/.exec(new TextDecoder().decode(bytes.subarray(0, 200)))?.[1];
+  const newer = newerFormat(found, format);
+  if (newer !== null) throw new UnsuitableFile(newer);
   try {
     headerSchema.parse(unpackColumns(bytes).header);
   } catch {

@@ -93,6 +93,9 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
 
   const [reference, ...others] = variants.map((variant, index) => ({ variant, marks: marks[index] as EventMarks }));
   if (reference === undefined) throw new Error("there is always a first variant");
+  // Another version may resolve the same file to other settings, so equal events count whatever the digest says.
+  if (other !== null && other.settings !== settingsOf(scenario) && firstDifferentSpan(reference.marks, other) !== null)
+    throw otherSettings(against, other);
   let isSame = true;
   io.out(
     `${scenario.name}, seed ${seed}: ${countOf(reference.marks.events, "event")}, ${reference.marks.fingerprint}\n`,
@@ -150,11 +153,13 @@ interface PrintedEvents {
 
 function readOther(against: string, { scenario, seed }: { scenario: Scenario; seed: number }, io: Io): RecordedEvents {
   const other = readEvents(resolve(io.cwd, against), against);
-  if (other.settings !== settingsOf(scenario)) {
-    throw new UserError(`${against}: recorded from another scenario, or with other settings (${other.scenario})`);
-  }
+  if (other.settings !== settingsOf(scenario) && other.scenario !== scenario.name) throw otherSettings(against, other);
   if (other.seed !== seed) throw new UserError(`${against}: recorded with seed ${other.seed}, not ${seed}`);
   return other;
+}
+
+function otherSettings(against: string | null, { scenario }: RecordedEvents): UserError {
+  return new UserError(`${against}: recorded from another scenario, or with other settings (${scenario})`);
 }
 
 /** Events that led up to the first one that differs. */

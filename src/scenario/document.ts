@@ -1,14 +1,17 @@
 import {
-  type Document,
+  CST,
   isAlias,
   isMap,
+  isNode,
   isScalar,
   isSeq,
+  Lexer,
   LineCounter,
   type Node,
   parseDocument,
   type YAMLError,
 } from "yaml";
+import { formatCount } from "../kernel/units.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written } from "./written.ts";
 
@@ -26,9 +29,11 @@ export function readDocument(
     return placeAt(Math.max(1, line), Math.max(1, col));
   };
   if (text.length > maxLength) {
-    throw new ScenarioError(placeAt(1, 1), `larger than ${maxLength / 1024} KiB; ${moveHint}`);
+    throw new ScenarioError(placeAt(1, 1), `larger than ${maxLength / 1024 / 1024} MiB; ${moveHint}`);
   }
   refuseBinary(text, placeAt);
+  if (hasTooManyNodes(text))
+    throw new ScenarioError(placeAt(1, 1), `more than ${formatCount(maxNodes)} keys and values; ${moveHint}`);
   // Duplicate keys are found below, where the key and both its places are at hand.
   const options = { lineCounter: lines, prettyErrors: false, uniqueKeys: false } as const;
   const document = parseDocument(text, options);
@@ -37,13 +42,16 @@ export function readDocument(
     const { offset, problem: words } = yamlProblem(problem, text);
     throw new ScenarioError(at(offset), words);
   }
-  return document.contents === null ? undefined : new Reader(document, at).read(document.contents, 0);
+  return document.contents === null ? undefined : new Reader(at).read(document.contents, 0);
 }
 
-/** Characters: some 5,000 publications. A value takes a kilobyte of memory until it is checked; longer lists have files of their own. */
-const maxLength = 256 * 1024;
-/** Shorter values than those of publications could be several times as many. */
-const maxValues = 50_000;
+/** Characters: some 150,000 publications. */
+const maxLength = 8 * 1024 * 1024;
+/**
+ * Keys and values, each of which takes a kilobyte of memory until it is checked. 8 MiB of publications have 1.4 million; of the shortest values there
+ * could be three times as many.
+ */
+const maxNodes = 1_800_000;
 /** No mapping has nearly as many keys, and for each unknown one the nearest name is looked up. */
 const maxKeys = 2000;
 const moveHint = "put recordings, join lists and latencies into CSV files";
@@ -53,30 +61,52 @@ const maxDepth = 50;
 /** Aliases may repeat a few groups; aliases of aliases of aliases grow without bound. */
 const maxAliasedValues = 1000;
 
+/** Counts with the lexer, which keeps nothing in memory. */
+function hasTooManyNodes(text: string): boolean {
+  if (text.length <= maxNodes) return false;
+  let nodes = 0;
+  for (const lexeme of new Lexer().lex(text)) {
+    if (nodeStarts.has(CST.tokenType(lexeme)) && ++nodes > maxNodes) return true;
+  }
+  return false;
+}
+
+const nodeStarts = new Set<string | null>([
+  ...["scalar", "single-quoted-scalar", "double-quoted-scalar", "alias"],
+  ...["flow-map-start", "flow-seq-start", "seq-item-ind"],
+]);
+
 class Reader {
-  readonly #document: Document;
+  /** The last node with each anchor so far. The library would search the whole document for each alias. */
+  readonly #anchors = new Map<string, Node>();
+  readonly #targets = new Map<Node, Node | undefined>();
   readonly #at: (offset: number) => SourcePosition;
   #aliasedValues = 0;
   #aliasesOpen = 0;
-  #values = 0;
 
-  constructor(document: Document, at: (offset: number) => SourcePosition) {
-    this.#document = document;
+  constructor(at: (offset: number) => SourcePosition) {
     this.#at = at;
   }
 
   read(node: unknown, depth: number): Written {
     const place = this.#placeOf(node);
     if (depth > maxDepth) throw new ScenarioError(place, `nested more than ${maxDepth} deep`);
-    if (++this.#values > maxValues) throw new ScenarioError(place, `more than ${maxValues} values; ${moveHint}`);
     if (this.#aliasesOpen > 0 && ++this.#aliasedValues > maxAliasedValues) {
       throw new ScenarioError(place, `aliases stand for more than ${maxAliasedValues} values`);
     }
-    if (isAlias(node)) return this.#aliased(node.source, node.resolve(this.#document), place, depth);
+    if (isAlias(node)) {
+      if (!this.#targets.has(node)) this.#targets.set(node, this.#anchors.get(node.source));
+      return this.#aliased(node.source, this.#targets.get(node), place, depth);
+    }
+    this.#noteAnchor(node);
     if (isScalar(node)) return { kind: "scalar", place, value: this.#scalar(node.value, place) };
     if (isSeq(node)) return { kind: "list", place, items: node.items.map((item) => this.read(item, depth + 1)) };
     if (isMap(node)) return { kind: "mapping", place, entries: this.#entries(node.items, depth) };
     return { kind: "scalar", place, value: null };
+  }
+
+  #noteAnchor(node: unknown): void {
+    if (this.#aliasesOpen === 0 && isNode(node) && node.anchor !== undefined) this.#anchors.set(node.anchor, node);
   }
 
   #aliased(name: string, target: Node | undefined, place: SourcePosition, depth: number): Written {
@@ -104,6 +134,7 @@ class Reader {
       if (typeof key !== "string" && typeof key !== "number" && typeof key !== "boolean") {
         throw new ScenarioError(keyPlace, 'expected a key such as "name"');
       }
+      this.#noteAnchor(pair.key);
       const name = String(key);
       const earlier = entries.get(name);
       if (earlier !== undefined) {

@@ -322,14 +322,14 @@ export function oneKind<const Kinds extends Record<string, z.ZodType>>(
     if (written !== undefined && second !== undefined) {
       return { expected: `either ${show(written)} or ${show(second)}`, found: "both; they are two items of the list" };
     }
+    if (written !== undefined) return written;
     // A misspelt key still tells which kind was meant, whose message will then name it.
     const meant = isMapping(value) ? Object.keys(value).map((key) => nearestName(key, keys)) : [];
     const misspelt = meant.find((key) => key !== undefined) as (keyof Kinds & string) | undefined;
     const other = isMapping(value) ? Object.keys(value).find((key) => others.has(key.toLowerCase())) : undefined;
-    if (written === undefined && other !== undefined)
-      return { expected: present(others.get(other.toLowerCase())), found: show(other) };
+    if (other !== undefined) return { expected: present(others.get(other.toLowerCase())), found: show(other) };
     const expected = `a mapping with the key ${list(keys)}`;
-    return written ?? misspelt ?? (isMapping(value) ? { expected, found: "none of them" } : { expected });
+    return misspelt ?? (isMapping(value) ? { expected, found: "none of them" } : { expected });
   });
 }
 

@@ -47,7 +47,7 @@ export function completeStudy(
 }
 
 function checkFields(tree: WrittenMapping, read: (path: string) => string): Declared {
-  const result = scenarioSchema.safeParse(plainValue(tree), uncompiled);
+  const result = parsedFields(tree);
   if (result.success) return result.data;
   const problems = new Problems(tree);
   const { issues } = result.error;
@@ -71,9 +71,22 @@ function checkFields(tree: WrittenMapping, read: (path: string) => string): Decl
   }
   const unknown = issues.filter(isUnknownKeys).flatMap(({ keys, path }) => keys.map((key) => [...path, key]));
   const wrong = issues.filter((issue) => !isUnknownKeys(issue)).map(({ path }) => path);
-  problems.attempt(() => checkReferences(tree, read, { unknown, wrong }), null);
+  // Among so many, further mistakes would not be shown.
+  if (issues.length < 1000) problems.attempt(() => checkReferences(tree, read, { unknown, wrong }), null);
   problems.throwIfAny();
   throw new Error("the schema refused a scenario without saying why");
+}
+
+/** Some 100,000 mistakes in one list overflow the stack of the library that collects them; those at the list's start are enough to report. */
+function parsedFields(tree: WrittenMapping): z.ZodSafeParseResult<Declared> {
+  try {
+    return scenarioSchema.safeParse(plainValue(tree), uncompiled);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    const start = scenarioSchema.safeParse(plainValue(tree, 1000), uncompiled);
+    if (start.success) throw new ScenarioError(tree.place, "a long list has more mistakes than can be reported");
+    return start;
+  }
 }
 
 /**

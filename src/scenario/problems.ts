@@ -41,7 +41,7 @@ export class Problems {
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       // One that was thrown for lack of a problem-free scenario repeats what is here already.
-      if (this.#found.length === before) this.#found.push(...error.mistakes);
+      if (this.#found.length === before) for (const mistake of error.mistakes) this.#found.push(mistake);
       return otherwise;
     }
   }

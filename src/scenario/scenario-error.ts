@@ -57,7 +57,7 @@ export function readAll<Item, Result>(items: readonly Item[], read: (item: Item,
       return [read(item, index)];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      mistakes.push(...error.mistakes);
+      for (const mistake of error.mistakes) mistakes.push(mistake);
       return [];
     }
   });

@@ -39,16 +39,29 @@ test.each([
 });
 
 test.each([
-  ["text", `description: ${"x".repeat(256 * 1024)}`, "1:1: larger than 256 KiB; put recordings"],
-  ["values", `workload: [${"1,".repeat(50_000)}]`, "more than 50000 values; put recordings"],
+  ["text", `description: ${"x".repeat(8 * 1024 * 1024)}`, "1:1: larger than 8 MiB; put recordings"],
+  ["values", `workload: [${"1,".repeat(1_800_000)}]`, "more than 1,800,000 keys and values; put recordings"],
   ["keys", Array.from({ length: 2001 }, (_, index) => `k${index}: 1\n`).join(""), "more than 2000 keys in one mapping"],
-])("too many %s are refused before they take memory", (_, text, message) => {
+])("too many %s are refused before they take memory", { tags: "slow" }, (_, text, message) => {
   expect(refusal(text)).toContain(message);
 });
 
 test("anchors can repeat values", () => {
   const text = `${base}measure: { settle: &t 2 s, bin: *t }\n`;
   expect(parse(text).measure).toEqual({ settle: 2_000_000_000, bin: 2_000_000_000 });
+});
+
+test("an alias stands for the last anchor of its name before it", () => {
+  const text = `${base}description: &t 1 s\nmeasure: { settle: *t, bin: &t 2 s }\nfaults: [{ at: *t, crash: 1 }]\n`;
+  expect(parse(text)).toMatchObject({ measure: { settle: 1e9 }, faults: [{ at: 2e9 }] });
+});
+
+test("a scenario of 8 MiB is read", { tags: "slow" }, () => {
+  const comment = `# ${"generated ".repeat(1000)}\n`;
+  const items = Array.from({ length: 830 }, (_, index) => `  - { key: "k:${index}", from: 1, size: 8 B } ${comment}`);
+  const text = `${base}workload:\n${items.join("")}`;
+  expect(text.length / 2 ** 20).toBeCloseTo(8, 1);
+  expect(parse(text).workload).toHaveLength(830);
 });
 
 test("Windows line ends and a byte order mark are accepted", () => {

@@ -122,7 +122,7 @@ export function recorder(
         ...arrivalColumns,
       };
       const header: RecordingHeader = {
-        format: "gossipsim-recording/1",
+        format: "gossipsim-recording/2",
         scenario: scenario.name,
         seed,
         endTime,

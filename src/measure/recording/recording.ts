@@ -3,7 +3,7 @@ import type { Cut } from "./cuts.ts";
 
 /** What a recording says beside its columns. Times in nanoseconds from the start of the run. */
 export interface RecordingHeader {
-  readonly format: "gossipsim-recording/1";
+  readonly format: "gossipsim-recording/2";
   readonly scenario: string;
   readonly seed: number;
   readonly endTime: Time;

@@ -274,7 +274,7 @@ describe("parts", () => {
     const { code, err } = await gossipsim(folder, ["sweep", "merge", "tiny.yaml", journal, "--out", "merged"]);
     expect({ code, err }).toEqual({
       code: 2,
-      err: "gossipsim: tiny: the journals hold none of its 12 runs; they belong to another scenario, other settings or another version of gossipsim\n",
+      err: "gossipsim: tiny: the journals hold none of its 12 runs; they belong to another scenario or other settings\n",
     });
     expect(existsSync(join(folder, "merged"))).toBe(false);
   });
