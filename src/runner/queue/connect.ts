@@ -2,23 +2,25 @@ import { isIP } from "node:net";
 import type { Redis } from "ioredis";
 import { UserError } from "../../files/user-error.ts";
 import type { QueueAddress } from "./queue-address.ts";
+import { isReadOnly, Refusals } from "./refusals.ts";
 
 /** A connection to the server of a queue that reconnects by itself. */
 export interface QueueConnection {
   readonly redis: Redis;
   readonly isThere: () => boolean;
+  readonly refusals: Refusals;
   /** Also ends all duplicates of the connection. */
   close(): void;
 }
 
 /**
  * Connects to the server of a queue. When it is lost later, commands wait until it is back, and `warn` gets a line. Rejects with `UserError` when there
- * is no server or it refuses the connection.
+ * is no server, it refuses the connection, or it is part of a Redis Cluster.
  */
 export async function connectQueue(address: QueueAddress, warn: (text: string) => void): Promise<QueueConnection> {
   const { Redis } = await load(() => import("ioredis"));
   const { host, port, username, password, database, tls, shown } = address;
-  let state: "new" | "there" | "lost" = "new";
+  let state: "new" | "there" | "read-only" | "lost" = "new";
   let problem: unknown;
   const redis = new Redis({
     host,
@@ -32,33 +34,38 @@ export async function connectQueue(address: QueueAddress, warn: (text: string) =
     connectTimeout: firstAnswer,
     maxRetriesPerRequest: null,
     retryStrategy: () => (state === "new" ? null : nextAttempt),
+    // After a failover the address leads to the new primary, but an open connection stays with the old one.
+    reconnectOnError: (error) => {
+      if (!isReadOnly(error)) return false;
+      if (state === "there") state = "read-only";
+      return true;
+    },
   });
   redis.on("error", (error: unknown) => {
     problem = error;
   });
-  // BullMQ duplicates the connection to wait for runs, and may be unable to close it when the server is lost.
-  const others: Redis[] = [];
-  const duplicate = redis.duplicate.bind(redis);
-  redis.duplicate = (...options) => {
-    const other = duplicate(...options);
-    others.push(other);
-    return other;
-  };
+  const others = duplicatesOf(redis);
   const tooLate = setTimeout(() => redis.disconnect(), firstAnswer);
   try {
     await redis.connect();
     await redis.ping();
     // Selecting a missing database fails no command.
     if (problem !== undefined) throw problem;
-  } catch {
+    if (/^cluster_enabled:1/m.test(await redis.info())) {
+      throw new Error("it is part of a Redis Cluster, which is not supported; use a single server");
+    }
+  } catch (error) {
+    const reason = problem ?? (redis.status === "ready" ? error : undefined);
     redis.disconnect();
-    throw unreachable(address, problem);
+    throw unreachable(address, reason);
   } finally {
     clearTimeout(tooLate);
   }
   state = "there";
   redis.on("reconnecting", () => {
-    if (state === "there") warn(`the queue at ${shown} is lost; waiting for it to return`);
+    // Leaving a replica is no loss; the refusal is reported instead.
+    if (state !== "there") return;
+    warn(`the queue at ${shown} is lost; waiting for it to return`);
     state = "lost";
   });
   redis.on("ready", () => {
@@ -69,11 +76,24 @@ export async function connectQueue(address: QueueAddress, warn: (text: string) =
   return {
     redis,
     isThere: () => redis.status === "ready",
+    refusals: new Refusals(address, warn),
     close() {
       clearInterval(timer);
       for (const one of [redis, ...others]) one.disconnect();
     },
   };
+}
+
+/** The duplicates that will be made of a connection. BullMQ makes one to wait for runs, and may be unable to close it when the server is lost. */
+function duplicatesOf(redis: Redis): readonly Redis[] {
+  const others: Redis[] = [];
+  const duplicate = redis.duplicate.bind(redis);
+  redis.duplicate = (...options) => {
+    const other = duplicate(...options);
+    others.push(other);
+    return other;
+  };
+  return others;
 }
 
 /** Milliseconds within which a server has to answer: at first, and later, when it may be busy. */
@@ -122,11 +142,6 @@ export async function load<Package>(importPackage: () => Promise<Package>): Prom
     if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
     throw new UserError("queues need the packages bullmq and ioredis: npm install bullmq ioredis");
   }
-}
-
-/** Whether the server answered with an error, as opposed to not at all. */
-export function isRefusal(error: unknown): error is Error {
-  return error instanceof Error && error.name === "ReplyError";
 }
 
 function reasonOf(problem: unknown, { password }: QueueAddress): string {

@@ -1,4 +1,5 @@
 import type { Redis } from "ioredis";
+import { keepQueue } from "./expiry.ts";
 import { type Participant, participant } from "./messages.ts";
 import { prefix } from "./run-queue.ts";
 
@@ -9,15 +10,18 @@ const patience = 20;
 
 export type Role = "workers" | "studies";
 
-/** Registers a participant, or renews it. Uses the clock of the server, since those of the machines may differ. */
+/** Registers a participant, or renews it, and keeps its queue from expiring. Uses the clock of the server, since those of the machines may differ. */
 export async function heartbeat(redis: Redis, role: Role, who: Participant): Promise<void> {
   const now = await serverTime(redis);
   await redis.zadd(keyOf(role), now, JSON.stringify(who));
   await redis.zremrangebyscore(keyOf(role), "-inf", now - patience);
+  await redis.pexpire(keyOf(role), 1000 * patience);
+  await keepQueue(redis);
 }
 
 export async function deregister(redis: Redis, role: Role, who: Participant): Promise<void> {
   await redis.zrem(keyOf(role), JSON.stringify(who));
+  await keepQueue(redis);
 }
 
 export async function listActive(redis: Redis, role: Role): Promise<Participant[]> {

@@ -9,6 +9,7 @@ import type { Simulator } from "../simulator.ts";
 import { engineVersion } from "../sweep/engine-version.ts";
 import { runKeys } from "../sweep/run-key.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
+import { keepQueue, keepRun } from "./expiry.ts";
 import type { Participant, RunOutcome, RunProgress } from "./messages.ts";
 import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
@@ -31,14 +32,14 @@ export interface WorkerOptions {
 
 /**
  * Processes the runs of a queue until it is interrupted or idle. An interrupt returns the runs under way to the queue for other workers. Rejects with
- * `UserError` when the server cannot be reached; if it is lost later, the worker waits for it.
+ * `UserError` when the server cannot be reached, or when the worker is idle because the server refuses its commands. A lost server is waited for.
  */
 export async function processQueue(options: WorkerOptions, simulator: Simulator, io: Io): Promise<void> {
   const { address, signer, jobs, idle } = options;
   const { Worker, WaitingError } = await load(() => import("bullmq"));
   const tally = createWorkerProgress(io);
   const connection = await connectQueue(address, tally.say);
-  const { redis } = connection;
+  const { redis, refusals } = connection;
   const scenarios = new ScenarioStore(redis);
   const rest = idleTimer(idle);
   const { interrupted } = io;
@@ -54,6 +55,8 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
     // It may have arrived after the interrupt.
     if (interrupted.aborted) return giveBack(job, token);
     rest.over();
+    refusals.over();
+    keepRun(redis, job.id ?? "").catch(refusals.note);
     const run = tally.begin();
     try {
       const outcome = await answer(job, { scenarios, simulator, ...options });
@@ -68,8 +71,9 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   };
 
   const worker = new Worker(queueName(), work, { ...workerOptions(redis), concurrency: jobs });
-  // The connection reports errors already; runs that are lost with it go to other workers.
-  worker.on("error", () => {});
+  // Runs that are lost with the connection go to other workers.
+  worker.on("error", refusals.note);
+  worker.on("completed", () => void keepQueue(redis).catch(refusals.note));
   await untilReady(worker, connection, address);
   io.err(`gossipsim ${engineVersion()} processes runs from ${address.shown} on ${countOf(jobs, "thread")}\n`);
   const signs = announce(connection, tally);
@@ -86,6 +90,8 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
     await leave(worker, connection);
     tally.close();
   }
+  const refusal = refusals.current;
+  if (refusal !== null && !interrupted.aborted) throw new UserError(`worker: gave up, because ${refusal}`);
 }
 
 interface WorkerParts extends Pick<WorkerOptions, "signer" | "maxRunTime"> {
@@ -159,7 +165,7 @@ function aborted(signal: AbortSignal): Promise<void> {
 const maxWarnings = 5;
 
 /** Announces this worker, and warns once for each other version that studies wait for. */
-function announce({ redis, isThere }: QueueConnection, { say }: QueueProgress) {
+function announce({ redis, isThere, refusals }: QueueConnection, { say }: QueueProgress) {
   const me: Participant = { id: randomUUID(), name: hostname(), engine: engineVersion() };
   const warned = new Set<string>();
   const sign = async (): Promise<void> => {
@@ -174,7 +180,7 @@ function announce({ redis, isThere }: QueueConnection, { say }: QueueProgress) {
     }
   };
   // Without a connection this is pointless; the next heartbeat will do it.
-  const tick = () => void sign().catch(() => {});
+  const tick = () => void sign().catch(refusals.note);
   tick();
   const timer = setInterval(tick, heartbeatInterval);
   return {

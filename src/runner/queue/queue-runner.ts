@@ -3,10 +3,12 @@ import { UserError } from "../../files/user-error.ts";
 import type { OnProgress, RunSummary } from "../simulator.ts";
 import { engineVersion } from "../sweep/engine-version.ts";
 import type { SweepJob, SweepRunner } from "../sweep/sweep-runner.ts";
-import { connectQueue, isRefusal, load, type QueueConnection, untilReady } from "./connect.ts";
+import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
+import { keepRun } from "./expiry.ts";
 import type { Participant, QueuedRun } from "./messages.ts";
 import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
+import { isRefusal, refusalInWords } from "./refusals.ts";
 import { jobIdOf, queueName, queueOptions } from "./run-queue.ts";
 import { runStateOf } from "./run-state.ts";
 import { ScenarioStore } from "./scenario-store.ts";
@@ -33,8 +35,7 @@ export async function queueRunner(
   const connection = await connectQueue(address, warn);
   const { redis } = connection;
   const queue = new Queue<SignedMessage>(queueName(), queueOptions(redis));
-  // The connection reports errors already.
-  queue.on("error", () => {});
+  queue.on("error", connection.refusals.note);
   await untilReady(queue, connection, address);
   const scenarios = new ScenarioStore(redis);
   const me: Participant = { id: randomUUID(), name: study, engine: engineVersion() };
@@ -48,9 +49,12 @@ export async function queueRunner(
     const id = jobIdOf(run.job.key);
     const found = await queue.getJob(id);
     const state = found === undefined ? ({ kind: "absent" } as const) : runStateOf(found, signer);
-    if (state.kind === "done") return run.end(() => run.resolve(state.summary));
-    if (state.kind === "failed" && run.asked) return run.end(() => run.reject(state.error));
-    if (state.kind === "under way" && run.asked) {
+    if (state.kind === "done") {
+      keepRun(redis, id).catch(connection.refusals.note);
+      return run.end(() => run.resolve(state.summary));
+    }
+    if (state.kind === "failed" && run.askedAt !== null) return run.end(() => run.reject(state.error));
+    if (state.kind === "under way" && run.askedAt !== null && performance.now() - run.askedAt < renewal) {
       if (state.progress !== null) run.onProgress(state.progress.time, state.progress.membership);
       return;
     }
@@ -61,7 +65,8 @@ export async function queueRunner(
       const request: QueuedRun = { scenario: scenarios.hashOf(run.job.scenario), seed: run.job.seed };
       await queue.add("run", signer.sign("request", id, request), { jobId: id });
     }
-    run.asked = true;
+    await keepRun(redis, id);
+    run.askedAt = performance.now();
   };
 
   const tryToCheck = async (run: WaitingRun): Promise<void> => {
@@ -71,10 +76,7 @@ export async function queueRunner(
     } catch (error) {
       // A lost connection, or a conflict with another sweep: the next check will tell.
       if (++run.failures < patience) return;
-      const { message } = error as Error;
-      run.end(() =>
-        run.reject(isRefusal(error) ? new UserError(`${address.shown} refuses: ${message}`) : (error as Error)),
-      );
+      run.end(() => run.reject(isRefusal(error) ? new UserError(refusalInWords(error, address)) : (error as Error)));
     }
   };
 
@@ -98,7 +100,7 @@ export async function queueRunner(
       new Promise<RunSummary>((resolve, reject) => {
         const run: WaitingRun = {
           job,
-          asked: false,
+          askedAt: null,
           failures: 0,
           onProgress,
           resolve,
@@ -123,14 +125,16 @@ export async function queueRunner(
 /** Milliseconds between two checks. */
 const minPause = 250;
 const maxPause = 2000;
+/** Milliseconds after which a waiting request is renewed, so that it does not expire. */
+const renewal = 3_600_000;
 /** Consecutive checks that may fail. */
 const patience = 10;
 
 /** A run that this sweep waits for. */
 interface WaitingRun {
   readonly job: SweepJob;
-  /** Whether this sweep has requested it, or joined the request of another. */
-  asked: boolean;
+  /** When this sweep last requested it, or joined or renewed a request; null: not yet. */
+  askedAt: number | null;
   /** Consecutive checks that have failed. */
   failures: number;
   readonly onProgress: OnProgress;
@@ -146,7 +150,7 @@ function closedError(): Error {
 
 /** Announces this sweep to the workers, and warns when none of them can do its runs. */
 function workerWatch(
-  { redis, isThere }: QueueConnection,
+  { redis, isThere, refusals }: QueueConnection,
   me: Participant,
   shown: string,
   warn: (text: string) => void,
@@ -161,7 +165,7 @@ function workerWatch(
     if (heartbeats > 1) reported = warning;
   };
   // Without a connection this is pointless; the next heartbeat will do it.
-  const sign = () => void watch().catch(() => {});
+  const sign = () => void watch().catch(refusals.note);
   sign();
   const timer = setInterval(sign, heartbeatInterval);
   return {

@@ -1,0 +1,68 @@
+import { Redis } from "ioredis";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { coordinator, isWanted, local, runAll, Server, scenario, Worker } from "./support.ts";
+
+const week = 7 * 24 * 3600;
+
+function clientOf(server: Server): Redis {
+  const redis = new Redis(server.url);
+  onTestFinished(() => redis.disconnect());
+  return redis;
+}
+
+describe.skipIf(!isWanted)("the server of a queue", () => {
+  test("expires every key within a week: results, abandoned requests and the queue itself", async () => {
+    const server = await Server.start();
+    const redis = clientOf(server);
+    const runner = await coordinator(server.url);
+    const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
+    await runAll(runner, scenario(), [1, 2]);
+    await worker.kill("SIGTERM");
+    const abandoned = runAll(runner, scenario(), [3]).catch(() => {});
+    const lifetimes = async (pattern: string) =>
+      Promise.all((await redis.keys(pattern)).map(async (key) => ({ key, seconds: await redis.ttl(key) })));
+    await expect
+      .poll(async () => (await lifetimes("*:run-*")).filter(({ seconds }) => seconds > week / 2))
+      .toHaveLength(3);
+    await runner.close();
+    await abandoned;
+    expect((await lifetimes("*")).filter(({ seconds }) => seconds === -1 || seconds > week)).toEqual([]);
+  });
+
+  test("that is part of a Redis Cluster is refused at once", async () => {
+    const bus = await Server.start();
+    await bus.kill();
+    const server = await Server.start(["--cluster-enabled", "yes", "--cluster-port", String(bus.port)]);
+    const { code, err } = await new Worker(["--queue", server.url, "--jobs", "1"]).ended;
+    expect({ code, err }).toEqual({
+      code: 2,
+      err: expect.stringMatching(/^gossipsim: .* Redis Cluster, which is not supported.*\n$/),
+    });
+    await expect(coordinator(server.url)).rejects.toThrow("Redis Cluster");
+  });
+
+  test("that is a replica is reported once, and used when it has become the primary", async () => {
+    const primary = await Server.start();
+    const server = await Server.start(["--replicaof", "127.0.0.1", String(primary.port)]);
+    const redis = clientOf(server);
+    const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
+    await worker.says("READONLY");
+    const connections = async () => Number(/total_connections_received:(\d+)/.exec(await redis.info("stats"))![1]);
+    const before = await connections();
+    await expect.poll(connections).toBeGreaterThan(before);
+    await redis.replicaof("NO", "ONE");
+    expect(await runAll(await coordinator(server.url), scenario(), [1])).toEqual([local(scenario(), 1)]);
+    expect(worker.err.split("\n").filter((line) => line.startsWith("gossipsim: "))).toEqual([
+      expect.stringMatching(/refuses: .*READONLY.* Reconnecting/),
+    ]);
+  });
+
+  test("that goes on refusing makes an idle worker fail", async () => {
+    const server = await Server.start(["--maxmemory", "1"]);
+    const worker = new Worker(["--queue", server.url, "--jobs", "1", "--idle", "2s"]);
+    const { code, err } = await worker.ended;
+    expect(code).toBe(2);
+    expect(err.match(/^gossipsim: the queue at \S+ refuses: .*OOM/gm)).toHaveLength(1);
+    expect(err).toMatch(/gave up, because the queue at \S+ refuses: .*OOM.*\n$/);
+  });
+});
