@@ -17,7 +17,8 @@ const chunk = 64 * 1024;
 
 /**
  * A trace for ui.perfetto.dev: a track for each node with the time that its processor spends on messages, an arrow from where a message is sent to where
- * it is received, and a track of faults. Field numbers are those of perfetto's `trace_packet.proto`, `track_event.proto` and `track_descriptor.proto`.
+ * it is received, and a track of faults. Work that overlaps, as on several cores, goes to further tracks below the node's.
+ * Field numbers are those of perfetto's `trace_packet.proto`, `track_event.proto` and `track_descriptor.proto`.
  */
 export function perfettoExporter({ scenario, from, to, write }: ContentOptions): Exporter {
   const { cluster, network } = scenario;
@@ -63,13 +64,24 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   /** Messages on their way: the arrow that leads to them, and since when a processor works on them. */
   const underWay = new Map<Request | Response, { readonly flow: number; readonly sender: number; begun: Time }>();
   let flows = 0;
+  const lanes = new Lanes(faultTrack + 1, (id, node) =>
+    packet((fields) =>
+      message(fields, 60, (descriptor) =>
+        // uuid, name, parent_uuid
+        descriptor.uint32(tag(1, 0)).uint64(id).uint32(tag(2, 2)).string("in parallel").uint32(tag(5, 0)).uint64(node),
+      ),
+    ),
+  );
   const slice = (node: number, message: Request | Response, since: Time, until: Time, flow: Encode) => {
-    event(since, node, "begin", message.kind, (details) => {
+    if (until < from || since >= to) return;
+    const lane = lanes.trackFor(node, since, until);
+    // A slice that crosses an end of the window is cut there, so that it keeps both its events.
+    event(Math.max(since, from), lane, "begin", message.kind, (details) => {
       flow(details);
       annotate(details, "bytes", message.length);
       annotate(details, "infos", message.delta.length);
     });
-    event(until, node, "end");
+    event(Math.min(until, to - 1), lane, "end");
   };
   const active = new Map<FaultEffect, string>();
 
@@ -106,6 +118,32 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     },
   };
   return { ...probe, finish: () => write(trace.finish()) };
+}
+
+/** The tracks of each node, the first of which has the node's id. The viewer pairs each end with the latest begin, so the slices of a track must not cross. */
+class Lanes {
+  readonly #byNode = new Map<number, { readonly track: number; busyUntil: Time }[]>();
+  readonly #declare: (track: number, node: number) => void;
+  #nextTrack: number;
+
+  constructor(firstFreeTrack: number, declare: (track: number, node: number) => void) {
+    this.#nextTrack = firstFreeTrack;
+    this.#declare = declare;
+  }
+
+  /** The first track that is free for a slice. Slices come in the order of their ends. */
+  trackFor(node: number, since: Time, until: Time): number {
+    const lanes = this.#byNode.get(node) ?? [{ track: node, busyUntil: 0 }];
+    this.#byNode.set(node, lanes);
+    let lane = lanes.find(({ busyUntil }) => busyUntil <= since);
+    if (lane === undefined) {
+      lane = { track: this.#nextTrack++, busyUntil: 0 };
+      lanes.push(lane);
+      this.#declare(lane.track, node);
+    }
+    lane.busyUntil = until;
+    return lane.track;
+  }
 }
 
 function tag(field: number, wireType: 0 | 1 | 2): number {

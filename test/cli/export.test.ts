@@ -125,29 +125,51 @@ describe("run --export", () => {
     }
   });
 
-  test("the Perfetto trace has properly nested slices, and an arrow for each delivered message", {
-    tags: "slow",
-  }, async () => {
-    const { folder } = await exported("a.perfetto-trace", "a.jsonl");
-    const bytes = readFileSync(join(folder, "a.perfetto-trace"));
-    const events = traceType
+  const busy = ["host.cores=2", "host.processing.message=2ms"];
+  const eventsOf = (bytes: Buffer) =>
+    traceType
       .decode(bytes)
       .toJSON()
       .packet.flatMap(({ timestamp, trackEvent }: Packet) =>
         trackEvent === undefined ? [] : [{ time: Number(timestamp), ...trackEvent }],
       );
-    const received = readFileSync(join(folder, "a.jsonl"), "utf8").match(/"event":"received"/g)?.length;
-    expect(events.filter(({ terminatingFlowIds }: TrackEvent) => terminatingFlowIds?.length === 1)).toHaveLength(
-      received ?? 0,
-    );
-    // In order of time, as the viewer sorts them, each track has one slice at a time.
+
+  /** In order of time, as the viewer sorts them, each track has one slice at a time. Returns the number of tracks with slices. */
+  function expectOneSliceAtATime(events: (TrackEvent & { time: number })[]): number {
     const open = new Map<string, number>();
-    for (const { trackUuid, type } of events.sort((a: { time: number }, b: { time: number }) => a.time - b.time)) {
-      const depth = (open.get(trackUuid) ?? 0) + (type === 1 ? 1 : type === 2 ? -1 : 0);
+    for (const { trackUuid, type } of events.filter(({ type }) => type !== 3).sort((a, b) => a.time - b.time)) {
+      const depth = (open.get(trackUuid) ?? 0) + (type === 1 ? 1 : -1);
       expect(depth === 0 || depth === 1).toBe(true);
       open.set(trackUuid, depth);
     }
     expect([...open.values()].every((depth) => depth === 0)).toBe(true);
+    return open.size;
+  }
+
+  test("the Perfetto trace has further tracks for work on several cores, and whole slices in a window", {
+    tags: "slow",
+  }, async () => {
+    const { folder } = await exportedWith(busy, "a.perfetto-trace");
+    const events = eventsOf(readFileSync(join(folder, "a.perfetto-trace")));
+    expect(expectOneSliceAtATime(events)).toBeGreaterThan(6);
+    const begins = events.filter(({ type }: TrackEvent) => type === 1);
+    const window = `${begins[5].time + 1000}ns-${begins.at(-5).time + 1000}ns`;
+    const options = [...busy.flatMap((set) => ["--set", set]), "--export", "b.perfetto-trace", "--window", window];
+    expect((await gossipsim(folder, ["run", "six.yaml", "--json", "--quiet", ...options])).code).toBe(0);
+    expect(expectOneSliceAtATime(eventsOf(readFileSync(join(folder, "b.perfetto-trace"))))).toBeGreaterThan(6);
+  });
+
+  test("the Perfetto trace has a track for each node, and an arrow for each delivered message", {
+    tags: "slow",
+  }, async () => {
+    const { folder } = await exported("a.perfetto-trace", "a.jsonl");
+    const bytes = readFileSync(join(folder, "a.perfetto-trace"));
+    const events = eventsOf(bytes);
+    const received = readFileSync(join(folder, "a.jsonl"), "utf8").match(/"event":"received"/g)?.length;
+    expect(events.filter(({ terminatingFlowIds }: TrackEvent) => terminatingFlowIds?.length === 1)).toHaveLength(
+      received ?? 0,
+    );
+    expect(expectOneSliceAtATime(events)).toBe(6);
   });
 
   test("the packet capture has the bytes on the wire, with readable gossip messages", { tags: "slow" }, async () => {
