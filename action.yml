@@ -8,11 +8,23 @@ inputs:
     description: Whether to write the result as a comment on the pull request, which needs the permission pull-requests write
     default: "false"
   artifact:
-    description: Name of the artifact with the report as a page, Markdown, JSON and JUnit XML
-    default: gossipsim
+    description: Name of the artifact with the report as a page, Markdown, JSON and JUnit XML; by default gossipsim, and in a matrix gossipsim-JOB-INDEX
+    default: ""
 runs:
   using: composite
   steps:
+    # Two uploads of one name in a run fail.
+    - name: Name the artifact
+      id: artifact
+      shell: bash
+      env:
+        GIVEN: ${{ inputs.artifact }}
+        JOB_INDEX: ${{ strategy.job-index }}
+        JOB_TOTAL: ${{ strategy.job-total }}
+      run: |
+        name=gossipsim
+        [ "${JOB_TOTAL:-1}" -le 1 ] || name="gossipsim-$GITHUB_JOB-$JOB_INDEX"
+        echo "name=${GIVEN:-$name}" >> "$GITHUB_OUTPUT"
     - name: Check scenarios
       shell: bash
       env:
@@ -29,7 +41,7 @@ runs:
       if: ${{ !cancelled() }}
       uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.artifact }}
+        name: ${{ steps.artifact.outputs.name }}
         path: ${{ runner.temp }}/gossipsim
         if-no-files-found: ignore
     # A pull request from a fork may not write comments.

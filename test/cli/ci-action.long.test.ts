@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
@@ -8,6 +8,7 @@ import { repository, tiny } from "./support.ts";
 
 interface Step {
   readonly name: string;
+  readonly id?: string;
   readonly run?: string;
   readonly uses?: string;
   readonly if?: string;
@@ -22,21 +23,23 @@ describe("the GitHub Action", () => {
   };
 
   /** Runs the steps as GitHub does, for a pull request from the repository itself. Gives the exit code and what would be uploaded. */
-  function runAction(folder: string, given: Readonly<Record<string, string>> = {}) {
+  function runAction(folder: string, given: Readonly<Record<string, string>> = {}, [index, total] = [0, 1]) {
     const inputs = {
       ...Object.fromEntries(Object.entries(action.inputs).map(([name, input]) => [name, input.default])),
       ...given,
     };
-    const contexts: Readonly<Record<string, string>> = {
+    const contexts: Record<string, string> = {
       ...Object.fromEntries(Object.entries(inputs).map(([name, value]) => [`inputs.${name}`, value])),
       "github.token": "secret",
       "github.event.pull_request.number": "7",
       "github.event.pull_request.head.repo.full_name": "owner/project",
       "github.repository": "owner/project",
+      "strategy.job-index": String(index),
+      "strategy.job-total": String(total),
       "runner.temp": join(folder, "temp"),
     };
     const filledIn = (text: string) =>
-      text.replaceAll(/\$\{\{ ([\w.]+) \}\}/g, (_, name: string) => {
+      text.replaceAll(/\$\{\{ ([\w.-]+) \}\}/g, (_, name: string) => {
         expect(contexts, `no context ${name}`).toHaveProperty([name]);
         return contexts[name]!;
       });
@@ -48,22 +51,31 @@ describe("the GitHub Action", () => {
     let code = 0;
     let out = "";
     const uploaded: string[] = [];
+    const artifacts: string[] = [];
     for (const { run, uses, env = {}, ...step } of action.runs.steps) {
       const condition = /^\$\{\{ (.*) \}\}$/.exec(step.if ?? "")?.[1];
       if (condition === undefined ? code !== 0 : !isTrue(condition)) continue;
-      if (uses?.startsWith("actions/upload-artifact@")) uploaded.push(filledIn(step.with!.path!));
+      if (uses?.startsWith("actions/upload-artifact@")) {
+        uploaded.push(filledIn(step.with!.path!));
+        artifacts.push(filledIn(step.with!.name!));
+      }
       if (run === undefined) continue;
+      writeFileSync(join(folder, "outputs"), "");
       const outcome = bash(folder, run, {
         ...Object.fromEntries(Object.entries(env).map(([name, value]) => [name, filledIn(value)])),
         GITHUB_ACTION_PATH: repository,
         GITHUB_WORKSPACE: folder,
+        GITHUB_JOB: "gossip",
+        GITHUB_OUTPUT: join(folder, "outputs"),
         GITHUB_STEP_SUMMARY: join(folder, "step-summary.md"),
         RUNNER_TEMP: join(folder, "temp"),
       });
+      for (const [, name, value] of read(folder, "outputs").matchAll(/^(\w+)=(.*)$/gm))
+        contexts[`steps.${step.id}.outputs.${name}`] = value!;
       code ||= outcome.code!;
       out += outcome.out;
     }
-    return { code, out, uploaded };
+    return { code, out, uploaded, artifacts };
   }
 
   test("fails on a regression, with an annotation, a step summary, a report and a comment", async () => {
@@ -86,6 +98,28 @@ describe("the GitHub Action", () => {
     const unrecorded = project(tiny);
     expect(runAction(unrecorded, { comment: "true" }).code).toBe(2);
     for (const folder of [changed, unrecorded]) expect(existsSync(join(folder, "node_modules/called"))).toBe(false);
+  });
+
+  test("gives each job of a matrix an artifact of its own", () => {
+    const folder = project();
+    const names = [
+      runAction(folder),
+      runAction(folder, {}, [0, 2]),
+      runAction(folder, {}, [1, 2]),
+      runAction(folder, { artifact: "mine" }, [1, 2]),
+    ].flatMap(({ artifacts }) => artifacts);
+    expect(names).toEqual(["gossipsim", "gossipsim-gossip-0", "gossipsim-gossip-1", "mine"]);
+  });
+
+  test("and the workflows that we offer use only actions that run on Node.js 24", () => {
+    const firstOnNode24 = { checkout: 5, "setup-node": 5, "upload-artifact": 6, "download-artifact": 7 };
+    const text = ["action.yml", "docs/ci.md", "templates/sweep/github.yml"]
+      .map((file) => read(repository, file))
+      .join();
+    const used = [...text.matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)];
+    expect(new Set(used.map(([, name]) => name))).toEqual(new Set(Object.keys(firstOnNode24)));
+    for (const [, name, major] of used)
+      expect(Number(major), name).toBeGreaterThanOrEqual(firstOnNode24[name as keyof typeof firstOnNode24]);
   });
 
   test("checks only the given scenarios", async () => {
