@@ -4,7 +4,7 @@
 // On a shared machine, two runs one after the other differ by a fifth. Here both run at the same time on one core, so that they meet the same disturbances: equal
 // programs then differ by 1 to 3 %. They also share the caches, so only the ratio counts. This needs `taskset` (Linux); --in-turn runs them one after the other.
 import { execFile } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -60,10 +60,18 @@ async function measure(program) {
     ...[process.execPath, "--require", fileURLToPath(new URL("print-usage.cjs", import.meta.url)), program, ...command],
     ...(command[0] === "run" ? ["--out", folder] : []),
   ];
-  const { stdout, stderr } = await promisify(execFile)(file, parameters)
+  const { fingerprints, stderr } = await promisify(execFile)(file, parameters)
+    .then(({ stderr }) => ({ stderr, fingerprints: fingerprintsIn(folder) }))
     .finally(() => rmSync(folder, { recursive: true, force: true }))
     .catch((error) => fail(`${program} failed:\n${error.stderr?.replace(/\s*\{"cpu".*\s*$/, "") || error.message}`));
-  return { ...JSON.parse(stderr.trim().split("\n").at(-1)), fingerprints: stdout.match(/fingerprint +\w+/g)?.join() };
+  return { ...JSON.parse(stderr.trim().split("\n").at(-1)), fingerprints };
+}
+
+/** @type {(folder: string) => string} */
+function fingerprintsIn(folder) {
+  const reports = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith("report.json"));
+  const runs = reports.sort().flatMap((file) => JSON.parse(readFileSync(join(folder, file), "utf8")).runs);
+  return runs.map(({ fingerprint }) => fingerprint).join();
 }
 
 function fail(message) {

@@ -1,0 +1,40 @@
+// @ts-check
+import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { repository } from "./outputs.mjs";
+
+const program = join(repository, "dist/bundle/gossipsim.js");
+
+/**
+ * Runs the built program. Rejects unless it exits with `code`.
+ *
+ * @param {readonly string[]} args
+ * @param {{ cwd?: string, code?: number, nodeOptions?: readonly string[] }} [options]
+ * @returns {Promise<{ out: string, err: string }>}
+ */
+export function gossipsim(args, { cwd = repository, code = 0, nodeOptions = [] } = {}) {
+  const env = { ...process.env, NO_COLOR: "1", COLUMNS: "120" };
+  return new Promise((resolve, reject) => {
+    execFile(process.execPath, [...nodeOptions, program, ...args], { cwd, env }, (error, out, err) => {
+      const actual = error === null ? 0 : (error.code ?? error.signal);
+      if (actual === code) resolve({ out, err });
+      else reject(new Error(`gossipsim ${args.join(" ")} ended with ${actual}, not ${code}:\n${out}${err}`));
+    });
+  });
+}
+
+/**
+ * @template T
+ * @param {(folder: string) => Promise<T>} work
+ * @returns {Promise<T>}
+ */
+export async function inTemporaryFolder(work) {
+  const folder = mkdtempSync(join(tmpdir(), "gossipsim-docs-"));
+  try {
+    return await work(folder);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

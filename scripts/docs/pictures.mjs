@@ -1,0 +1,48 @@
+// @ts-check
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { chromium } from "playwright-core";
+import { gossipsim, inTemporaryFolder } from "./command-line.mjs";
+
+/** @typedef {import("./outputs.mjs").Output} Output */
+
+/**
+ * The charts, as the command line draws them.
+ *
+ * @returns {Promise<Output[]>}
+ */
+export function pictures() {
+  return inTemporaryFolder(async (out) => {
+    const options = ["--no-html", "--out", out];
+    await gossipsim(["run", "scenarios/partition.yaml", ...options]);
+    await gossipsim(["compare", "scenarios/quickstart.yaml", "--set", "protocol.batchDelay=10ms", ...options]);
+    return [
+      { image: "partition-bandwidth.png", bytes: readFileSync(join(out, "partition/bandwidth.png")) },
+      {
+        image: "comparison.png",
+        bytes: readFileSync(join(out, "quickstart-vs-protocol.batchDelay=10ms/comparison.png")),
+      },
+    ];
+  });
+}
+
+/**
+ * The interactive report, a quarter of a second after a partition has healed. Needs Debian's `chromium`, or CHROMIUM with the path of another.
+ *
+ * @returns {Promise<Output[]>}
+ */
+export function screenshot() {
+  return inTemporaryFolder(async (out) => {
+    await gossipsim(["run", "scenarios/partition.yaml", "--no-charts", "--out", out]);
+    const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium" });
+    try {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+      await page.goto(`${pathToFileURL(join(out, "partition/report.html"))}#t=30.25s&key=setting`);
+      await page.getByText("Cluster at 30.25 s").waitFor();
+      return [{ image: "html-report.png", bytes: await page.screenshot() }];
+    } finally {
+      await browser.close();
+    }
+  });
+}
