@@ -1,4 +1,4 @@
-import { addressIndex } from "./address-index.ts";
+import type { AddressIndex } from "./address-index.ts";
 import { IdMap } from "./id-map.ts";
 import { appended } from "./short-list.ts";
 
@@ -17,6 +17,7 @@ export interface BootstrapStorage {
  */
 export class BootstrapAddresses {
   readonly #ownAddress: string;
+  readonly #index: AddressIndex;
   /** In the order in which they were learned. Append-only, since written records share this array. */
   #addresses: string[] = [];
   /** By the index of the address, the node's id; 0 where it is unknown (H1). */
@@ -24,7 +25,8 @@ export class BootstrapAddresses {
   #storage: BootstrapStorage | null = null;
   #cleaned = false;
 
-  constructor(ownAddress: string) {
+  constructor(ownAddress: string, index: AddressIndex) {
+    this.#index = index;
     this.#ownAddress = ownAddress;
   }
 
@@ -38,7 +40,7 @@ export class BootstrapAddresses {
 
   /** 0 if no node is known to have that address. */
   ownerOf(address: string): number {
-    return this.#owners.get(addressIndex(address)) ?? 0;
+    return this.#owners.get(this.#index.of(address)) ?? 0;
   }
 
   /** H2, D5: stored when it is new. */
@@ -72,7 +74,7 @@ export class BootstrapAddresses {
 
   /** True when the address is new. */
   #put(address: string, nodeId: number): boolean {
-    const index = addressIndex(address);
+    const index = this.#index.of(address);
     const isNew = this.#owners.get(index) === undefined;
     if (isNew) this.#addresses = appended(this.#addresses, address);
     this.#owners.set(index, nodeId);

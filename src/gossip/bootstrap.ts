@@ -1,4 +1,4 @@
-import { addressIndex } from "./address-index.ts";
+import type { AddressIndex } from "./address-index.ts";
 import type { Activity, Environment, Loops } from "./environment.ts";
 import { IdMap } from "./id-map.ts";
 
@@ -18,6 +18,7 @@ export interface BootstrapNode {
 export class Bootstrap implements Loops {
   readonly #environment: Environment;
   readonly #node: BootstrapNode;
+  readonly #addresses: AddressIndex;
   readonly #interval: number;
   readonly #loop: Activity;
   #resolvers: string[] = [];
@@ -30,9 +31,10 @@ export class Bootstrap implements Loops {
   #phase: "pausing" | "waiting" = "pausing";
   #stalled = false;
 
-  constructor(options: { environment: Environment; node: BootstrapNode; interval: number }) {
+  constructor(options: { environment: Environment; node: BootstrapNode; addresses: AddressIndex; interval: number }) {
     this.#environment = options.environment;
     this.#node = options.node;
+    this.#addresses = options.addresses;
     this.#interval = options.interval;
     this.#loop = options.environment.activity(this, null);
   }
@@ -49,7 +51,7 @@ export class Bootstrap implements Loops {
 
   /** D3: for an address that the node has learned of; false if it has learned of it before. What it was given at its start may come twice so. */
   addResolver(address: string): boolean {
-    const index = addressIndex(address);
+    const index = this.#addresses.of(address);
     if (this.#learned.get(index)) return false;
     this.#learned.set(index, true);
     this.#resolvers.push(address);

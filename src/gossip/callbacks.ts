@@ -1,7 +1,7 @@
 import { CallbackQueue, type InfoCallback, InfoReader, type Listener, type Sleeper } from "./callback-queue.ts";
 import type { Environment, Observer } from "./environment.ts";
 import type { Info } from "./info.ts";
-import { type KeyPattern, matchClassOf, matcherOf } from "./key-matcher.ts";
+import type { KeyMatchers, KeyPattern } from "./key-matcher.ts";
 import type { Key } from "./keys.ts";
 import type { ProtocolOptions } from "./options.ts";
 
@@ -37,6 +37,7 @@ interface Calls {
 export class Callbacks {
   readonly #all: boolean;
   readonly #hasOneWorker: boolean;
+  readonly #matchers: KeyMatchers;
   readonly #newQueue: () => CallbackQueue;
   readonly #shared: CallbackQueue;
   #registrations: Registration[] = [];
@@ -48,10 +49,12 @@ export class Callbacks {
   constructor(options: {
     policy: ProtocolOptions["callbacks"];
     workers: ProtocolOptions["callbackWorkers"];
+    matchers: KeyMatchers;
     environment: Pick<Environment, "activity" | "elapsed">;
     observer: Observer | null;
   }) {
     const { policy, workers, environment, observer } = options;
+    this.#matchers = options.matchers;
     this.#all = policy === "all";
     this.#hasOneWorker = workers === "one";
     this.#newQueue = () => new CallbackQueue(environment, observer);
@@ -65,7 +68,7 @@ export class Callbacks {
     { redundant = false, duration = null }: ListenerOptions,
     present: readonly Info[],
   ): () => void {
-    const matches = matcherOf(pattern);
+    const matches = this.#matchers.of(pattern);
     const listener = new InfoReader(callback, duration);
     const queue = this.#queueFor(duration !== null);
     const only = [listener];
@@ -77,7 +80,7 @@ export class Callbacks {
   registerSleeper(listener: Sleeper, present: number): () => void {
     const only = [listener];
     for (let left = present; left > 0; left--) this.#shared.addUnread(only);
-    return this.#add({ matches: matcherOf(".*"), redundant: true, listener, queue: this.#shared });
+    return this.#add({ matches: this.#matchers.of(".*"), redundant: true, listener, queue: this.#shared });
   }
 
   #add(registration: Registration): () => void {
@@ -109,7 +112,7 @@ export class Callbacks {
 
   /** `all`: also those that are not called for redundant infos. */
   #callsFor(key: Key, all: boolean): Calls {
-    const matching = 2 * matchClassOf(key) + (all ? 1 : 0);
+    const matching = 2 * this.#matchers.classOf(key) + (all ? 1 : 0);
     let calls = this.#byMatch[matching];
     if (calls === undefined) {
       calls = this.#findCalls(key, all);

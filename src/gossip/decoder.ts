@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import { FieldReader } from "./field-reader.ts";
 import { type Dialect, Info } from "./info.ts";
-import { compareKeys, rankKeys } from "./keys.ts";
+import type { KeyTable } from "./key-table.ts";
 import {
   type Alternate,
   envelopeLength,
@@ -16,7 +16,7 @@ import { malformed } from "./proto.ts";
 import type { MessageId } from "./records/message-records.ts";
 import type { Records } from "./records/records.ts";
 import { type Stamp, stampEntryLength, unset } from "./stamp.ts";
-import { integerTag, lengthTag } from "./varint.ts";
+import { compareUtf8, integerTag, lengthTag } from "./varint.ts";
 
 /** What a message has besides its two maps. */
 interface Envelope {
@@ -34,9 +34,9 @@ interface Envelope {
 export class Decoder {
   readonly #dialect: Dialect;
   /** By node id. */
-  readonly #stamps = new SortedEntries<Stamp>((a, b) => a - b);
-  /** By the index of the key. A new one for each message, so that old values are not kept alive. */
-  #delta = new SortedEntries<Info>(compareKeys);
+  readonly #stamps = new SortedEntries<number, Stamp>((a, b) => a - b);
+  /** By key. A new one for each message, so that old values are not kept alive. */
+  #delta = new SortedEntries<string, Info>(compareUtf8);
 
   constructor(dialect: Dialect) {
     this.#dialect = dialect;
@@ -51,11 +51,10 @@ export class Decoder {
     const reader = new FieldReader(bytes);
     const isRequest = isRequestKind(kind);
     this.#stamps.clear();
-    this.#delta = new SortedEntries(compareKeys);
-    rankKeys();
+    this.#delta = new SortedEntries(compareUtf8);
     let envelope: Envelope;
     try {
-      envelope = isRequest ? this.#readRequest(reader) : this.#readResponse(reader);
+      envelope = isRequest ? this.#readRequest(reader, records.keys) : this.#readResponse(reader, records.keys);
     } catch (cause) {
       throw malformed(isRequest ? "cockroach.gossip.Request" : "cockroach.gossip.Response", cause);
     }
@@ -73,14 +72,14 @@ export class Decoder {
     return Info.of(info, this.#dialect);
   }
 
-  #readRequest(reader: FieldReader): Envelope {
+  #readRequest(reader: FieldReader, keys: KeyTable): Envelope {
     let nodeId = 0;
     let address: string | null = null;
     let clusterId = noBytes;
     while (reader.hasMore) {
       const tag = reader.tag();
       if (tag === lengthTag(3)) this.#readStamp(reader);
-      else if (tag === lengthTag(4)) this.#readEntry(reader);
+      else if (tag === lengthTag(4)) this.#readEntry(reader, keys);
       else if (tag === integerTag(1)) nodeId = reader.int32();
       else if (tag === lengthTag(2)) address = readAddress(reader, address);
       else if (tag === lengthTag(5)) clusterId = reader.bytes();
@@ -89,14 +88,14 @@ export class Decoder {
     return { nodeId, identity: identityOf(address, clusterId), alternate: null };
   }
 
-  #readResponse(reader: FieldReader): Envelope {
+  #readResponse(reader: FieldReader, keys: KeyTable): Envelope {
     let nodeId = 0;
     let address: string | null = null;
     let alternateId = 0;
     while (reader.hasMore) {
       const tag = reader.tag();
       if (tag === lengthTag(6)) this.#readStamp(reader);
-      else if (tag === lengthTag(5)) this.#readEntry(reader);
+      else if (tag === lengthTag(5)) this.#readEntry(reader, keys);
       else if (tag === integerTag(1)) nodeId = reader.int32();
       // Nobody uses the server's own address, but it has to be well-formed.
       else if (tag === lengthTag(2)) readAddress(reader, null);
@@ -122,7 +121,7 @@ export class Decoder {
   }
 
   /** An entry of the delta. */
-  #readEntry(reader: FieldReader): void {
+  #readEntry(reader: FieldReader, keys: KeyTable): void {
     const outer = reader.enter();
     const fields = emptyInfo("");
     while (reader.hasMore) {
@@ -132,8 +131,7 @@ export class Decoder {
       else reader.skipField(tag);
     }
     reader.leave(outer);
-    const info = Info.of(fields, this.#dialect);
-    this.#delta.set(info.keyIndex, info);
+    this.#delta.set(fields.key, Info.of(fields, this.#dialect, keys.find(fields.key)));
   }
 
   #record(kind: RequestKind | ResponseKind, envelope: Envelope, { messages, infos }: Records): MessageId {
@@ -160,14 +158,14 @@ export class Decoder {
 }
 
 /** The entries of a protobuf map, sorted by key. The last entry for a key wins. Entries that arrive in order need no sorting. */
-class SortedEntries<Value> {
+class SortedEntries<Name, Value> {
   count = 0;
-  readonly keys: number[] = [];
+  readonly keys: Name[] = [];
   readonly values: Value[] = [];
-  readonly #compare: (a: number, b: number) => number;
-  #outOfOrder: Map<number, Value> | null = null;
+  readonly #compare: (a: Name, b: Name) => number;
+  #outOfOrder: Map<Name, Value> | null = null;
 
-  constructor(compare: (a: number, b: number) => number) {
+  constructor(compare: (a: Name, b: Name) => number) {
     this.#compare = compare;
   }
 
@@ -176,7 +174,7 @@ class SortedEntries<Value> {
     this.#outOfOrder = null;
   }
 
-  set(key: number, value: Value): void {
+  set(key: Name, value: Value): void {
     if (this.count > 0 && this.#compare(this.keys[this.count - 1]!, key) >= 0) {
       this.#outOfOrder ??= new Map();
       this.#outOfOrder.set(key, value);

@@ -135,7 +135,7 @@ export type ConnectionEvent =
 export interface Observer {
   /** An info entered the store: published here or accepted from a peer. */
   stored(info: Info): void;
-  /** The store rejected a value that the node published, since it holds one that is as new or newer (S4). */
+  /** The store rejected a value that the node published, since it holds a different one that is as new or newer (S4). */
   refused(key: string): void;
   /** `count` callbacks ran (K3). */
   calledBack(count: number): void;

@@ -1,4 +1,4 @@
-import { type Key, keyOf } from "./keys.ts";
+import { Key } from "./keys.ts";
 import { later, never, type Stamp, stampLength, unset } from "./stamp.ts";
 import { fieldLength, varintLength } from "./varint.ts";
 
@@ -33,7 +33,7 @@ export interface InfoFields extends InfoRecordFields {
   readonly peerId: number;
 }
 
-/** What all relays of an info share: one object for all nodes of the process. */
+/** What all relays of an info share: one object for all nodes of a simulation that write the same dialect. */
 export class InfoRecord {
   readonly key: Key;
   readonly value: Value;
@@ -42,13 +42,16 @@ export class InfoRecord {
   readonly originStamp: Stamp;
   readonly ttlStamp: Stamp;
   readonly nodeId: number;
+  /** In which it is encoded, and its length counted. */
+  readonly dialect: Dialect;
   /** Bytes of the encoded Info without hops and peer id. */
   readonly length: number;
   /** The encoded fields up to `hops`, kept by the codec once it has written them: an info travels over many connections. */
   encoded: Uint8Array | null = null;
 
-  constructor(fields: InfoRecordFields, dialect: Dialect) {
-    this.key = keyOf(fields.key);
+  constructor(key: Key, fields: Omit<InfoRecordFields, "key">, dialect: Dialect) {
+    this.key = key;
+    this.dialect = dialect;
     this.value = fields.value;
     this.time = fields.value.time;
     this.originStamp = fields.originStamp;
@@ -70,8 +73,9 @@ export class Info implements InfoFields {
     this.peerId = peerId;
   }
 
-  static of(fields: InfoFields, dialect: Dialect): Info {
-    return new Info(new InfoRecord(fields, dialect), fields.hops, fields.peerId);
+  /** `key`: the table's object for the key, if it has one, which saves a copy when the info enters its records. */
+  static of(fields: InfoFields, dialect: Dialect, key = new Key(fields.key)): Info {
+    return new Info(new InfoRecord(key, fields, dialect), fields.hops, fields.peerId);
   }
 
   get key(): string {
@@ -134,7 +138,10 @@ function optional(value: number): number {
   return value === 0 ? 0 : 1 + varintLength(value);
 }
 
-function fixedLength({ value, originStamp, ttlStamp, nodeId }: InfoRecordFields, dialect: Dialect): number {
+function fixedLength(
+  { value, originStamp, ttlStamp, nodeId }: Omit<InfoRecordFields, "key">,
+  dialect: Dialect,
+): number {
   // The v1 dialect writes a missing wall time too, as 0.
   const wall = value.time !== unset || dialect === "v1" ? 1 + stampLength(value.time) : 0;
   const logical = dialect === "v1" ? 2 : 0;

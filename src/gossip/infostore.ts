@@ -9,7 +9,8 @@ import { ExpiryQueue } from "./expiry.ts";
 import { HighWater } from "./high-water.ts";
 import { type Dialect, Info, InfoRecord, ttlStampOf } from "./info.ts";
 import type { KeyPattern } from "./key-matcher.ts";
-import { compareKeys, type Key, keyAt, knownKey, sortKeys } from "./keys.ts";
+import type { KeyTable } from "./key-table.ts";
+import { Key } from "./keys.ts";
 import { ChangeLog } from "./log.ts";
 import { makeResponse } from "./messages.ts";
 import { NodeDistances } from "./node-distances.ts";
@@ -51,7 +52,7 @@ const lacked = new InfoTable();
 /**
  * The infos that a node holds, by key, and the rules by which they replace each other.
  *
- * A table holds them by the index of their key (keys.ts), since most infos that arrive are duplicates and one lookup decides it. Three indices keep
+ * A table holds them by the index of their key (key-table.ts), since most infos that arrive are duplicates and one lookup decides it. Three indices keep
  * messages from scanning that table: the log of arrivals, from which a stream reads what is new since its last message; the expiry queue; and the `node:`
  * keys by their hops.
  *
@@ -61,6 +62,8 @@ export class InfoStore {
   /** Of the node itself; 0 until the cluster has assigned one. */
   nodeId: number;
   readonly highWater: HighWater;
+  /** That of its records, so it may have keys that only other nodes or messages hold. */
+  readonly keyTable: KeyTable;
   /** The indices of the keys, in the order in which their infos entered. */
   readonly arrivals = new ChangeLog();
   readonly #records: Records;
@@ -86,6 +89,7 @@ export class InfoStore {
   constructor(options: InfoStoreOptions) {
     this.nodeId = options.nodeId;
     this.highWater = new HighWater(options.records.stampMaps);
+    this.keyTable = options.records.keys;
     this.#records = options.records;
     this.#infos = options.records.infos;
     this.#expiry = new ExpiryQueue(this.#infos, this.#held);
@@ -116,13 +120,22 @@ export class InfoStore {
     const now = this.#clock.now();
     const value = { bytes: encodeValue(key, data), time: now };
     const ttlStamp = ttlStampOf(now, ttl);
-    return new Info(new InfoRecord({ key, value, originStamp: unset, ttlStamp, nodeId }, dialect), 0, 0);
+    return new Info(
+      new InfoRecord(this.keyTable.find(key) ?? new Key(key), { value, originStamp: unset, ttlStamp, nodeId }, dialect),
+      0,
+      0,
+    );
   }
 
   /** S4. False when the store has something at least as fresh. */
   add(info: Info): boolean {
     if (info.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
-    if (!this.#replaces(info.record.time, info.hops, this.#held.infoAt(info.keyIndex))) return false;
+    const key = this.keyTable.find(info.key);
+    const old = key === undefined ? noInfo : this.#held.infoAt(key.index);
+    if (!this.#replaces(info.record.time, info.hops, old)) {
+      if (!covers(this.#infos.recordOf(old), info.record)) this.#observer?.refused(info.key);
+      return false;
+    }
     const record = info.originStamp === unset ? this.#stamped(info) : info.record;
     this.#store(this.#infos.create(record, info.hops), info.peerId);
     return true;
@@ -171,7 +184,7 @@ export class InfoStore {
     for (let place = 0; place < count; place++) {
       const info = messages.infoAt(message, order.at(place));
       if (!this.#accepts(info)) continue;
-      this.#store(infos.relayed(info), messages.nodeIdOf(message));
+      this.#store(infos.relayed(info, this.#options.dialect), messages.nodeIdOf(message));
       fresh++;
     }
     return fresh;
@@ -308,13 +321,14 @@ export class InfoStore {
 
   /** Fills `delta` with the infos that these keys have, each once. */
   #collect(keys: IntList, delta: InfoTable): Delta {
-    sortKeys(keys);
+    this.keyTable.sort(keys);
     delta.length = 0;
     let previous = noInfo;
     for (let place = 0; place < keys.length; place++) {
       const key = keys.at(place);
       const info = this.#held.infoAt(key);
-      if (info !== noInfo && info !== previous) delta.push(info, this.#held.peerAt(key));
+      if (info === noInfo || info === previous) continue;
+      delta.push(info, this.#held.peerAt(key));
       previous = info;
     }
     return delta;
@@ -360,12 +374,12 @@ export class InfoStore {
     const { dialect } = this.#options;
     const originStamp = this.#clock.now();
     if (originStamp <= this.highWater.get(nodeId)) throw new Error(`origin stamps of node ${nodeId} went back (S4)`);
-    const { key, value, ttlStamp } = info;
-    return new InfoRecord({ key, value, originStamp, ttlStamp, nodeId: info.nodeId }, dialect);
+    const { key, value, ttlStamp } = info.record;
+    return new InfoRecord(key, { value, originStamp, ttlStamp, nodeId: info.nodeId }, dialect);
   }
 
   #find(key: string): Info | undefined {
-    const known = knownKey(key);
+    const known = this.keyTable.find(key);
     return known === undefined || this.#held.infoAt(known.index) === noInfo ? undefined : this.#read(known.index);
   }
 
@@ -410,12 +424,12 @@ export class InfoStore {
     const ended = new Set<number>();
     for (; index >= 0; index = this.#expiry.popEnded(now)) ended.add(index);
     // The order of drops decides later draws (S9), so it must not depend on the indices of keys or on the state of the heap.
-    for (const key of [...ended].sort(compareKeys)) this.#drop(key);
+    for (const key of [...ended].sort((a, b) => this.keyTable.compare(a, b))) this.#drop(key);
     this.#forgetDropped();
   }
 
   #drop(keyIndex: number): void {
-    const key = keyAt(keyIndex);
+    const key = this.keyTable.at(keyIndex);
     if (key.nodeId !== null) this.#nodes.drop(key);
     this.#dropped ??= [];
     this.#dropped.push(this.#held.infoAt(keyIndex));
@@ -432,6 +446,11 @@ export class InfoStore {
     this.#keys = this.#keys.filter((index, place) => place < this.#size && this.#held.infoAt(index) !== noInfo);
     this.#size = this.#keys.length;
   }
+}
+
+/** Whether nothing is lost when the first is kept instead of the second, as when several nodes publish the same cluster id. */
+function covers(held: InfoRecord, refused: InfoRecord): boolean {
+  return held.ttlStamp >= refused.ttlStamp && sameBytes(held.value.bytes, refused.value.bytes);
 }
 
 function incomplete({ key, originStamp }: InfoRecord): Error {

@@ -6,47 +6,44 @@ export type KeyPattern = ".*" | { readonly prefix: string } | RegExp;
 type Matcher = (key: Key) => boolean;
 
 const everything: Matcher = () => true;
-/** By the pattern as a text. */
-const matchers = new Map<string, Matcher>();
-/** By the patterns that match. */
-const classes = new Map<string, number>();
-/** By the index of the key; -1 where it has not been asked for since the last new pattern. */
-let classOfKey: number[] = [];
 
 /**
- * Tells whether a key matches the pattern.
+ * The patterns of callbacks. The nodes of a simulation share them, so a key is compared with them once, and not each time that an info enters a
+ * store.
  *
  * Rules: K1.
  */
-export function matcherOf(pattern: KeyPattern): Matcher {
-  if (pattern === ".*") return everything;
-  const name = pattern instanceof RegExp ? String(pattern) : `${pattern.prefix}:`;
-  let matcher = matchers.get(name);
-  if (matcher === undefined) {
-    const test = testOf(pattern);
-    matcher = ({ text }) => test(text);
-    matchers.set(name, matcher);
-    classOfKey = [];
+export class KeyMatchers {
+  /** By the pattern as a text. Replaced with each new pattern, which invalidates the classes that keys have cached. */
+  #matchers: ReadonlyMap<string, Matcher> = new Map();
+  /** By the patterns that match. */
+  readonly #classes = new Map<string, number>();
+
+  /** Tells whether a key matches the pattern. */
+  of(pattern: KeyPattern): Matcher {
+    if (pattern === ".*") return everything;
+    const name = pattern instanceof RegExp ? String(pattern) : `${pattern.prefix}:`;
+    let matcher = this.#matchers.get(name);
+    if (matcher === undefined) {
+      const test = testOf(pattern);
+      matcher = ({ text }) => test(text);
+      this.#matchers = new Map(this.#matchers).set(name, matcher);
+    }
+    return matcher;
   }
-  return matcher;
-}
 
-/**
- * A small number that two keys share only if they match the same patterns, of all that have a matcher. The patterns are the same for all nodes of a process, so
- * a key is compared with them once, and not each time that an info enters a store.
- */
-export function matchClassOf(key: Key): number {
-  while (classOfKey.length <= key.index) classOfKey.push(-1);
-  const known = classOfKey[key.index] ?? -1;
-  return known < 0 ? classify(key) : known;
-}
+  /** A small number that two keys share only if they match the same patterns. */
+  classOf(key: Key): number {
+    if (key.matchedWith !== this.#matchers) this.#classify(key);
+    return key.matchClass;
+  }
 
-function classify(key: Key): number {
-  const matching = [...matchers.values()].flatMap((matches, place) => (matches(key) ? [place] : [])).join();
-  const found = classes.get(matching) ?? classes.size;
-  classes.set(matching, found);
-  classOfKey[key.index] = found;
-  return found;
+  #classify(key: Key): void {
+    const matching = [...this.#matchers.values()].flatMap((matches, place) => (matches(key) ? [place] : [])).join();
+    key.matchClass = this.#classes.get(matching) ?? this.#classes.size;
+    key.matchedWith = this.#matchers;
+    this.#classes.set(matching, key.matchClass);
+  }
 }
 
 function testOf(pattern: { readonly prefix: string } | RegExp): (text: string) => boolean {

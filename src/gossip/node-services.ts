@@ -73,13 +73,15 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.environment = environment;
     this.observer = observer;
     this.#settings = settings;
+    this.records = settings.records ?? new Records();
+    const { matchers, addresses } = this.records;
     this.#callbacks = new Callbacks({
+      matchers,
       policy: options.callbacks,
       workers: options.callbackWorkers,
       environment,
       observer,
     });
-    this.records = settings.records ?? new Records();
     this.store = new InfoStore({
       nodeId,
       records: this.records,
@@ -96,9 +98,9 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.policy = (settings.policy ?? shippedPolicy)(new Facts(this));
     this.outgoing = new NodeSet(this.policy.limits(0).outgoing);
     this.server = new Server(this);
-    this.bootstrapAddresses = new BootstrapAddresses(address);
+    this.bootstrapAddresses = new BootstrapAddresses(address, addresses);
     this.addressBook = new AddressBook(this, this.bootstrapAddresses);
-    this.bootstrap = new Bootstrap({ environment, interval: options.bootstrapInterval, node: this });
+    this.bootstrap = new Bootstrap({ environment, addresses, interval: options.bootstrapInterval, node: this });
     this.manageLoop = new ManageLoop(this);
   }
 

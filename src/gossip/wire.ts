@@ -1,6 +1,7 @@
 import { Decoder } from "./decoder.ts";
 import { FieldWriter } from "./field-writer.ts";
 import type { Dialect, Info, InfoRecord } from "./info.ts";
+import { KeyTable } from "./key-table.ts";
 import type { Stamps } from "./message-stamps.ts";
 import {
   copyMessage,
@@ -25,13 +26,16 @@ import { fieldLength, utf8Length, varintLength } from "./varint.ts";
  * Rules: A.1 to A.4.
  */
 export class Codec {
-  readonly #dialect: Dialect;
+  readonly #keys: KeyTable;
   readonly #decoder: Decoder;
   /** Holds a message while it is copied. */
   #scratch: Records | null = null;
 
-  constructor(dialect: Dialect) {
-    this.#dialect = dialect;
+  /**
+   * `dialect`: that of the infos that it decodes; an info is encoded in its own. `keys`: the table of the keys in messages that it returns as objects.
+   */
+  constructor(dialect: Dialect, keys = new KeyTable()) {
+    this.#keys = keys;
     this.#decoder = new Decoder(dialect);
   }
 
@@ -98,7 +102,7 @@ export class Codec {
   }
 
   #decodeCopy(bytes: Uint8Array, kind: RequestKind | ResponseKind): GossipMessage {
-    this.#scratch ??= new Records();
+    this.#scratch ??= new Records({ keys: this.#keys });
     const record = this.decodeInto(this.#scratch, bytes, kind);
     const message = copyMessage(this.#scratch.view(record, null));
     this.#scratch.messages.release(record);
@@ -125,10 +129,10 @@ export class Codec {
   }
 
   /** The fields before `hops`. The v1 dialect always writes the bytes of a value, and both fields of its timestamp. */
-  #encodeRecord({ value, originStamp, ttlStamp, nodeId, length }: InfoRecord): Uint8Array {
+  #encodeRecord({ value, originStamp, ttlStamp, nodeId, length, dialect }: InfoRecord): Uint8Array {
     const writer = new FieldWriter(new Uint8Array(length - (nodeId === 0 ? 0 : 1 + varintLength(nodeId))));
     const { bytes, time } = value;
-    const isComplete = this.#dialect === "v1";
+    const isComplete = dialect === "v1";
     const hasBytes = isComplete || bytes.length > 0;
     const hasTime = isComplete || time !== unset;
     const timestamp = (hasTime ? 1 + stampLength(time) : 0) + (isComplete ? 2 : 0);

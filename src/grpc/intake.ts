@@ -1,6 +1,7 @@
 import { FieldReader } from "../gossip/field-reader.ts";
 import type { Info } from "../gossip/info.ts";
-import { knownKey, systemConfigKey } from "../gossip/keys.ts";
+import type { KeyTable } from "../gossip/key-table.ts";
+import { systemConfigKey } from "../gossip/keys.ts";
 import { malformed } from "../gossip/proto.ts";
 import { later, nanosecondsSince1970, type Stamp } from "../gossip/stamp.ts";
 import { integerTag, lengthTag } from "../gossip/varint.ts";
@@ -9,9 +10,9 @@ import { RpcError, statusCode } from "./rpc-error.ts";
 
 /** How much of what peers gossip a node keeps. */
 export interface IntakeLimits {
-  /** Keys that peers have brought since the process began, expired ones included. */
+  /** Keys at one time. */
   readonly maxKeys: number;
-  /** Nodes that peers have named since then. */
+  /** Nodes that peers have named since the process began. */
   readonly maxNodes: number;
   /** Bytes of the infos in the store. */
   readonly maxStore: number;
@@ -27,6 +28,8 @@ export interface IntakeOptions {
   readonly limits: IntakeLimits;
   /** The infos that the node holds. */
   readonly stored: () => readonly Info[];
+  /** The table that the keys of decoded infos end up in. */
+  readonly keys: () => KeyTable;
   readonly wallTime: () => Stamp;
   readonly log: Log;
 }
@@ -40,7 +43,6 @@ export class Intake {
   readonly #options: IntakeOptions;
   readonly #nodes = new Set<number>();
   readonly #ahead = new Set<number>();
-  #keys = 0;
   /** Bytes in the store when it was last measured, and what has arrived since. */
   #stored = 0;
   #received = 0;
@@ -84,9 +86,9 @@ export class Intake {
       if (key.length > maxKeyLength) throw refusal(`a key of ${key.length} characters`);
       if (key !== systemConfigKey && key.includes(systemConfigKey)) throw refusal(`the key ${key} is reserved`);
     }
-    const added = keys.filter((key) => knownKey(key) === undefined).length;
-    if (this.#keys + added > maxKeys) throw refusal(`more than ${maxKeys} keys`);
-    this.#keys += added;
+    const table = this.#options.keys();
+    const added = keys.filter((key) => table.find(key) === undefined).length;
+    if (table.size + added > maxKeys) throw refusal(`more than ${maxKeys} keys`);
   }
 
   #admitBytes(length: number): void {

@@ -57,6 +57,7 @@ export class NetworkNode {
     const intake = new Intake({
       limits,
       stored: () => gossip().store.infos(),
+      keys: () => gossip().store.keyTable,
       wallTime: () => node.environment.wallTime(),
       log,
     });

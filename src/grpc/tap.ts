@@ -1,5 +1,6 @@
 import { HighWater } from "../gossip/high-water.ts";
 import type { Info } from "../gossip/info.ts";
+import { KeyTable } from "../gossip/key-table.ts";
 import { StampList } from "../gossip/message-stamps.ts";
 import { makeRequest, type Response } from "../gossip/messages.ts";
 import { never } from "../gossip/stamp.ts";
@@ -28,9 +29,12 @@ export interface TapOptions {
 export class Tap {
   readonly #address: string;
   readonly #options: TapOptions;
-  readonly #codec = new Codec("v2");
+  /** Permanent, since whoever listens keeps something for each key. */
+  readonly #keys = new KeyTable({ isPermanent: true });
+  readonly #codec = new Codec("v2", this.#keys);
   readonly #intake = new Intake({
     limits: defaultIntakeLimits,
+    keys: () => this.#keys,
     stored: () => [],
     wallTime: () => never,
     log: () => {},

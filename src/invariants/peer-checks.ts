@@ -236,12 +236,15 @@ export class PeerChecks {
   }
 }
 
-/** The smallest k whose `root`th power is at least n; for so few nodes the original's floating point makes no difference. */
+/** `n/root` at which the original's ceil(exp(log(n) / root)) comes out one too high. Stated again here, to check the core's own table. */
+const roundedUp = new Set(["27/3", "125/3", "216/3", "343/3", "729/3", "81/4"]);
+
+/** The smallest k whose `root`th power is at least n, as the original computes it. */
 function rootUp(n: number, root: number): number {
   for (let k = 1; ; k++) {
     let power = 1;
     for (let i = 0; i < root; i++) power *= k;
-    if (power >= n) return k;
+    if (power >= n) return power === n && roundedUp.has(`${n}/${root}`) ? k + 1 : k;
   }
 }
 

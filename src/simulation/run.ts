@@ -7,6 +7,7 @@ import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
 import { Membership } from "./membership.ts";
+import { dropFreeJobs } from "./stream-adapters.ts";
 import { fanOut, type Probe } from "./trace.ts";
 import { type Outside, World } from "./world.ts";
 
@@ -69,6 +70,7 @@ export function begin(scenario: Scenario, options: RunOptions, outside: Outside 
       network.messages.check();
       network.settle();
       trace.ended(endTime);
+      dropFreeJobs();
       return { endTime, events: scheduler.executed };
     },
   };

@@ -98,6 +98,11 @@ class MessageJob extends MessagePacket implements Job {
  */
 let freeJobs: MessageJob | null = null;
 
+/** Leaves the pool to the garbage collector: after an overloaded run it has millions of jobs. */
+export function dropFreeJobs(): void {
+  freeJobs = null;
+}
+
 function takeJob(): MessageJob {
   const job = freeJobs ?? new MessageJob();
   freeJobs = job.next as MessageJob | null;
@@ -140,7 +145,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     const stream = notNull(this.stream);
     const { length } = message;
     const shown = host.trace.keepsMessages ? (copyMessage(message) as Message) : message;
-    const payload = codec === null ? shown : encoded(message, this.encode(codec, shown));
+    const payload = codec === null ? shown : encoded(message, codec, this.encode(codec, shown));
     host.trace.messageSent(host.scheduler.now, host.id, shown, stream.peerHost, stream);
     // Compressed now, since high-water stamps can be read only until the next one changes.
     const compressed = compressedLength === null ? length : compressedLength(payload);
@@ -193,8 +198,8 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     const { codec, records, trace } = this.host;
     const job = packet as MessageJob;
     if (codec !== null) {
-      const { bytes, kind } = payload as Encoded;
-      job.record = codec.decodeInto(records, bytes, kind);
+      const { bytes, kind, sendersCodec } = payload as Encoded;
+      job.record = sendersCodec.decodeInto(records, bytes, kind);
       job.message = trace.keepsMessages ? copyMessage(records.view(job.record, null)) : null;
     }
     this.arrived(job);
@@ -330,9 +335,11 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
 interface Encoded {
   readonly kind: RequestKind | ResponseKind;
   readonly bytes: Uint8Array;
+  /** Counts the decoded message in the dialect in which it was sent. */
+  readonly sendersCodec: Codec;
 }
 
-function encoded({ kind, length }: Message, bytes: Uint8Array): Encoded {
+function encoded({ kind, length }: Message, sendersCodec: Codec, bytes: Uint8Array): Encoded {
   assert(bytes.length === length, () => `a ${kind} of ${bytes.length} bytes was counted as ${length}`);
-  return { kind, bytes };
+  return { kind, bytes, sendersCodec };
 }

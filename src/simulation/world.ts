@@ -1,4 +1,6 @@
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/descriptors.ts";
+import type { Dialect } from "../gossip/info.ts";
+import { KeyTable } from "../gossip/key-table.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
 import { fixedPolicy } from "../gossip/policy/fixed.ts";
 import type { PolicyFactory } from "../gossip/policy/policy.ts";
@@ -83,7 +85,8 @@ export class World implements Publishers, MachineOwner {
     number,
     { readonly software: NodeRelease; readonly descriptor: NodeDescriptor }
   >();
-  readonly #codec: Codec | null;
+  /** Null while messages travel as records. */
+  readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
   readonly #compressedLength: ((payload: unknown) => number) | null;
   readonly #createHost: Outside["createHost"];
   /** The processor of all nodes; null when each has its own. */
@@ -93,14 +96,19 @@ export class World implements Publishers, MachineOwner {
     const { cluster, network, protocol, host } = scenario;
     this.#scenario = scenario;
     this.random = new Random(`seed ${seed}`);
-    this.records = new Records({ isChecked: scenario.invariants !== null, onGrowth });
+    this.records = new Records({
+      isChecked: scenario.invariants !== null,
+      keys: new KeyTable({ isPermanent: true }),
+      onGrowth,
+    });
     this.trace = trace;
     this.descriptors = cluster.descriptors;
     this.#release = clusterRelease(protocol, scenario.workload);
     this.#groupReleases = new Map(scenario.groupReleases.map((release) => [release.group, release]));
-    const codec = new Codec(protocol.dialect);
-    this.#codec = encodes ? codec : null;
-    this.#compressedLength = network.transport.compression === "snappy" ? snappyLengths(codec) : null;
+    const codecs = { v1: new Codec("v1"), v2: new Codec("v2") };
+    this.#codecs = encodes ? codecs : null;
+    this.#compressedLength =
+      network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
     this.#createHost = outside?.createHost ?? ((options) => new Host(options));
     this.network = createNetwork(scenario, this, outside?.network);
     const { links } = this.network;
@@ -213,7 +221,7 @@ export class World implements Publishers, MachineOwner {
       settings: this.#hostSettings(place),
       processor: this.#sharedProcessor ?? this.#newProcessor(),
       records: this.records,
-      codec: this.#codec,
+      codec: this.#codecs?.[software.protocol.dialect] ?? null,
       compressedLength: this.#compressedLength,
       trace: this.trace,
       storage,

@@ -107,10 +107,10 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   ],
   ["server", "a full server accepts clients", "if (incoming.hasSpace) {", "if (true) {"],
   [
-    "server",
+    "policy/facts",
     "a server refuses clients too early",
-    "if (incoming.hasSpace) {",
-    "if (incoming.size + 1 < incoming.maxSize) {",
+    "return this.#node.server.incoming.hasSpace;",
+    "return this.#node.server.incoming.size + 1 < this.#node.server.incoming.maxSize;",
   ],
   ["server", "the place of a client that left stays taken", "this.#server.release(this.#admitted);", ""],
   ["server", "a second connection of a node is accepted", "if (this.#server.isConnected(address)) {", "if (false) {"],
@@ -166,19 +166,14 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   ],
   ["callbacks", "news is not sent at once", "redundant: true", "redundant: false"],
   // The manage loop.
+  ["policy/shipped", "a full node dials distant ones", "!node.hasOutgoingSpace() || ", ""],
   [
-    "manage-loop",
-    "a full node dials distant ones",
-    "if (!outgoing.hasSpace || store.mostHops <= maxHops)",
-    "if (store.mostHops <= maxHops)",
-  ],
-  [
-    "manage-loop",
+    "policy/shipped",
     "nodes count as distant too early",
-    "const { maxHops, tightenInterval } = options;",
-    "const { tightenInterval } = options; const maxHops = options.maxHops - 1;",
+    "const { maxHops, tightenInterval } = node.options;",
+    "const { tightenInterval } = node.options; const maxHops = node.options.maxHops - 1;",
   ],
-  ["manage-loop", "a node with room culls", "if (outgoing.hasSpace) return;", ""],
+  ["policy/shipped", "a node with room culls", "this.#node.hasOutgoingSpace() ? null : ", ""],
   ["manage-loop", "the loop stops after a cull", "this.#awaitsDisconnect = false;", ""],
   [
     "manage-loop",
@@ -186,18 +181,13 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
     "this.#node.ended(client);",
     "if (client.forwardAddress === null) this.#node.ended(client);",
   ],
-  ["manage-loop", "forwards are not followed", 'this.#node.dial(client.forwardAddress, "forward");', ""],
+  ["manage-loop", "forwards are not followed", 'this.#node.dial(forwardAddress, "forward");', ""],
   // Connections and ids.
-  [
-    "node-services",
-    "a connected node goes on looking for peers",
-    "return this.outgoing.size === 0 || this.store.get(sentinelKey) === undefined;",
-    "return true;",
-  ],
+  ["node-services", "a connected node goes on looking for peers", "return this.policy.bootstraps();", "return true;"],
   [
     "node-services",
     "a node without a connection does not look for one",
-    "return this.outgoing.size === 0 || this.store.get(sentinelKey) === undefined;",
+    "return this.policy.bootstraps();",
     "return false;",
   ],
   [

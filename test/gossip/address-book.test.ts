@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { AddressBook, type AddressBookNode, readValue } from "../../src/gossip/address-book.ts";
+import { AddressIndex } from "../../src/gossip/address-index.ts";
 import { BootstrapAddresses } from "../../src/gossip/bootstrap-addresses.ts";
 import { encodeValue } from "../../src/gossip/checksum.ts";
 import { encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/descriptors.ts";
@@ -8,7 +9,7 @@ import { descriptor } from "./support.ts";
 function makeBook(options: Partial<AddressBookNode> = {}) {
   const log: string[] = [];
   const store = new Map<string, Uint8Array>();
-  const addresses = new BootstrapAddresses("own:1");
+  const addresses = new BootstrapAddresses("own:1", new AddressIndex());
   const book = new AddressBook(
     {
       address: "own:1",

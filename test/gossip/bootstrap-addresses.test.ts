@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { AddressIndex } from "../../src/gossip/address-index.ts";
 import { BootstrapAddresses, type BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
 
 class Memory implements BootstrapStorage {
@@ -20,7 +21,7 @@ class Memory implements BootstrapStorage {
 }
 
 function made(...known: [string, number][]): BootstrapAddresses {
-  const addresses = new BootstrapAddresses("own:1");
+  const addresses = new BootstrapAddresses("own:1", new AddressIndex());
   for (const [address, nodeId] of known) addresses.add(address, nodeId);
   return addresses;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { AddressIndex } from "../../src/gossip/address-index.ts";
 import { Bootstrap } from "../../src/gossip/bootstrap.ts";
 import { FakeEnvironment, second } from "./support.ts";
 
@@ -6,6 +7,7 @@ function makeBootstrap(addresses: readonly string[] = ["a", "b", "c"]) {
   const environment = new FakeEnvironment();
   const state = { needed: true, started: [] as string[], checks: 0 };
   const bootstrap = new Bootstrap({
+    addresses: new AddressIndex(),
     environment,
     interval: second,
     node: {

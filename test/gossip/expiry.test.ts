@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ExpiryQueue } from "../../src/gossip/expiry.ts";
-import { type Key, keyOf } from "../../src/gossip/keys.ts";
+import { KeyTable } from "../../src/gossip/key-table.ts";
+import { Key } from "../../src/gossip/keys.ts";
 import { InfoTable } from "../../src/gossip/records/info-table.ts";
 import { noInfo } from "../../src/gossip/records/infos.ts";
 import { Records } from "../../src/gossip/records/records.ts";
@@ -9,6 +10,8 @@ import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 import { info } from "./support.ts";
 
+const table = new KeyTable();
+const keyOf = (text: string) => table.retain(new Key(text));
 const keys = Array.from({ length: 6 }, (_, index) => keyOf(`expiry ${index}`));
 const key = fc.constantFrom(...keys);
 /** Within the second for which it looks ahead, and far beyond. */
@@ -22,7 +25,7 @@ const step = fc.oneof(
 
 /** A queue, and what a store does around it. */
 function queueWithStore() {
-  const { infos } = new Records({ isChecked: true });
+  const { infos } = new Records({ isChecked: true, keys: table });
   const held = new InfoTable();
   const queue = new ExpiryQueue(infos, held);
   return {

@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import type { Callbacks } from "../../src/gossip/callbacks.ts";
 import { MonotonicClock } from "../../src/gossip/clock.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import { keyOf, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
+import { KeyTable } from "../../src/gossip/key-table.ts";
+import { Key, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
 import type { StampEntries } from "../../src/gossip/message-stamps.ts";
 import { NodeSet } from "../../src/gossip/node-set.ts";
 import { IntList } from "../../src/gossip/records/int-list.ts";
@@ -469,6 +470,8 @@ describe("keys", () => {
   ];
 
   test("each has an index of its own, mostly next to that of the last key with its prefix", () => {
+    const table = new KeyTable({ isPermanent: true });
+    const keyOf = (text: string) => table.retain(new Key(text));
     const pairs = Array.from(
       { length: 200 },
       (_, id) => [keyOf(`left:${id}`).index, keyOf(`right:${id}`).index] as const,

@@ -1,10 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { type KeyPattern, matchClassOf, matcherOf } from "../../src/gossip/key-matcher.ts";
-import { keyOf } from "../../src/gossip/keys.ts";
+import { KeyMatchers, type KeyPattern } from "../../src/gossip/key-matcher.ts";
+import { Key } from "../../src/gossip/keys.ts";
+
+const matchers = new KeyMatchers();
 
 describe("K1: matches keys by pattern", () => {
   const texts = ["node:1", "my-node:1", "node", "store:1", "system-db", "a.b", "axb"];
-  const matched = (pattern: KeyPattern) => texts.filter((text) => matcherOf(pattern)(keyOf(text)));
+  const matched = (pattern: KeyPattern) => texts.filter((text) => matchers.of(pattern)(new Key(text)));
 
   test.each<[KeyPattern, string[]]>([
     [".*", texts],
@@ -24,10 +26,10 @@ describe("K1: matches keys by pattern", () => {
 });
 
 test("K1: keys share a match class until a pattern tells them apart", () => {
-  const [first, second] = [keyOf("QQ-7"), keyOf("QQ-8")];
-  const shared = matchClassOf(first);
-  expect(matchClassOf(second)).toBe(shared);
-  matcherOf(/QQ-8/);
-  expect(matchClassOf(first)).toBe(shared);
-  expect(matchClassOf(second)).not.toBe(shared);
+  const [first, second] = [new Key("QQ-7"), new Key("QQ-8")];
+  const shared = matchers.classOf(first);
+  expect(matchers.classOf(second)).toBe(shared);
+  matchers.of(/QQ-8/);
+  expect(matchers.classOf(first)).toBe(shared);
+  expect(matchers.classOf(second)).not.toBe(shared);
 });

@@ -1,10 +1,10 @@
 import protobuf from "protobufjs";
 import { type Dialect, Info } from "../../src/gossip/info.ts";
-import { compareKeys } from "../../src/gossip/keys.ts";
 import { StampList, type Stamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
 import { fromInt64 } from "../../src/gossip/proto.ts";
 import { type Stamp, stampOf } from "../../src/gossip/stamp.ts";
+import { compareUtf8 } from "../../src/gossip/varint.ts";
 import fc from "../property.ts";
 
 /** Everything that the wire format can say (A.1), and more often what real nodes say. */
@@ -64,7 +64,7 @@ export const arbitraryInfo = (dialect: Dialect) =>
 const arbitraryDelta = (dialect: Dialect) =>
   fc
     .uniqueArray(arbitraryInfo(dialect), { selector: ({ key }) => key, maxLength: 8 })
-    .map((infos) => infos.sort((a, b) => compareKeys(a.keyIndex, b.keyIndex)));
+    .map((infos) => infos.sort((a, b) => compareUtf8(a.key, b.key)));
 
 const arbitraryStamps: fc.Arbitrary<Stamps> = fc
   .uniqueArray(fc.tuple(arbitraryNodeId, arbitraryStamp), { selector: ([nodeId]) => nodeId, maxLength: 30 })

@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
-import { type Key, keyOf, nodeKey } from "../../src/gossip/keys.ts";
+import { KeyTable } from "../../src/gossip/key-table.ts";
+import { Key, nodeKey } from "../../src/gossip/keys.ts";
 import { NodeDistances } from "../../src/gossip/node-distances.ts";
 import { Random } from "../../src/kernel/random.ts";
 import fc, { cases } from "../property.ts";
 
+const table = new KeyTable();
+const keyOf = (text: string) => table.retain(new Key(text));
 const keys = Array.from({ length: 8 }, (_, index) => keyOf(nodeKey(index + 1)));
 const key = fc.constantFrom(...keys);
 const hops = fc.oneof(fc.nat(7), fc.constantFrom(999, 1000, 1001, 2 ** 32 - 1));

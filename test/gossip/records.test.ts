@@ -123,7 +123,10 @@ describe("the view of a message", () => {
   const contentOf = (message: GossipMessage) => {
     const { kind, nodeId, identity, alternate, delta, stamps, length, lengths, infoCount, stampCount, changeCount } =
       message;
-    const entries = delta.map((_, place) => [message.keyIndexAt(place), message.entryLengthAt(place)]);
+    const entries = delta.map((_, place) => [
+      message.keyIndexAt(place) === delta[place]!.keyIndex,
+      message.entryLengthAt(place),
+    ]);
     return [
       kind,
       nodeId,

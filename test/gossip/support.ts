@@ -1,3 +1,4 @@
+import { expect } from "vitest";
 import { Callbacks } from "../../src/gossip/callbacks.ts";
 import { encodeValue } from "../../src/gossip/checksum.ts";
 import { MonotonicClock } from "../../src/gossip/clock.ts";
@@ -14,6 +15,8 @@ import {
 import { Gossip } from "../../src/gossip/gossip.ts";
 import { type Dialect, Info, type InfoFields } from "../../src/gossip/info.ts";
 import { InfoStore } from "../../src/gossip/infostore.ts";
+import { KeyMatchers } from "../../src/gossip/key-matcher.ts";
+import { Key } from "../../src/gossip/keys.ts";
 import type { StampEntries } from "../../src/gossip/message-stamps.ts";
 import { copyMessage, type Request, type Response } from "../../src/gossip/messages.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
@@ -56,7 +59,7 @@ class PromptActivity extends Activity {
 /** Callbacks that run at once when woken. */
 export function promptCallbacks(policy: GossipOptions["callbacks"] = "changed-or-redundant"): Callbacks {
   const environment = { activity: (owner: Loops) => new PromptActivity(owner), elapsed: () => 0 };
-  return new Callbacks({ policy, workers: "one", environment, observer: null });
+  return new Callbacks({ policy, workers: "one", matchers: new KeyMatchers(), environment, observer: null });
 }
 
 export interface TestStore {
@@ -298,3 +301,6 @@ export const descriptor = (nodeId: number, address: string) => ({
   startedAt: 0n,
   localityAddresses: [],
 });
+
+// An info is the same inside and outside a store, although only there its key has an index.
+expect.addEqualityTesters([(a, b) => (a instanceof Key && b instanceof Key ? a.text === b.text : undefined)]);

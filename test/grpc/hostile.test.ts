@@ -194,16 +194,15 @@ describe("a hostile peer", () => {
     ["keys", "more than 3 keys", (index: number) => ({ key: `made-up-${index}` })],
     ["nodes", "more than 3 nodes", (index: number) => ({ key: `of-${index}`, nodeId: 100 + index })],
     ["large values", "more than 5000 bytes of infos", (index: number) => ({ key: `large-${index}`, size: 2000 })],
-  ])("that brings endless %s is cut off at the limit", async (_, reason, parts) => {
-    const { node, lines } = await victim({ limits: { maxKeys: 3, maxNodes: 3, maxStore: 5000 } });
+  ])("that brings endless %s is cut off at the limit", async (what, reason, parts) => {
+    const { node, lines } = await victim({
+      limits: { maxKeys: what === "keys" ? 3 : 100, maxNodes: 3, maxStore: 5000 },
+    });
     node.gossip.start([]);
     const stream = rawStream(node);
     for (let index = 0; index < 10 && warnings(lines).length === 0; index++) {
       const { size } = node.gossip.store;
       const request = Buffer.from(codec.encodeRequest(requestOf({ delta: [infoOf(node, parts(index))] })));
-      // This process knows the keys that it encodes, and counts only new ones.
-      const at = request.indexOf("made-up");
-      if (at >= 0) request.write("unknown", at);
       stream.write(withHead(request, false));
       await until(() => node.gossip.store.size > size || warnings(lines).length > 0);
     }

@@ -1,5 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
-import { entryLengthOf, hopsLimit, Info, type InfoRecord } from "../info.ts";
+
+import { type Dialect, entryLengthOf, hopsLimit, Info, InfoRecord } from "../info.ts";
+import type { KeyTable } from "../key-table.ts";
 import type { Stamp } from "../stamp.ts";
 import { type Arena, type CreateArena, type Handle, lineWords } from "./arena.ts";
 
@@ -36,15 +38,17 @@ const referencesAt = 11;
  *     | 10     | i32   | length of the key                                 | bytes |
  *     | 11     | i32   | references: how many stores and messages hold it  |       |
  *
- * Key and value are in a side table. An info that has come further than its id can count gets a new fact.
+ * Key and value are in a side table. An info that has come further than its id can count, or to a node of another dialect, gets a new fact.
  *
  * Rules: S2, S5, A.4.
  */
 export class Infos {
   readonly #facts: Arena<FactId>;
+  readonly #keys: KeyTable;
   readonly #records: (InfoRecord | null)[] = [null];
 
-  constructor(createArena: CreateArena) {
+  constructor(createArena: CreateArena, keys: KeyTable) {
+    this.#keys = keys;
     this.#facts = createArena();
   }
 
@@ -54,7 +58,9 @@ export class Infos {
   }
 
   /** A new info, which the caller has to release. */
-  create(record: InfoRecord, hops: number): InfoId {
+  create(given: InfoRecord, hops: number): InfoId {
+    const key = this.#keys.retain(given.key);
+    const record = key === given.key ? given : new InfoRecord(key, given, given.dialect);
     const facts = this.#facts;
     const fact = facts.allocate(lineWords);
     facts.setStamp(fact, originStampAt, record.originStamp);
@@ -70,11 +76,15 @@ export class Infos {
     return fact as number as InfoId;
   }
 
-  /** The same info with one more hop (S5), which the caller has to release. */
-  relayed(info: InfoId): InfoId {
+  /** The same info with one more hop (S5), at a node that will send it on in this dialect. The caller has to release it. */
+  relayed(info: InfoId, dialect: Dialect): InfoId {
     const hops = this.hopsOf(info);
-    if ((info & hopsMask) === hopsMask || hops === hopsLimit)
-      return this.create(this.recordOf(info), Math.min(hops + 1, hopsLimit));
+    const record = this.recordOf(info);
+    const isForeign = record.dialect !== dialect;
+    if (isForeign || (info & hopsMask) === hopsMask || hops === hopsLimit) {
+      const own = isForeign ? new InfoRecord(record.key, record, dialect) : record;
+      return this.create(own, Math.min(hops + 1, hopsLimit));
+    }
     this.retain(info);
     return (info + 1) as InfoId;
   }
@@ -92,6 +102,7 @@ export class Infos {
   }
 
   #free(fact: FactId): void {
+    this.#keys.release(this.#facts.int(fact, keyAt));
     this.#records[this.#facts.indexOf(fact)] = null;
     this.#facts.free(fact, lineWords);
   }

@@ -1,3 +1,6 @@
+import { AddressIndex } from "../address-index.ts";
+import { KeyMatchers } from "../key-matcher.ts";
+import { KeyTable } from "../key-table.ts";
 import type { GossipMessage, Request, Response } from "../messages.ts";
 import { Arena, type CreateArena } from "./arena.ts";
 import { CheckedArena } from "./checked-arena.ts";
@@ -9,30 +12,37 @@ import { StampMaps } from "./stamp-maps.ts";
 export interface RecordsOptions {
   /** Using a record after it was freed throws. By default nothing is checked. */
   readonly isChecked?: boolean;
+  /** By default a table of its own, which forgets keys that no info has any more. */
+  readonly keys?: KeyTable;
   /** Called before the arrays grow, with the bytes that all of them will take. It may throw to prevent that. */
   readonly onGrowth?: ((bytes: number) => void) | undefined;
 }
 
 /**
  * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer, and hold each fact once.
+ * Whatever nodes share is here, and is freed with them.
  *
  * Rules: A.1 (how its data are kept in memory).
  */
 export class Records {
+  readonly keys: KeyTable;
+  readonly matchers = new KeyMatchers();
+  readonly addresses = new AddressIndex();
   readonly infos: Infos;
   readonly messages: MessageRecords;
   readonly stampMaps: StampMaps;
   readonly #isChecked: boolean;
   #view: MessageView;
 
-  constructor({ isChecked = false, onGrowth }: RecordsOptions = {}) {
+  constructor({ isChecked = false, keys = new KeyTable(), onGrowth }: RecordsOptions = {}) {
     let total = 0;
     const reserve = (bytes: number) => {
       onGrowth?.(total + bytes);
       total += bytes;
     };
     const createArena: CreateArena = () => (isChecked ? new CheckedArena(reserve) : new Arena(reserve));
-    this.infos = new Infos(createArena);
+    this.keys = keys;
+    this.infos = new Infos(createArena, keys);
     this.messages = new MessageRecords(createArena, this.infos);
     this.stampMaps = new StampMaps(createArena);
     this.#isChecked = isChecked;

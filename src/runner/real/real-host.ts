@@ -42,10 +42,11 @@ export class RealHost extends Host {
   constructor(options: HostOptions, run: RealRun) {
     super(options);
     this.run = run;
-    this.#codec = new Codec(options.gossip.dialect);
+    this.#codec = new Codec(options.gossip.dialect, options.records.keys);
     this.#intake = new Intake({
       limits: defaultIntakeLimits,
       stored: () => this.gossip.store.infos(),
+      keys: () => options.records.keys,
       wallTime: () => this.wallTime(),
       log,
     });

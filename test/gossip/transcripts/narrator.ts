@@ -1,9 +1,9 @@
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import type { InfoStore } from "../../../src/gossip/infostore.ts";
-import { compareKeys } from "../../../src/gossip/keys.ts";
 import type { Request, Response } from "../../../src/gossip/messages.ts";
 import { never, type Stamp } from "../../../src/gossip/stamp.ts";
+import { compareUtf8 } from "../../../src/gossip/varint.ts";
 import { assert } from "../../../src/kernel/assert.ts";
 import { second, type Time } from "../../../src/kernel/time.ts";
 import { formatDuration } from "../../../src/kernel/units.ts";
@@ -140,7 +140,7 @@ export class Narrator implements Probe {
 
   /** All that a node knows, a line for its stamps and one for each info. */
   contents(store: InfoStore): string[] {
-    const infos = store.held().sort((a, b) => compareKeys(a.keyIndex, b.keyIndex));
+    const infos = store.held().sort((a, b) => compareUtf8(a.key, b.key));
     return [this.#stamps(store.highWater.entries()), ...infos.map((info) => this.#content(info))];
   }
 
