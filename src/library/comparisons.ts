@@ -1,4 +1,6 @@
 import { fileURLToPath } from "node:url";
+import { migratedReport } from "../compat/old-reports.ts";
+import { type GivenTolerances, givenTolerances, type PublicComparison, publicComparison } from "../compat/results.ts";
 import { readTextFile, sizeLimit } from "../files/read-file.ts";
 import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
 import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
@@ -6,16 +8,15 @@ import { comparisonLines } from "../report/compare/comparison-text.ts";
 import { deliveredLessInWords } from "../report/compare/shortfall.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
-import type { Scenario } from "../scenario/scenario.ts";
 
 /**
  * Compares two reports seed by seed: which metrics changed, by how much, and whether for the better.
  *
  * @throws RangeError when the two have no seed in common.
  */
-export function compareReports(before: Report, after: Report): Comparison {
-  const comparison = compareRecords(recordOf(before), recordOf(after));
-  if (comparison.seeds.length > 0) return comparison;
+export function compareReports(before: Report, after: Report): PublicComparison {
+  const comparison = compareRecords(recordOf(migratedReport(before)), recordOf(migratedReport(after)));
+  if (comparison.seeds.length > 0) return publicComparison(comparison);
   throw new RangeError("compareReports: the two reports have no seed in common");
 }
 
@@ -27,13 +28,13 @@ export function compareReports(before: Report, after: Report): Comparison {
 export function compareWithBaseline(
   report: Report,
   file: string | URL,
-  tolerances: Scenario["tolerances"] = report.scenario.tolerances,
-): Comparison {
+  tolerances: GivenTolerances = report.scenario.tolerances,
+): PublicComparison {
   try {
     const baseline = parseBaseline(textOf(file));
     const [recorded, found] = [baseline.runs, report.runs].map((runs) => runs.map(({ seed }) => seed).join(", "));
     if (recorded !== found) throw new BaselineError(`recorded with the seeds ${recorded}, but the report has ${found}`);
-    return compareRecords(baseline, recordOf(report), tolerances);
+    return publicComparison(compareRecords(baseline, recordOf(migratedReport(report)), givenTolerances(tolerances)));
   } catch (error) {
     if (!(error instanceof BaselineError)) throw error;
     throw new BaselineError(`${file}: ${error.message}`, error.isReplaceable);

@@ -2,7 +2,7 @@ import { present } from "../../kernel/assert.ts";
 import { attribute } from "../compare/attribution.ts";
 import { differenceInWords, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
-import { mostTelling } from "../compare/comparison-text.ts";
+import { mostTelling, uncomparedFingerprints } from "../compare/comparison-text.ts";
 import { deliveredLessInWords } from "../compare/shortfall.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
@@ -40,7 +40,8 @@ export function violationInWords(expectations: CheckedScenario["expectations"]):
 /** Whether the scenario got better or worse overall, by how much, and where. */
 export function changeInWords(comparison: Comparison): string {
   const { verdict, changes } = comparison;
-  if (verdict === "same") return "as recorded";
+  if (verdict === "same")
+    return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
   if (changes.length === 0) return "other events, with the same metrics";
   const told = tellings(comparison).map(({ words }) => words);
   return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join("; ")}`;

@@ -1,3 +1,5 @@
+import { renamedInCheck } from "../../compat/old-names.ts";
+import { withOldNames } from "../../compat/renamed.ts";
 import { comparisonFields } from "../compare/comparison-json.ts";
 import { writeJson } from "../json.ts";
 import { type CheckedScenario, type Outcome, outcomeOf, type Recording } from "./checked.ts";
@@ -7,13 +9,14 @@ import { bandwidthOf } from "./overview.ts";
 /** All that is known of checked scenarios, as JSON; docs/ci.md says what the fields are. */
 export function checkedJson(all: readonly CheckedScenario[], recording: Recording): string {
   const count = (outcome: Outcome) => all.filter((checked) => outcomeOf(checked) === outcome).length;
-  return writeJson({
+  const fields = {
     format: "gossipsim-check/1",
     recording,
     counts: { ok: count("ok"), changed: count("changed"), violated: count("violated"), failed: count("failed") },
     bandwidth: { protobuf: bandwidthOf(all, "bytes.total"), wire: bandwidthOf(all, "bytes.wire") },
     scenarios: all.map(scenario),
-  });
+  };
+  return writeJson(withOldNames(fields, renamedInCheck));
 }
 
 function scenario(checked: CheckedScenario) {

@@ -38,7 +38,9 @@ export interface OverviewCell {
 export function overviewOf(all: readonly CheckedScenario[], recording: Recording): OverviewRow[] {
   return worstFirst(all).map((checked) => {
     const cells = overviewColumns.map(({ metric }) => cellOf(checked, metric));
-    return { checked, state: stateOf(checked, recording), cells, note: noteOf(checked, cells) };
+    const isOlder = recording !== "done" && checked.comparison?.fingerprintsCompared === false;
+    const notes = [noteOf(checked, cells), isOlder ? "older baseline: fingerprints cannot be compared" : ""];
+    return { checked, state: stateOf(checked, recording), cells, note: notes.filter(Boolean).join("; ") };
   });
 }
 

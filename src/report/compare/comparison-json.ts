@@ -12,6 +12,7 @@ export function comparisonFields(comparison: Comparison) {
   return {
     verdict,
     sameSettings,
+    fingerprintsCompared: comparison.fingerprintsCompared,
     deliveredLess: shortfall,
     runs: seeds.map((seed) => ({ seed, before: runOf(before, seed), after: runOf(after, seed) })),
     changes: changes.map(change),

@@ -1,3 +1,5 @@
+import { renamedInComparison } from "../../compat/old-names.ts";
+import { withOldNames } from "../../compat/renamed.ts";
 import { present } from "../../kernel/assert.ts";
 import { changeInWords } from "../check/headline.ts";
 import { countOf } from "../format.ts";
@@ -109,7 +111,12 @@ export function comparisonJson(compared: ComparedReports): string {
     deliveredLess: loss,
   }));
   const pair = onlyPair(compared);
-  if (pair !== null) return writeJson({ format: "gossipsim-comparison/1", ...pairFields(pair), sides });
+  if (pair !== null)
+    return writeJson({
+      format: "gossipsim-comparison/1",
+      ...withOldNames(pairFields(pair), renamedInComparison),
+      sides,
+    });
   const ranking = rankingInWords(compared.table);
   return writeJson({
     format: "gossipsim-comparisons/1",

@@ -18,6 +18,13 @@ export interface ShownDivergence {
   readonly lines: readonly string[];
 }
 
+export const uncomparedFingerprints = "fingerprints cannot be compared with those of an older gossipsim, only metrics";
+
+/** After an upgrade there may be dozens. */
+function someNames(names: readonly string[]): string {
+  return names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more metrics`;
+}
+
 /**
  * What differs, for people: plain text of lines without an end of line, the longest about 100 columns. Of more than `maxRows` telling metrics,
  * bytes and time come first.
@@ -35,7 +42,8 @@ export function comparisonLines(
   const more = changes.length - kept.length;
   if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
   lines.push(...attribute(comparison).map(attributionInWords));
-  if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${unpaired.join(", ")}`);
+  if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${someNames(unpaired)}`);
+  if (!comparison.fingerprintsCompared) lines.push(uncomparedFingerprints);
   if (changes.length === 0 && divergences.length > 0) lines.push("no metric differs, but the events do");
   if (divergence !== null) {
     const others =

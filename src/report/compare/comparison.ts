@@ -18,6 +18,8 @@ export interface Comparison {
   readonly changes: readonly Change[];
   /** Metrics that only one of the two has, from another version of the program. */
   readonly unpaired: readonly string[];
+  /** False where one side is from a version that computed fingerprints in another way: then only metrics are compared. */
+  readonly fingerprintsCompared: boolean;
   /** Seeds whose events differ, and where the difference begins. */
   readonly divergences: readonly { readonly seed: number; readonly divergence: Divergence | null }[];
   /** How `after` delivered less than `before`; null if it did not. */
@@ -91,8 +93,9 @@ export function compareRecords(before: Recorded, after: Recorded, tolerances: Sc
     .map((name) => changeOf(name, paired, toleranceOf(name, tolerances)))
     .filter((change) => change !== null)
     .map((change) => (shortfall?.isLoss ? withoutGain(change) : change));
+  const fingerprintsCompared = before.hasOldFingerprints === after.hasOldFingerprints;
   const divergences = paired
-    .filter(([a, b]) => a.fingerprint !== b.fingerprint)
+    .filter(([a, b]) => fingerprintsCompared && a.fingerprint !== b.fingerprint)
     .map(([a, b]) => ({ seed: a.seed, divergence: divergenceOf(a.course, b.course) }));
   return {
     before,
@@ -101,6 +104,7 @@ export function compareRecords(before: Recorded, after: Recorded, tolerances: Sc
     sameSettings: before.settings === after.settings,
     changes,
     unpaired,
+    fingerprintsCompared,
     divergences,
     shortfall,
     verdict: verdictOf(changes, divergences.length > 0, tolerances.length > 0),

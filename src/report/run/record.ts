@@ -14,6 +14,8 @@ export interface Recorded {
   /** Digest of all settings that influence a run, except for its seed. */
   readonly settings: string;
   readonly runs: readonly RecordedRun[];
+  /** Of an old baseline or report, whose fingerprints were computed in another way. */
+  readonly hasOldFingerprints?: true;
 }
 
 export interface RecordedRun extends RunMetrics {
@@ -24,10 +26,11 @@ export interface RecordedRun extends RunMetrics {
   readonly metrics: MetricValues;
 }
 
-export function recordOf({ scenario, runs }: Report): Recorded {
+export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Recorded {
   return {
     scenario: scenario.name,
     settings: settingsDigest(scenario),
+    ...(hasOldFingerprints ? { hasOldFingerprints } : {}),
     runs: runs.map(({ seed, fingerprint, course, metrics, censored, measurements }) => ({
       seed,
       fingerprint,
