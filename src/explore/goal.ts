@@ -1,5 +1,6 @@
 import { present } from "../kernel/assert.ts";
 import { exactDuration, exactPercent, exactSize } from "../kernel/units.ts";
+import { isCensored } from "../measure/metric-values.ts";
 import { type Metric, metricByName } from "../metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Written } from "../scenario/written.ts";
@@ -19,15 +20,17 @@ function usualMetric({ cluster, faults }: Scenario): string {
   return cluster.descriptors && faults.length === 0 ? "membership.time" : "dissemination.t99.p99";
 }
 
-/** The more, the worse; Infinity where it cannot be worse. */
-export function badnessOf(goal: Goal, { metrics, strain }: Trial): number {
+/** The more, the worse; Infinity where it cannot be worse, as where what the metric waits for never happened. */
+export function badnessOf(goal: Goal, trial: Trial): number {
+  const { metrics, strain } = trial;
   if (metrics === null) return Number.POSITIVE_INFINITY;
   if (goal.kind === "violation") return strain;
   const { name, worse } = goal.metric;
+  if (isCensored(trial, name)) return Number.POSITIVE_INFINITY;
   const value = metrics[name] ?? null;
   if (value !== null) return worse === "lower" ? -value : value;
   // Of the others, a run without a value had nothing to measure.
-  return /^(?:membership|settled|detection|recovery)\./.test(name)
+  return /^(?:membership|settled|detection|recovery)\.(?!bytes)/.test(name)
     ? Number.POSITIVE_INFINITY
     : Number.NEGATIVE_INFINITY;
 }

@@ -14,6 +14,7 @@ export function explorationText(
   const rows: [string, string][] = [];
   if (usual !== null) {
     rows.push(["as written", `${goalValueInWords(goal, usual)}, the worst of ${countOf(asWritten.length, "seed")}`]);
+    if (usual.shortfall !== undefined) rows.push(["", usual.shortfall]);
   }
   if (worst === null) {
     rows.push(["found", goal.kind === "violation" ? "every expectation met" : "no run is worse"]);
@@ -22,6 +23,7 @@ export function explorationText(
       "found",
       `${goalValueInWords(goal, worst)}${timesAsBad(usual, worst)}, in run ${runs.indexOf(worst) + 1}`,
     ]);
+    if (worst.shortfall !== undefined && worst !== usual) rows.push(["", worst.shortfall]);
     rows.push(["with", [`seed ${worst.seed}`, ...worst.settings].join(", ")]);
     for (const { text } of goal.kind === "violation" ? worst.failures.slice(0, 3) : [])
       rows.push(["wrong", text.split("\n")[0] ?? ""]);
@@ -40,8 +42,9 @@ export function goalInWords(goal: Goal): string {
   return goal.kind === "violation" ? "can an expectation be violated?" : `how bad can ${goal.metric.name} get?`;
 }
 
-export function goalValueInWords(goal: Goal, { badness, failures }: ExploredRun): string {
+export function goalValueInWords(goal: Goal, { badness, atLeast, failures }: ExploredRun): string {
   if (goal.kind === "violation") return failures.length === 0 ? "every expectation met" : "an expectation violated";
+  if (atLeast !== undefined) return formatMetric(atLeast, goal.metric.unit, true);
   if (!Number.isFinite(badness)) return badness > 0 ? "never" : "no value";
   return formatMetric(Math.abs(badness), goal.metric.unit);
 }

@@ -1,5 +1,5 @@
 import { measure } from "../measure/measure.ts";
-import { type MetricValues, metricValues } from "../measure/metric-values.ts";
+import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
 import { invariantVerdicts } from "../report/run/invariant-verdicts.ts";
 import { type BoundVerdict, verdictsOn } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -10,10 +10,12 @@ import { coverageProbe } from "./coverage.ts";
 export interface Trial {
   /** What went wrong; empty when every expectation was met. */
   readonly failures: readonly Failure[];
-  /** How near the run came to violating an expectation: more than 1 beyond the bound. Infinity for values that are missing, and after a crash. */
+  /** How near the run came to violating an expectation: more than 1 beyond the bound. Infinity for values that are missing or censored, and after a crash. */
   readonly strain: number;
   /** Null when the run crashed. */
   readonly metrics: MetricValues | null;
+  /** The metrics that are only lower bounds; absent: none. */
+  readonly censored?: readonly string[];
   /** What happened in it; see coverage.ts. */
   readonly situations: readonly string[];
 }
@@ -47,18 +49,20 @@ export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probe
         text: `${subject}: ${finding}`,
       })),
     strain: Math.max(0, ...verdicts.flatMap(({ bounds }) => bounds.map(strainOf))),
-    metrics: metricValues(measurements),
+    ...runMetrics(measurements),
     situations: coverage.situations(),
   };
 }
 
 /** An event that never happens is a different failure from a late one. */
 function nameOf(metric: string, bounds: readonly BoundVerdict[]): string {
-  return bounds.some(({ value }) => value === null) ? `${metric} is missing` : metric;
+  return bounds.some(({ value, censored, met }) => value === null || (censored && !met))
+    ? `${metric} is missing`
+    : metric;
 }
 
-function strainOf({ bound, limit, value, met }: BoundVerdict): number {
-  if (value === null) return Number.POSITIVE_INFINITY;
+function strainOf({ bound, limit, value, censored, met }: BoundVerdict): number {
+  if (value === null || (censored && bound === "max")) return Number.POSITIVE_INFINITY;
   if (limit === 0 || value === 0) return met ? 0 : Number.POSITIVE_INFINITY;
   return bound === "max" ? value / limit : limit / value;
 }

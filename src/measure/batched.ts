@@ -6,10 +6,10 @@ import { NumberLog } from "./number-log.ts";
 const batchSize = 8192;
 
 /**
- * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`, `nodeUp`, `nodeDown` and `ended`, in their
- * original order. A fault also flushes the batch.
+ * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`, `nodeUp`, `nodeDown`, `fault` and `ended`, in
+ * their original order.
  */
-export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "ended">[]) {
+export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "fault" | "ended">[]) {
   const times = new NumberLog();
   const nodes: number[] = [];
   const infos: Info[] = [];
@@ -34,7 +34,10 @@ export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "node
       flush();
       for (const probe of probes) probe.nodeDown?.(...event);
     },
-    fault: flush,
+    fault(...event) {
+      flush();
+      for (const probe of probes) probe.fault?.(...event);
+    },
     ended(time) {
       flush();
       for (const probe of probes) probe.ended?.(time);

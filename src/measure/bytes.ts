@@ -22,7 +22,7 @@ export interface Traffic {
   readonly messages: number;
 }
 
-type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "steadyBeforeFaults" | "changedStamps">;
+type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "steadyBeforeFaults" | "recovery" | "changedStamps">;
 
 /** Counts every byte at its sender: by kind of message, by component, by key, by node, over time. */
 export function bytesProbe(options: {

@@ -55,9 +55,8 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
   };
 }
 
-/** When connections came to rest: the first moment after which none was opened, closed or refused for the settle span. */
+/** When connections were at rest: none was opened, closed or refused for the settle span. */
 export function settledProbe(options: { settle: Duration }): Probe & {
-  measurement(): { time: Time | null };
   /** All spans of at least that length, in their order. */
   quiet(): readonly Quiet[];
 } {
@@ -70,7 +69,6 @@ export function settledProbe(options: { settle: Duration }): Probe & {
   return {
     connection: look,
     ended: look,
-    measurement: () => ({ time: quiet[0]?.from ?? null }),
     quiet: () => quiet,
   };
 }

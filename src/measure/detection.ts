@@ -3,7 +3,9 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { Case } from "./explain/case.ts";
 import type { DetectionMeasurement } from "./measurements.ts";
-import { summarize } from "./statistics.ts";
+import { Sample } from "./sample.ts";
+import { leastPatience, margin } from "./spread/overdue.ts";
+import { type Summary, summarize } from "./statistics.ts";
 
 /** A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5 s, 6 s for 3 s. */
 const livenessPrefix = "liveness:";
@@ -34,7 +36,10 @@ export interface DetectionHooks {
  * as neither.
  */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
-  measurement(): DetectionMeasurement;
+  /** `isSplit`: whether the live nodes are at the end. */
+  measurement(isSplit: boolean): DetectionMeasurement;
+  /** The same if all that is still awaited had happened at the last moment. */
+  least(): DetectionMeasurement;
 } {
   const live = new Set<number>();
   /** Of every node that ever ran, its latest start. */
@@ -51,6 +56,8 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   /** When infos were published, as far as somebody asks. */
   const published = new WeakMap<InfoRecord, Time>();
   let undetected = 0;
+  /** For how long outages and returns had gone unnoticed when the run ended, or the returned node went down again. */
+  const awaited = { connections: [] as Duration[], returned: [] as Duration[] };
 
   const peersOf = (node: number) => {
     const found = peers.get(node) ?? new Map<number, number>();
@@ -107,6 +114,8 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     },
     nodeDown(time, node) {
       live.delete(node);
+      const back = returns.get(node);
+      if (back !== undefined) awaited.returned.push(time - back.since);
       returns.delete(node);
       for (const subject of returns.keys()) arrived(time, node, subject, null);
       const connected = new Set([...live].filter((other) => peers.get(other)?.has(node)));
@@ -138,13 +147,31 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       if (back !== undefined && Number(info.value.time) >= back.since) arrived(time, node, info.nodeId, info);
     },
     ended(time) {
+      for (const { since, connected } of outages.values())
+        if (connected.size > 0) awaited.connections.push(time - since);
+      for (const { since } of returns.values()) awaited.returned.push(time - since);
       for (const [node, outage] of outages) endOutage(time, node, outage);
     },
-    measurement: () => ({
-      connections: summarize(byConnections),
+    measurement: (isSplit) => ({
+      connections: withOverdue(byConnections, awaited.connections, false),
       liveness: summarize(byLiveness),
-      returned: summarize(returned),
+      returned: withOverdue(returned, awaited.returned, isSplit),
+      undetected: undetected + returns.size,
+    }),
+    least: () => ({
+      connections: summarize([...byConnections, ...awaited.connections]),
+      liveness: summarize(byLiveness),
+      returned: summarize([...returned, ...awaited.returned]),
       undetected: undetected + returns.size,
     }),
   };
+}
+
+/** What has been awaited for much longer than the others took, or in vain, is a censored sample. The rest is merely under way. */
+function withOverdue(known: readonly Duration[], awaited: readonly Duration[], isInVain: boolean): Summary<Duration> {
+  const sample = new Sample();
+  for (const took of known) sample.add(took);
+  const patience = Math.max(leastPatience, isInVain ? 0 : margin * (sample.summary().max ?? 0));
+  for (const waited of awaited) if (waited > patience) sample.addCensored(waited);
+  return sample.summary();
 }

@@ -1,175 +1,216 @@
 import { present } from "../kernel/assert.ts";
+import { metricByName } from "../metrics/catalog.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
+import { measureWindow } from "../scenario/measure-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
-import { pathBounds } from "./bound.ts";
+import type { PathBound } from "./bound.ts";
 import { bytesProbe } from "./bytes.ts";
 import { callbackQueuesProbe } from "./callback-queues.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { countsProbe } from "./counts.ts";
-import { disseminationProbe } from "./dissemination.ts";
 import { infosProbe } from "./infos.ts";
-import type { ExpectedValue, Measurements } from "./measurements.ts";
+import type { ExpectedValue, Measurements, SteadyTraffic } from "./measurements.ts";
 import {
   ageValues,
   boundValues,
   bytesValues,
   callbackQueueValues,
+  censoredOfSpread,
   connectionsValues,
   disseminationValues,
   hopsValues,
   infosValues,
+  isCensored,
   type MetricValues,
-  metricValues,
+  type RunMetrics,
   receivedValues,
+  runMetrics,
+  spreadTimeValues,
+  steadyValues,
 } from "./metric-values.ts";
 import { type Part, partOf, within } from "./part.ts";
+import type { Reach } from "./reach.ts";
+import { DisseminationProbe } from "./spread/dissemination.ts";
+import type { Span } from "./steady.ts";
+
+/** What is known when the run has ended, beside its measurements. */
+export interface RunEnding {
+  readonly reach: Reach;
+  /** See `Reading`; of all keys and nodes, in the window of `measure`. */
+  readonly least: MetricValues;
+  readonly steadyIn: (window: Span) => SteadyTraffic | null;
+}
 
 /**
- * Measures the metrics that a scenario has expectations of. Metrics of the whole run are measured anyway; each other part of it that expectations are about has probes
- * of its own, which see that part alone, and only those that it takes.
+ * Measures the metrics that a scenario has expectations of. Those of the window of `measure` are measured anyway; each other part of the run that
+ * expectations are about has probes of its own, which see that part alone, and only those that it takes.
  */
-export function measureExpectations(scenario: Scenario): {
+export function measureExpectations(
+  scenario: Scenario,
+  bound: PathBound,
+): {
   readonly probes: readonly Probe[];
   /** In the order of `expect`. */
-  values(whole: Omit<Measurements, "expected">): ExpectedValue[];
+  values(whole: Omit<Measurements, "expected">, ending: RunEnding): ExpectedValue[];
 } {
-  const names = new Map<string, string[]>();
-  const scopes = new Map<string, Scope>();
-  for (const { metric, scope } of scenario.expect) {
-    if (isWhole(scope)) continue;
-    const id = idOf(scope);
-    names.set(id, [...(names.get(id) ?? []), metric]);
-    scopes.set(id, scope);
+  const usual = idOf({ keys: null, nodes: null, ...measureWindow(scenario) });
+  const idFor = ({ metric, scope }: Expectation) => (metricByName.get(metric)?.qualifiers.length ? idOf(scope) : usual);
+  const wanted = new Map<string, { readonly scope: Scope; readonly names: string[] }>();
+  for (const expectation of scenario.expect) {
+    const id = idFor(expectation);
+    if (id !== usual)
+      wanted.set(id, { scope: expectation.scope, names: [...(wanted.get(id)?.names ?? []), expectation.metric] });
   }
-  const parts = new Map([...scopes].map(([id, scope]) => [id, measurePart(scenario, scope, present(names.get(id)))]));
+  const parts = new Map(
+    [...wanted].map(([id, { scope, names }]) => [id, instrumentsFor(scenario, bound, scope, names)]),
+  );
   return {
-    probes: [...parts.values()].flatMap(({ probes }) => probes),
-    values(whole) {
+    probes: [...parts.values()].flat().flatMap(({ probes }) => probes),
+    values(whole, ending) {
       if (scenario.expect.length === 0) return [];
-      const ofWhole = metricValues(whole);
-      const ofParts = new Map([...parts].map(([id, part]) => [id, part.values()]));
+      const ofWhole = { ...runMetrics(whole), least: ending.least };
+      const ofParts = new Map([...parts].map(([id, used]) => [id, merged(used.map(({ read }) => read(ending)))]));
       return scenario.expect.map((expectation) =>
-        expectedValue(expectation, ofParts.get(idOf(expectation.scope)) ?? ofWhole, whole),
+        expectedValue(expectation, ofParts.get(idFor(expectation)) ?? ofWhole, whole),
       );
     },
   };
-}
-
-function isWhole({ keys, nodes, from, to }: Scope): boolean {
-  return keys === null && nodes === null && from === 0 && to === Number.POSITIVE_INFINITY;
 }
 
 function idOf({ keys, nodes, from, to }: Scope): string {
   return JSON.stringify([keys, nodes, from, String(to)]);
 }
 
+interface Reading extends RunMetrics {
+  /** The least that times can come to, counting what is still under way too. */
+  readonly least?: MetricValues;
+}
+
 interface Instrument {
-  readonly probe: Probe;
-  values(): MetricValues;
+  readonly probes: readonly Probe[];
+  readonly read: (ending: RunEnding) => Reading;
+}
+
+function merged(readings: readonly Reading[]): Reading {
+  return {
+    metrics: Object.assign({}, ...readings.map(({ metrics }) => metrics)),
+    censored: readings.flatMap(({ censored = [] }) => censored),
+    least: Object.assign({}, ...readings.map(({ least }) => least)),
+  };
 }
 
 /** `names`: the metrics that are wanted. */
-function measurePart(scenario: Scenario, scope: Scope, names: readonly string[]) {
-  const all = instruments(scenario, partOf(scope));
+function instrumentsFor(scenario: Scenario, bound: PathBound, scope: Scope, names: readonly string[]): Instrument[] {
+  const all = instruments(scenario, bound, partOf(scope));
   const wanted = new Set(
     names.map((name) => present(all.find(({ of }) => of.some((start) => name.startsWith(start))))),
   );
-  const used = [...wanted].map(({ make }) => make());
-  return {
-    probes: used.map(({ probe }) => probe),
-    values: (): MetricValues => Object.assign({}, ...used.map((instrument) => instrument.values())),
-  };
+  return [...wanted].map(({ make }) => make());
 }
 
 /** What measures metrics over a part of a run; `of`: how their names begin. A metric is measured by the first that has it. */
 function instruments(
   scenario: Scenario,
+  bound: PathBound,
   part: Part,
 ): readonly { readonly of: readonly string[]; readonly make: () => Instrument }[] {
   const places = scenario.cluster.nodes;
-  const nodes = places.length;
+  const clusters = places.map(({ cluster }) => cluster);
   const { bin } = scenario.measure;
   const { hasKey, hasNode: isOf, from, to } = part;
+  const inPart = <P extends Probe>(probe: P, values: (probe: P) => MetricValues): Instrument => ({
+    probes: [within(part, probe)],
+    read: () => ({ metrics: values(probe) }),
+  });
   return [
     {
       of: ["bytes.infos", "infos.sent", "infos.fresh"],
-      make: () => {
-        const probe = infosProbe({ hasKey });
-        return { probe: within(part, probe), values: () => infosValues(probe.measurement()) };
-      },
+      make: () => inPart(infosProbe({ hasKey }), (probe) => infosValues(probe.measurement())),
     },
     {
       of: ["bytes.", "messages.", "wire."],
-      make: () => {
-        const probe = bytesProbe({ places, bin, from, to, isOf });
-        return { probe: within(part, probe), values: () => bytesValues(probe.measurement()) };
-      },
+      make: () => inPart(bytesProbe({ places, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
     },
     {
       of: ["infos.", "redundancy", "callbacks"],
-      make: () => {
-        const probe = countsProbe();
-        const values = () => ({ ...receivedValues(probe.received()), callbacks: probe.callbacks() });
-        return { probe: within(part, probe), values };
-      },
+      make: () =>
+        inPart(countsProbe(), (probe) => ({ ...receivedValues(probe.received()), callbacks: probe.callbacks() })),
     },
     {
       of: ["callbackQueue."],
-      make: () => {
-        const probe = callbackQueuesProbe();
-        return { probe: within(part, probe), values: () => callbackQueueValues(probe.measurement()) };
-      },
+      make: () => inPart(callbackQueuesProbe(), (probe) => callbackQueueValues(probe.measurement())),
     },
     {
       of: ["connections."],
-      make: () => {
-        const probe = connectivityProbe({ nodes, bin });
-        return { probe: within(part, probe), values: () => connectionsValues(probe.counts()) };
-      },
+      make: () =>
+        inPart(connectivityProbe({ nodes: places.length, bin }), (probe) => connectionsValues(probe.counts())),
+    },
+    {
+      of: ["steady."],
+      make: () => ({ probes: [], read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part)) }) }),
     },
     // These two need events from outside their part of the run too, and select what counts themselves.
-    {
-      of: ["dissemination.", "hops.", "bound."],
-      make: () => {
-        const probe = disseminationProbe({ nodes, bounds: pathBounds(scenario), part });
-        const values = () => ({
-          ...disseminationValues(probe.measurement()),
-          ...hopsValues(probe.hops()),
-          ...boundValues(probe.bound(0)),
-        });
-        return { probe, values };
-      },
-    },
+    { of: ["dissemination.", "hops.", "bound."], make: () => spreadInstrument(clusters, bound, part) },
     {
       of: ["age."],
       make: () => {
-        const probe = ageProbe({ clusters: scenario.cluster.nodes.map(({ cluster }) => cluster), bin, part });
-        return { probe, values: () => ageValues(probe.measurement()) };
+        const probe = ageProbe({ clusters, bin, part });
+        return { probes: [probe], read: () => ({ metrics: ageValues(probe.measurement()) }) };
       },
     },
   ];
 }
 
+function spreadInstrument(clusters: readonly number[], bound: PathBound, part: Part): Instrument {
+  const probe = new DisseminationProbe({ clusters, bound, part });
+  let bytes = 0;
+  const counter: Probe = {
+    borrowsMessages: true,
+    messageSent(_, __, { length }) {
+      bytes += length;
+    },
+  };
+  return {
+    probes: [probe, within(part, counter)],
+    read({ reach }) {
+      const samples = probe.samples(reach);
+      const [measured, bounds] = [samples.measurement(), samples.bound(bytes)];
+      return {
+        metrics: { ...disseminationValues(measured), ...hopsValues(probe.hops()), ...boundValues(bounds) },
+        censored: censoredOfSpread(measured, bounds),
+        least: spreadTimeValues(samples.leastTimes()),
+      };
+    },
+  };
+}
+
 function expectedValue(
-  { metric, scope }: Expectation,
-  values: MetricValues,
+  { metric, scope, max }: Expectation,
+  reading: Reading,
   whole: Omit<Measurements, "expected">,
 ): ExpectedValue {
   if (scope.from > 0 && whole.endTime <= scope.from) return { value: null, why: "ended" };
-  const value = values[metric];
+  const value = reading.metrics[metric];
   if (value === undefined) throw new Error(`nobody measures ${metric} over a part of a run`);
-  return value === null ? { value, why: reasonFor(metric, values, whole) } : { value };
+  if (value !== null && isCensored(reading, metric)) return { value, censored: true };
+  // What is under way counts only once it has outlived the limit.
+  const least = reading.least?.[metric] ?? 0;
+  if (max !== null && least > max && (value ?? 0) <= max) return { value: least, censored: true };
+  return value === null ? { value, why: reasonFor(metric, reading.metrics, whole) } : { value };
 }
 
 /** Distinguishes versions that did not arrive from no versions at all, and faults without recovery from no faults. */
 function reasonFor(
   metric: string,
   values: MetricValues,
-  { faults }: Pick<Measurements, "faults">,
+  { faults, isSplit }: Pick<Measurements, "faults" | "isSplit">,
 ): "nothing" | "never" {
-  if (metric.startsWith("recovery.")) return faults.some(({ recovery }) => recovery !== null) ? "never" : "nothing";
+  if (metric === "recovery.bytes") return "nothing";
+  if (metric.startsWith("recovery.")) {
+    return faults.some(({ recovery }) => isSplit || recovery !== null) ? "never" : "nothing";
+  }
   if (metric.startsWith("detection.")) return values["detection.undetected"] === 0 ? "nothing" : "never";
   if (metric.startsWith("dissemination.") || metric.startsWith("bound.")) {
     return values["dissemination.published"] === 0 ? "nothing" : "never";

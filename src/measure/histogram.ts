@@ -36,7 +36,7 @@ export class Histogram {
   summary(): Summary<number> {
     const count = this.#total;
     if (count === 0) return summarize([]);
-    const rank = (percent: number) => Math.min(this.#max, this.#atRank(rankOf(percent, count)));
+    const rank = (percent: number) => this.atRank(rankOf(percent, count));
     return {
       count,
       mean: this.#sum / count,
@@ -48,13 +48,24 @@ export class Histogram {
     };
   }
 
-  #atRank(rank: number): number {
+  /** From 1; rounded up like a quantile. */
+  atRank(rank: number): number {
     let sum = 0;
     const bin = this.#counts.findIndex((count) => {
       sum += count;
       return sum >= rank;
     });
-    return this.#lowerBound(bin + 1) - 1;
+    return Math.min(this.#max, this.#lowerBound(bin + 1) - 1);
+  }
+
+  copy(): Histogram {
+    const copy = new Histogram(this.#binsPerOctave);
+    copy.#counts.push(...this.#counts);
+    copy.#total = this.#total;
+    copy.#sum = this.#sum;
+    copy.#min = this.#min;
+    copy.#max = this.#max;
+    return copy;
   }
 
   /** For each bin with something in it: its upper bound (exclusive) and the share of all values below that. */

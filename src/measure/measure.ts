@@ -2,25 +2,26 @@ import { invariantsProbe } from "../invariants/invariants-probe.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { ageProbe, type MeanAge } from "./age.ts";
+import type { MeanAge } from "./age.ts";
 import { batched } from "./batched.ts";
-import { pathBounds } from "./bound.ts";
-import { type BytesSoFar, bytesProbe } from "./bytes.ts";
-import { callbackQueuesProbe } from "./callback-queues.ts";
-import { connectivityProbe } from "./connectivity.ts";
+import { pathBound } from "./bound.ts";
+import type { BytesSoFar } from "./bytes.ts";
 import { membershipProbe, settledProbe } from "./convergence.ts";
-import { countsProbe } from "./counts.ts";
 import { detectionProbe } from "./detection.ts";
 import type { DigestTrail } from "./digest-trail.ts";
-import { disseminationProbe } from "./dissemination.ts";
 import { measureExpectations } from "./expectations.ts";
 import { faultWords } from "./fault-words.ts";
 import { faultsProbe } from "./faults.ts";
 import { fingerprint } from "./fingerprint.ts";
-import type { BytesMeasurement, Measurements } from "./measurements.ts";
+import type { Measurements } from "./measurements.ts";
+import { detectionValues, spreadTimeValues } from "./metric-values.ts";
+import { everything, measuredPart } from "./part.ts";
 import { processorsProbe } from "./processors.ts";
-import { stampsProbe } from "./stamps.ts";
-import { steadySpan } from "./steady-span.ts";
+import { reachProbe } from "./reach.ts";
+import { DisseminationProbe } from "./spread/dissemination.ts";
+import { ratioOf } from "./statistics.ts";
+import { type RunPhases, runPhases, type Span, settledAt, steadySpan, steadyTraffic } from "./steady.ts";
+import { restricted, windowedProbes } from "./windowed.ts";
 
 /** Everything that is measured in one run: hand the probes to it, ask for the measurements after it. */
 export function measure(scenario: Scenario): {
@@ -33,11 +34,14 @@ export function measure(scenario: Scenario): {
 } {
   const nodes = scenario.cluster.nodes.length;
   const clusters = scenario.cluster.nodes.map(({ cluster }) => cluster);
-  const { settle, bin } = scenario.measure;
+  const { settle } = scenario.measure;
   let endTime: Time = 0;
   let coldStart: BytesSoFar | null = null;
 
-  const bytes = bytesProbe({ places: scenario.cluster.nodes, bin });
+  const window = measuredPart(scenario);
+  const whole = windowedProbes(scenario, everything);
+  const windowed = window === everything ? whole : windowedProbes(scenario, window);
+  const { bytes, age, connectivity } = whole;
   const membership = scenario.cluster.descriptors
     ? membershipProbe({
         nodes,
@@ -48,15 +52,12 @@ export function measure(scenario: Scenario): {
     : noMembership;
   const settled = settledProbe({ settle });
   const faults = faultsProbe(faultWords(scenario));
-  const dissemination = disseminationProbe({ nodes, bounds: pathBounds(scenario), onSpread: faults.spread });
-  const age = ageProbe({ clusters, bin });
-  const counts = countsProbe();
-  const callbackQueues = callbackQueuesProbe();
+  const bound = pathBound(scenario);
+  const dissemination = new DisseminationProbe({ clusters, bound, part: window, onSpread: faults.spread });
+  const reach = reachProbe(scenario);
   const processors = processorsProbe({ nodes });
   const detection = detectionProbe();
-  const stamps = stampsProbe({ nodes });
-  const connectivity = connectivityProbe({ nodes, bin });
-  const expectations = measureExpectations(scenario);
+  const expectations = measureExpectations(scenario, bound);
   const invariants = invariantsProbe(scenario);
   const digest = fingerprint();
   const rest: Probe = {
@@ -65,28 +66,9 @@ export function measure(scenario: Scenario): {
     },
   };
 
-  const steady = (): BytesMeasurement["steady"] => {
-    const span = steadySpan({
-      endTime,
-      settled: settled.measurement().time,
-      known: membership.measurement().time,
-      faults: faults.begins(),
-      bin,
-      round: scenario.protocol.clientsInterval,
-    });
-    if (span === null) return null;
-    const { from, to } = span;
-    const sums = bytes.between(from, to);
-    const perSecond = (amount: number) => (amount * 1e9) / (to - from);
-    return {
-      from,
-      to,
-      bytesPerSecond: perSecond(sums.total),
-      wireBytesPerSecond: perSecond(sums.wire),
-      bytesPerSecondPerNode: perSecond(sums.total) / nodes,
-      crossSiteBytesPerSecond: perSecond(sums.crossSite),
-      messagesPerSecond: perSecond(sums.messages),
-    };
+  const steadyIn = (phases: RunPhases, within: Span) => {
+    const span = steadySpan(phases, within);
+    return span === null ? null : steadyTraffic(span, bytes.between(span.from, span.to), nodes);
   };
 
   return {
@@ -96,15 +78,17 @@ export function measure(scenario: Scenario): {
       settled,
       // Before `faults`, which has to hear of spreads and faults in their order.
       batched([dissemination, age]),
-      counts,
-      callbackQueues,
+      whole.counts,
+      whole.callbackQueues,
       connectivity,
       processors,
       detection,
-      stamps,
+      whole.stamps,
+      reach,
       faults,
       digest,
       rest,
+      ...restricted(window, windowed),
       ...expectations.probes,
       ...invariants.probes,
     ],
@@ -112,37 +96,55 @@ export function measure(scenario: Scenario): {
     course: () => digest.trail(),
     ages: () => age.series(),
     measurements() {
-      const byteCounts = bytes.measurement();
+      const byteCounts = windowed.bytes.measurement();
       const sent = Object.values(byteCounts.byKind).reduce((sum, { infos }) => sum + infos, 0);
       const record = {
         membership: membership.measurement(),
         quiet: settled.quiet(),
       };
+      const happened = faults.measurement(record);
+      const { isSplit } = reach.reach();
+      const known = record.membership.time;
+      const phases = runPhases(scenario, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
+      const firstFault = happened[0]?.from;
+      const steadyBeforeFaults = firstFault === undefined ? null : steadyIn(phases, { from: 0, to: firstFault });
+      const spread = dissemination.samples(reach.reach());
       const measured = {
         endTime,
         nodes,
         membership: record.membership,
-        settled: { ...settled.measurement(), beforeFaults: null },
-        dissemination: dissemination.measurement(),
-        age: age.measurement(),
+        settled: {
+          time: settledAt(phases),
+          beforeFaults: firstFault === undefined ? null : settledAt(phases, firstFault),
+        },
+        isSplit,
+        dissemination: spread.measurement(),
+        age: windowed.age.measurement(),
         bytes: {
           ...byteCounts,
-          changedStamps: stamps.changedShare(),
+          perSecond: windowed === whole ? byteCounts.perSecond : bytes.measurement().perSecond,
+          changedStamps: windowed.stamps.changedShare(),
           coldStart: coldStart === null ? null : { ...coldStart, perNode: coldStart.total / nodes },
-          steady: steady(),
-          steadyBeforeFaults: null,
+          steady: steadyIn(phases, window),
+          steadyBeforeFaults,
+          recovery: ratioOf(steadyIn(phases, everything)?.bytesPerSecond, steadyBeforeFaults?.bytesPerSecond),
         },
-        infos: { sent, ...counts.received() },
-        callbacks: counts.callbacks(),
-        callbackQueues: callbackQueues.measurement(),
+        infos: { sent, ...windowed.counts.received() },
+        callbacks: windowed.counts.callbacks(),
+        callbackQueues: windowed.callbackQueues.measurement(),
         hops: dissemination.hops(),
-        connections: connectivity.measurement(),
-        bound: dissemination.bound(byteCounts.total),
+        connections: { ...connectivity.measurement(), ...windowed.connectivity.counts() },
+        bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
-        faults: faults.measurement(record),
-        detection: detection.measurement(),
+        faults: happened,
+        detection: detection.measurement(isSplit),
       };
-      const expected = { expected: expectations.values(measured) };
+      const ending = {
+        reach: reach.reach(),
+        least: { ...spreadTimeValues(spread.leastTimes()), ...detectionValues(detection.least()) },
+        steadyIn: (within: Span) => steadyIn(phases, within),
+      };
+      const expected = { expected: expectations.values(measured, ending) };
       return scenario.invariants === null
         ? { ...measured, ...expected }
         : { ...measured, ...expected, invariants: invariants.broken() };

@@ -9,6 +9,8 @@ export interface Measurements {
   readonly nodes: number;
   readonly membership: MembershipMeasurement;
   readonly settled: SettledMeasurement;
+  /** Whether at the end some live nodes of a cluster have no path of working connections to the others. */
+  readonly isSplit: boolean;
   readonly dissemination: DisseminationMeasurement;
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of the version that it
@@ -128,7 +130,7 @@ export interface MembershipMeasurement {
 export interface DisseminationMeasurement {
   /** Info versions published. */
   readonly published: number;
-  /** Of those: every node that was live throughout got it or a newer one. */
+  /** Of those that had somebody to reach: every node that was live throughout got it or a newer one. */
   readonly complete: number;
   /** Of those: a live node lacks it at the end, and it is not merely under way. Each is a censored sample. */
   readonly incomplete: number;
@@ -139,14 +141,14 @@ export interface DisseminationMeasurement {
   readonly overtaken: number;
   /**
    * Over the versions: time from publication until that share of the nodes live since then held it or a newer one. A node that goes down
-   * counts no more from that moment on.
+   * counts no more from that moment on. Incomplete versions are censored samples; those under way, or with nobody to reach, are none.
    */
   readonly t50: Summary<Duration>;
   readonly t90: Summary<Duration>;
   readonly t99: Summary<Duration>;
   readonly t999: Summary<Duration>;
   readonly t100: Summary<Duration>;
-  /** Distribution over all (version, node) arrivals: share of them within `time` of the publication, ascending. */
+  /** Share of the deliveries that were due, made within `time` of the publication; ascending. It ends below 1 where some were not made. */
   readonly cdf: readonly { readonly time: Duration; readonly share: number }[];
   readonly byKey: readonly {
     readonly key: string;
@@ -227,10 +229,12 @@ export interface BytesMeasurement {
     readonly perNode: number;
     readonly time: Time;
   } | null;
-  /** The steady state in which the run ends, after its faults (see steady-span.ts). */
+  /** The steady state in which the run ends, after its faults (see steady.ts). */
   readonly steady: SteadyTraffic | null;
   /** The steady state before the first fault; null as well in a run without faults. */
   readonly steadyBeforeFaults: SteadyTraffic | null;
+  /** Steady protobuf bytes after the last fault over those before the first, whatever the window of the measurement. */
+  readonly recovery: number | null;
 }
 
 /** Per second over [from, to). */
@@ -278,12 +282,12 @@ export interface ConnectionsMeasurement {
 
 /** Lower bounds that hold for every protocol, and how far off this run was. */
 export interface BoundMeasurement {
-  /** Median over versions of the longest of the shortest one-way paths (mean latencies) from its origin to a live node. */
+  /** Median over complete versions of the longest of the shortest paths (mean latencies, least processing) to a node that it reached. */
   readonly time: Duration | null;
   /** Over versions: time to all nodes over that bound. */
   readonly stretch: Summary<number>;
-  /** Bytes if each live node had received each version once, as the bare entry of a delta. */
+  /** Bytes if each delivery had taken the bare entry of a delta, once. A version that a newer one overtook was not delivered. */
   readonly bytes: number;
-  /** Protobuf bytes sent over that bound; null without any version. */
+  /** Protobuf bytes sent over that bound; null without any delivery. */
   readonly overhead: number | null;
 }

@@ -1,6 +1,7 @@
 import { metrics } from "../metrics/catalog.ts";
-import type { Measurements, RecoveryTimes } from "./measurements.ts";
-import { rankOf, type Summary } from "./statistics.ts";
+import type { Measurements, RecoveryTimes, SteadyTraffic } from "./measurements.ts";
+import type { SpreadTimes } from "./spread/samples.ts";
+import { rankOf, ratioOf, type Summary } from "./statistics.ts";
 
 /** The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing to measure. */
 export type MetricValues = Readonly<Record<string, number | null>>;
@@ -23,15 +24,18 @@ export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: str
 }
 
 function censoredIn({ dissemination, detection, bound }: Omit<Measurements, "expected">): string[] {
-  const { t50, t90, t99, t999, t100 } = dissemination;
   const { connections, liveness, returned } = detection;
-  const of = (name: string, summaries: Record<string, Summary<number>>) =>
-    Object.entries(summaries).flatMap(([key, { censored = [] }]) => censored.map((one) => `${name}.${key}.${one}`));
-  return [
-    ...of("dissemination", { t50, t90, t99, "t99.9": t999, t100 }),
-    ...of("detection", { connections, liveness, returned }),
-    ...of("bound", { stretch: bound.stretch }),
-  ];
+  return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", { connections, liveness, returned })];
+}
+
+export function censoredOfSpread(times: SpreadTimes, { stretch }: Measurements["bound"]): string[] {
+  return [...censoredOf("dissemination", byShare(times)), ...censoredOf("bound", { stretch })];
+}
+
+function censoredOf(name: string, summaries: Record<string, Summary<number>>): string[] {
+  return Object.entries(summaries).flatMap(([key, { censored = [] }]) =>
+    censored.map((one) => `${name}.${key}.${one}`),
+  );
 }
 
 export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
@@ -46,7 +50,7 @@ export function metricValues(measurements: Omit<Measurements, "expected">): Metr
 }
 
 function valuesIn(m: Omit<Measurements, "expected">): Values {
-  const { coldStart, steady, steadyBeforeFaults } = m.bytes;
+  const { coldStart } = m.bytes;
   const { overlay } = m.connections;
   return {
     "membership.time": m.membership.time,
@@ -59,30 +63,23 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "coldStart.bytes": coldStart?.total ?? null,
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
-    "steady.bytesPerSecond": steady?.bytesPerSecond ?? null,
-    "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
-    "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,
-    "steady.crossSiteBytesPerSecond": steady?.crossSiteBytesPerSecond ?? null,
-    "steady.messagesPerSecond": steady?.messagesPerSecond ?? null,
+    ...steadyValues(m.bytes.steady),
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
     callbacks: m.callbacks,
     ...callbackQueueValues(m.callbackQueues),
     ...statisticsOf("processor.busy", m.processors.busy),
     ...statisticsOf("processor.backlog", m.processors.backlog),
-    ...statisticsOf("detection.connections", m.detection.connections),
-    ...statisticsOf("detection.liveness", m.detection.liveness),
-    ...statisticsOf("detection.returned", m.detection.returned),
+    ...detectionValues(m.detection),
     "detection.undetected": m.detection.undetected,
-    ...recoveryValues(m.faults),
-    "recovery.bytes": ratio(steady?.bytesPerSecond, steadyBeforeFaults?.bytesPerSecond),
+    ...recoveryValues(m),
+    "recovery.bytes": m.bytes.recovery,
     ...hopsValues(m.hops),
     ...connectionsValues(m.connections),
     "overlay.edges": overlay.edges.length,
     "overlay.diameter": overlay.diameter,
     "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),
     ...boundValues(m.bound),
-    "bound.overhead": m.bound.overhead,
   };
 }
 
@@ -91,16 +88,40 @@ type Values = Record<string, number | null>;
 // The metrics that can be measured over a part of a run too.
 
 export function disseminationValues(measured: Measurements["dissemination"]): Values {
-  const { t50, t90, t99, t999, t100, published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
+  const { published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
   return {
     ...named("dissemination", { published, complete, incomplete, overtaken }),
-    "dissemination.delivered": ratio(deliveries, deliveries + undelivered),
-    ...Object.assign(
-      {},
-      ...Object.entries({ t50, t90, t99, "t99.9": t999, t100 }).map(([share, times]) =>
-        statisticsOf(`dissemination.${share}`, times),
-      ),
-    ),
+    "dissemination.delivered": ratioOf(deliveries, deliveries + undelivered),
+    ...spreadTimeValues(measured),
+  };
+}
+
+export function spreadTimeValues(times: SpreadTimes): Values {
+  const each = Object.entries(byShare(times)).map(([share, summary]) =>
+    statisticsOf(`dissemination.${share}`, summary),
+  );
+  return Object.assign({}, ...each);
+}
+
+function byShare({ t50, t90, t99, t999, t100 }: SpreadTimes): Record<string, Summary<number>> {
+  return { t50, t90, t99, "t99.9": t999, t100 };
+}
+
+export function detectionValues({ connections, liveness, returned }: Measurements["detection"]): Values {
+  return {
+    ...statisticsOf("detection.connections", connections),
+    ...statisticsOf("detection.liveness", liveness),
+    ...statisticsOf("detection.returned", returned),
+  };
+}
+
+export function steadyValues(steady: SteadyTraffic | null): Values {
+  return {
+    "steady.bytesPerSecond": steady?.bytesPerSecond ?? null,
+    "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
+    "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,
+    "steady.crossSiteBytesPerSecond": steady?.crossSiteBytesPerSecond ?? null,
+    "steady.messagesPerSecond": steady?.messagesPerSecond ?? null,
   };
 }
 
@@ -113,7 +134,7 @@ export function ageValues(age: Measurements["age"]): Values {
 }
 
 export function bytesValues(
-  bytes: Omit<Measurements["bytes"], "coldStart" | "steady" | "steadyBeforeFaults" | "changedStamps">,
+  bytes: Omit<Measurements["bytes"], "coldStart" | "steady" | "steadyBeforeFaults" | "recovery" | "changedStamps">,
 ): Values {
   const { total, messages, wire, byComponent, byKind } = bytes;
   const values: Values = {
@@ -146,9 +167,9 @@ export function receivedValues({ received, fresh, redundancy, refused }: Omit<Me
   return { "infos.received": received, "infos.fresh": fresh, "infos.refused": count, redundancy };
 }
 
-/** Of the fault after which it took longest; null where something never recovered, or nothing had to. */
-function recoveryValues(faults: Measurements["faults"]): Values {
-  const recoveries = faults.flatMap(({ recovery }) => recovery ?? []);
+/** Of the fault after which it took longest; null where something never recovered, or nothing had to. A cluster that ends split has not recovered. */
+function recoveryValues({ faults, isSplit }: Pick<Measurements, "faults" | "isSplit">): Values {
+  const recoveries = isSplit ? [] : faults.flatMap(({ recovery }) => recovery ?? []);
   const longest = (of: keyof RecoveryTimes) =>
     recoveries.reduce<number | null>(
       (worst, recovery) => (worst === null || recovery[of] === null ? null : Math.max(worst, recovery[of])),
@@ -175,8 +196,13 @@ export function connectionsValues(connections: Omit<Measurements["connections"],
   return named("connections", connections);
 }
 
-export function boundValues({ time, stretch, bytes }: Measurements["bound"]): Values {
-  return { "bound.time": time, ...statisticsOf("bound.stretch", stretch), "bound.bytes": bytes };
+export function boundValues({ time, stretch, bytes, overhead }: Measurements["bound"]): Values {
+  return {
+    "bound.time": time,
+    ...statisticsOf("bound.stretch", stretch),
+    "bound.bytes": bytes,
+    "bound.overhead": overhead,
+  };
 }
 
 /** Share of (holder, subject) pairs held at the end of the run; null when nothing was ever sampled. */
@@ -220,10 +246,6 @@ function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number
 function named(name: string, record: object): Values {
   const numbers = Object.entries(record).filter(([, value]) => value === null || typeof value === "number");
   return Object.fromEntries(numbers.map(([key, value]) => [`${name}.${key}`, value]));
-}
-
-function ratio(part: number | undefined, whole: number | undefined): number | null {
-  return part === undefined || whole === undefined || whole === 0 ? null : part / whole;
 }
 
 function most(values: readonly number[]): number {

@@ -1,5 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import type { Scope } from "../scenario/expect/settings.ts";
+import { measureWindow } from "../scenario/measure-window.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import { wildcard } from "../scenario/wildcard.ts";
 import type { Probe } from "../simulation/trace.ts";
 
@@ -14,12 +16,18 @@ export interface Part {
 export const everything: Part = { hasKey: () => true, hasNode: () => true, from: 0, to: Number.POSITIVE_INFINITY };
 
 export function partOf({ keys, nodes, from, to }: Scope): Part {
+  if (keys === null && nodes === null && from === everything.from && to === everything.to) return everything;
   return {
     hasKey: keys === null ? everything.hasKey : remembered(wildcard(keys)),
     hasNode: nodes === null ? everything.hasNode : among(nodes),
     from,
     to,
   };
+}
+
+/** The part that `measure.from` and `measure.to` select. */
+export function measuredPart(scenario: Scenario): Part {
+  return partOf({ keys: null, nodes: null, ...measureWindow(scenario) });
 }
 
 /** Passes to a probe only the events at the nodes and times of the part, and all starts, stops and the end of the run. */
@@ -43,6 +51,7 @@ export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
 /** What happens at a node. */
 const happenings = [
   "stored",
+  "refused",
   "calledBack",
   "callbacksWait",
   "callbackStarted",

@@ -1,5 +1,7 @@
+import { present } from "../kernel/assert.ts";
+import { type Statistic, statistics } from "../metrics/catalog.ts";
 import { Histogram } from "./histogram.ts";
-import { quantile, type Summary, summarize } from "./statistics.ts";
+import { rankOf, type Summary, summarize } from "./statistics.ts";
 
 /** A sample of up to so many values is summarized exactly. */
 export const maxExactValues = 100_000;
@@ -12,6 +14,8 @@ export class Sample {
   readonly #unit: number;
   #values: number[] = [];
   #histogram: Histogram | null = null;
+  readonly #censored: number[] = [];
+  readonly #underWay: number[] = [];
 
   /** `unit` is the resolution of the histogram. A power of two keeps values exact. */
   constructor({ unit = 1 }: { readonly unit?: number } = {}) {
@@ -27,20 +31,65 @@ export class Sample {
     if (this.#values.length > maxExactValues) this.#fold();
   }
 
+  /** A value that is at least this. It may be infinite, so it ranks above all values that are known. */
+  addCensored(least: number): void {
+    this.#censored.push(least);
+  }
+
+  /** A value that is at least this, with no sign that it will be unusual. Only `leastSummary` has it. */
+  addUnderWay(least: number): void {
+    this.#underWay.push(least);
+  }
+
+  /** With censored values, the mean, the maximum and each quantile that falls on one are lower bounds. */
   summary(): Summary<number> {
-    if (this.#histogram === null) return summarize(this.#values);
-    const { count, mean, min, p50, p90, p99, max } = this.#histogram.summary();
-    const scaled = Object.entries({ mean, min, p50, p90, p99, max }).map(([name, value]) => [
-      name,
-      value === null ? null : value * this.#unit,
-    ]);
-    return { count, ...Object.fromEntries(scaled) };
+    const least = this.#summaryWith(this.#censored);
+    if (this.#censored.length === 0) return least;
+    const known = least.count - this.#censored.length;
+    const censored = new Set<Statistic>(statistics);
+    const quantiles = { p50: 0, p90: 0, p99: 0 };
+    let lower = 0;
+    for (const percent of [50, 90, 99] as const) {
+      const name = `p${percent}` as const;
+      const rank = rankOf(percent, least.count);
+      if (rank <= known) censored.delete(name);
+      lower = rank <= known ? this.#atRank(rank) : Math.max(lower, present(least[name] ?? undefined));
+      quantiles[name] = lower;
+    }
+    return { ...least, ...quantiles, censored: [...censored] };
+  }
+
+  /** As if each value that is not known were the least that it can be. */
+  leastSummary(): Summary<number> {
+    return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }
 
   /** By nearest rank; null for an empty sample. */
   quantile(percent: 50 | 90 | 99): number | null {
-    if (this.#histogram === null) return quantile(Float64Array.from(this.#values).sort(), percent);
     return this.summary()[`p${percent}`];
+  }
+
+  #summaryWith(more: readonly number[]): Summary<number> {
+    if (this.#histogram === null) return summarize(this.#values.concat(more));
+    const histogram = this.#histogram.copy();
+    for (const value of more) histogram.add(value / this.#unit);
+    const { count, mean, min, p50, p90, p99, max } = histogram.summary();
+    const scaled = (value: number | null) => (value === null ? null : value * this.#unit);
+    return {
+      count,
+      mean: scaled(mean),
+      min: scaled(min),
+      p50: scaled(p50),
+      p90: scaled(p90),
+      p99: scaled(p99),
+      max: scaled(max),
+    };
+  }
+
+  /** Among the known values, from 1. */
+  #atRank(rank: number): number {
+    if (this.#histogram !== null) return this.#histogram.atRank(rank) * this.#unit;
+    return present(Float64Array.from(this.#values).sort()[rank - 1]);
   }
 
   #fold(): void {

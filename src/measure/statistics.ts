@@ -45,6 +45,11 @@ export function rankOf(percent: number, count: number): number {
   return Math.max(1, Math.ceil((percent * count) / 100));
 }
 
+/** Null where one is missing, or the whole is 0. */
+export function ratioOf(part: number | undefined, whole: number | undefined): number | null {
+  return part === undefined || whole === undefined || whole === 0 ? null : part / whole;
+}
+
 export function median(values: Iterable<number>): number | null {
   return quantile(Float64Array.from(values).sort(), 50);
 }

@@ -109,11 +109,16 @@ const list = [
   metric("coldStart.bytes", "B", "cold start, protobuf"),
   metric("coldStart.wire", "B", "cold start, on the wire"),
   metric("coldStart.bytesPerNode", "B", "cold start, per node"),
-  metric("steady.bytesPerSecond", "B/s", "steady traffic, protobuf"),
-  metric("steady.wirePerSecond", "B/s", "steady traffic, on the wire"),
-  metric("steady.bytesPerSecondPerNode", "B/s", "steady traffic, per node"),
-  metric("steady.crossSiteBytesPerSecond", "B/s", "steady traffic, between sites"),
-  metric("steady.messagesPerSecond", "count", "steady messages per second"),
+  ...by(
+    ["window"],
+    [
+      metric("steady.bytesPerSecond", "B/s", "steady traffic, protobuf"),
+      metric("steady.wirePerSecond", "B/s", "steady traffic, on the wire"),
+      metric("steady.bytesPerSecondPerNode", "B/s", "steady traffic, per node"),
+      metric("steady.crossSiteBytesPerSecond", "B/s", "steady traffic, between sites"),
+      metric("steady.messagesPerSecond", "count", "steady messages per second"),
+    ],
+  ),
 
   ...by(
     ["nodes", "window"],
@@ -177,7 +182,7 @@ const list = [
       ...always([metric("bound.bytes", "B", "fewest possible bytes", { worse: "neither" })]),
     ],
   ),
-  metric("bound.overhead", "ratio", "bytes over the fewest possible"),
+  metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
 ];
 
 export type MetricName = (typeof list)[number]["name"];

@@ -12,6 +12,7 @@ import { resolveTolerances } from "./expect/tolerances.ts";
 import { type Exploration, resolveExploration } from "./explore/exploration.ts";
 import { resolveFaults } from "./faults/faults.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
+import { checkWindow } from "./measure-window.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
@@ -88,7 +89,7 @@ export function resolve(
     groupReleases: resolveGroupReleases(declared.cluster.groups ?? [], clusterRelease(protocol, workload), context),
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
     faults: resolveFaults(declared.faults, cluster.nodes.length, names, network, context),
-    measure: { ...declared.measure, bin: resolveBin(declared) },
+    measure: resolveMeasure(declared, context),
     expect: [],
     invariants: null,
     tolerances: resolveTolerances(declared.baseline?.tolerance, problems),
@@ -143,8 +144,16 @@ function resolveSeeds({ seed, seeds }: Declared, problems: Problems): number[] {
   return seeds;
 }
 
-function resolveBin({ measure: { bin }, duration }: Declared): Duration {
-  return bin === Number.POSITIVE_INFINITY ? defaultBinWidth(duration) : bin;
+/** A window's ends are absent at their defaults, so that the settings of scenarios without one keep their digest. */
+function resolveMeasure({ measure, duration }: Declared, context: Context): Scenario["measure"] {
+  checkWindow(measure, ["measure"], context);
+  const { settle, bin, from = 0, to = Number.POSITIVE_INFINITY } = measure;
+  return {
+    settle,
+    bin: bin === Number.POSITIVE_INFINITY ? defaultBinWidth(duration) : bin,
+    ...(from === 0 ? {} : { from }),
+    ...(to === Number.POSITIVE_INFINITY ? {} : { to }),
+  };
 }
 
 /** Times that only make sense together with the duration of the run. */

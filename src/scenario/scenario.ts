@@ -1,4 +1,4 @@
-import type { Duration } from "../kernel/time.ts";
+import type { Duration, Time } from "../kernel/time.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
@@ -36,6 +36,9 @@ export interface Scenario {
     readonly settle: Duration;
     /** Width of the bins of every series over time. */
     readonly bin: Duration;
+    /** The window that metrics are restricted to, [from, to); absent: the start, and the end. */
+    readonly from?: Time;
+    readonly to?: Time;
   };
   /** Bounds that the run must keep. */
   readonly expect: readonly Expectation[];

@@ -76,6 +76,12 @@ export const scenarioSchema = mapping({
       .describe(
         "Width of the bins of every series over time. `auto` is 1 s, and more in runs of more than three hours, so that there are at most 10,800 bins.",
       ),
+    from: duration()
+      .exactOptional()
+      .describe(
+        "Restricts every metric that can have a window to the time from this moment on. An expectation with a `from` or `to` of its own has its own window.",
+      ),
+    to: positiveDurationOr("end").exactOptional().describe("The same, to the time before this moment."),
   })
     .prefault({})
     .describe("How the run is measured."),

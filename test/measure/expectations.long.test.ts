@@ -162,7 +162,7 @@ describe("a metric without a value", () => {
       ],
     };
     expect(why("membership.time", {}, cut)).toBe("never");
-    expect(why("dissemination.t100.max", { keys: "load:*", from: second }, cut)).toBe("never");
+    expect(why("dissemination.t100.max", { keys: "load:*", from: second }, cut)).toBeGreaterThan(18 * second);
   });
 });
 

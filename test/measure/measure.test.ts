@@ -84,7 +84,10 @@ describe("dissemination", () => {
     const replayed = replayDissemination(recorded);
     const { dissemination } = measurements;
     expect(dissemination.published).toBe(replayed.published);
-    expect(dissemination.complete).toBe(replayed.complete);
+    // Those of the first node had nobody to reach, and are complete if they came to the others later.
+    expect(dissemination.complete).toBeGreaterThan(replayed.complete);
+    expect(dissemination.complete).toBeLessThanOrEqual(replayed.complete + replayed.alone);
+    expect(dissemination.incomplete).toBe(0);
     expect(dissemination.overtaken).toBe(replayed.overtaken);
     expect(dissemination.t100.count).toBe(replayed.t100.length);
     expect(dissemination.t100.max).toBe(Math.max(...replayed.t100));
@@ -104,7 +107,7 @@ describe("dissemination", () => {
     expect(measurements.bound.stretch.min!).toBeGreaterThan(0.6);
     expect(measurements.bound.stretch.p50!).toBeGreaterThan(1);
     expect(measurements.bound.overhead!).toBeGreaterThan(1);
-    expect(measurements.bound.time).toBe(40e6);
+    expect(measurements.bound.time).toBe(40e6 + 2 * (60e3 + 4e3));
   });
 });
 
@@ -167,12 +170,23 @@ function replayDissemination({ stored, life }: Recorded) {
     else lives[node]!.at(-1)!.to = time;
   }
   const versions = stored.filter(({ node, info }) => info.nodeId === node && info.peerId === 0);
-  const result = { published: versions.length, complete: 0, overtaken: 0, t50: [] as number[], t100: [] as number[] };
+  const result = {
+    published: versions.length,
+    complete: 0,
+    alone: 0,
+    overtaken: 0,
+    t50: [] as number[],
+    t100: [] as number[],
+  };
   for (const { time, info } of versions) {
     const life = (node: number) => lives[node]!.find(({ from, to }) => from <= time && to > time);
     const candidates = Array.from({ length: nodes }, (_, index) => index + 1).filter(
       (node) => life(node) !== undefined,
     );
+    if (candidates.length === 1) {
+      result.alone++;
+      continue;
+    }
     const arrivals = candidates.map((node) => {
       const { from, to } = life(node)!;
       const mine = stored.filter((s) => s.node === node && s.time >= from && s.time < to && s.info.key === info.key);

@@ -1,6 +1,7 @@
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/messages.ts";
 import { measure } from "../../src/measure/measure.ts";
+import { buildReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
@@ -54,4 +55,25 @@ export function measured(scenario: Scenario, options: { seed?: number; wire?: "c
   const seed = options.seed ?? 1;
   run(scenario, { seed, probes: [...measurement.probes, recorder], wire: options.wire ?? "counted" });
   return { recorded, measurements: measurement.measurements(), fingerprint: measurement.fingerprint() };
+}
+
+/** A scenario of these fields; JSON is YAML. */
+export function scenarioOf(fields: object): Scenario {
+  return parseScenario({
+    file: "test.yaml",
+    text: JSON.stringify({ name: "test", network: { sites: { latency: "1 ms" } }, ...fields }),
+    read: () => "",
+  });
+}
+
+/** The report of a scenario, over all its seeds. */
+export function reportOf(fields: object) {
+  const scenario = scenarioOf(fields);
+  const runs = scenario.seeds.map((seed) => {
+    const { probes, measurements, fingerprint, course } = measure(scenario);
+    run(scenario, { seed, probes });
+    return { seed, fingerprint: fingerprint(), course: course(), measurements: measurements() };
+  });
+  const report = buildReport(scenario, runs);
+  return { ...report, ...report.runs[0]! };
 }

@@ -84,9 +84,9 @@ export function recordingOf(
             if (content.type === "message" && !streams.includes(content.stream)) streams.push(content.stream);
             const what =
               content.type === "message" ? `message of stream ${streams.indexOf(content.stream)}` : content.type;
-            log(time, `${from} to ${to}: ${what}, ${bytes}`);
+            log(time, `${from.id} to ${to.id}: ${what}, ${bytes}`);
           },
-          packetReceived: ({ from, to }, bytes) => log(world.scheduler.now, `${to} has ${bytes} from ${from}`),
+          packetReceived: ({ from, to }, bytes) => log(world.scheduler.now, `${to.id} has ${bytes} from ${from.id}`),
         }
       : null,
   };

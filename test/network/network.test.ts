@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { lognormalFactor } from "../../src/kernel/distributions.ts";
 import { HostQueue } from "../../src/network/fabric/host-queue.ts";
-import { Topology } from "../../src/network/fabric/topology.ts";
 import { across } from "../../src/network/rules/link-selector.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
 import { jitterOf } from "../../src/simulation/jitter.ts";
@@ -88,16 +87,6 @@ describe("latency", () => {
     const late = heard.filter(({ time, what }) => time - Number(what) * millisecond > 10 * millisecond);
     expect(late.length).toBeGreaterThan(0);
     expect(late.length).toBeLessThan(count);
-  });
-
-  test("shortest() goes over relays, never along a longer path", () => {
-    const topology = new Topology({
-      siteCount: 3,
-      latency: [1, 10, 100, 10, 1, 10, 100, 10, 1],
-      loopback: 0,
-      jitter: null,
-    });
-    expect([...topology.shortest()]).toEqual([1, 10, 20, 10, 1, 10, 20, 10, 1]);
   });
 });
 

@@ -12,6 +12,7 @@ const recordings = join(import.meta.dirname, "recordings");
 describe("the network does what is recorded", () => {
   test.each(names)("%s", async (name) => {
     const recording = recordingOf(busyNetworks[name]!(), { label: name, steps: 40 });
+    expect(recording).not.toMatch(/\[object |undefined|NaN/);
     await expect(recording).toMatchFileSnapshot(join(recordings, `${name}.txt`));
   });
 

@@ -82,6 +82,7 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
       down: 0,
     },
     settled: { time: settled, beforeFaults: null },
+    isSplit: false,
     dissemination: {
       published: 40,
       complete: 38,
@@ -138,6 +139,7 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
         time: membership,
       },
       steadyBeforeFaults: null,
+      recovery: null,
       steady: {
         from: settledBin * bin,
         to: endTime,
@@ -186,6 +188,7 @@ export function makeEmptyMeasurements(): Measurements {
     ...rest,
     membership: { time: null, complete: false, changes: [], series: [{ time: 0, share: 0.5 }], down: 0 },
     settled: { time: null, beforeFaults: null },
+    isSplit: false,
     dissemination: {
       published: 0,
       complete: 0,
@@ -230,6 +233,7 @@ export function makeEmptyMeasurements(): Measurements {
       perSecond: { bin: bytes.perSecond.bin, infos: [], stamps: [], identity: [], envelope: [], wire: [] },
       coldStart: null,
       steadyBeforeFaults: null,
+      recovery: null,
       steady: null,
     },
     infos: { sent: 0, received: 0, fresh: 0, redundancy: null, refused: [] },

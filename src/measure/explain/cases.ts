@@ -6,10 +6,12 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import { detectionProbe } from "../detection.ts";
-import { disseminationProbe, type Threshold, thresholds } from "../dissemination.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
-import { metricValues } from "../metric-values.ts";
+import { isCensored, runMetrics } from "../metric-values.ts";
+import { measuredPart } from "../part.ts";
+import { DisseminationProbe } from "../spread/dissemination.ts";
+import { type Threshold, thresholds } from "../spread/version.ts";
 import type { Case } from "./case.ts";
 
 /** The case that gave a metric its value. */
@@ -46,8 +48,9 @@ export function decidingCaseProbe(
     probes: [...measured.probes, caseProbe(beginning)(scenario, (found) => cases.push(found))],
     decidingCase() {
       const measurements = measured.measurements();
-      const value = metricValues(measurements)[metric] ?? null;
-      if (value === null) return null;
+      const run = runMetrics(measurements);
+      const value = run.metrics[metric] ?? null;
+      if (value === null || isCensored(run, metric)) return null;
       const found = nearestCase(cases, metric, value, measurements);
       return found === null ? null : { metric, value, case: found };
     },
@@ -69,16 +72,15 @@ function nearestCase(cases: readonly Case[], metric: MetricName, value: number, 
 }
 
 function disseminationCases(threshold: Threshold): CaseProbe {
-  return ({ cluster }, add) => {
-    const bounds = { nodeUp() {}, nodeDown() {}, farthest: () => 0 };
-    return disseminationProbe({
-      nodes: cluster.nodes.length,
-      bounds,
+  return (scenario, add) =>
+    new DisseminationProbe({
+      clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
+      bound: () => 0,
+      part: measuredPart(scenario),
       onReached(reached, found) {
         if (reached === threshold) add(found);
       },
     });
-  };
 }
 
 /** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */

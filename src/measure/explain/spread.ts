@@ -5,6 +5,7 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { MessageWaypoint, Probe, TracedStreamEnd } from "../../simulation/trace.ts";
+import { pathBound } from "../bound.ts";
 import { faultWords } from "../fault-words.ts";
 import { type Delays, delaysOf } from "./delays.ts";
 
@@ -175,13 +176,13 @@ export function spreadProbe(
   function spreadOf({ record, publisher, publishedAt, arrivals, afterRestart, copies, newerAt }: Version): Spread {
     const { sites, latency, loopback } = scenario.network;
     const topology = new Topology({ siteCount: sites.length, latency, loopback, jitter: null });
-    const shortest = topology.shortest();
+    const shortest = pathBound(scenario);
     const siteOf = (node: number) => present(scenario.cluster.nodes[node - 1]).site;
     const arrivalAt = (node: number, { time, hops, copy }: StoredCopy): Arrival[] => {
       if (copy === null) return [];
       const { from } = copy;
       const mean = from === node ? loopback : topology.mean(siteOf(from), siteOf(node));
-      const bound = present(shortest[siteOf(publisher) * sites.length + siteOf(node)]);
+      const bound = shortest(publisher, node);
       return [{ node, time, hops, from, delays: delaysOf({ ...copy, receivedAt: time }, mean), bound }];
     };
     const reached = [...arrivals].flatMap(([node, copy]) => arrivalAt(node, copy));

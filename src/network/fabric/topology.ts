@@ -29,21 +29,4 @@ export class Topology {
   vary(mean: Duration, random: Random): Duration {
     return this.jitter === null ? mean : Math.round(mean * this.jitter(random));
   }
-
-  /** Shortest one-way paths between sites over any number of relays (Floyd 1962), row-major. */
-  shortest(): Float64Array {
-    const n = this.siteCount;
-    const distance = Float64Array.from(this.#latency);
-    for (let via = 0; via < n; via++) {
-      for (let from = 0; from < n; from++) {
-        const first = present(distance[from * n + via]);
-        for (let to = 0; to < n; to++) {
-          // A relay at the site of origin or destination adds that site's inner latency, which `from === to` keeps.
-          const detour = first + present(distance[via * n + to]);
-          if (from !== to && detour < present(distance[from * n + to])) distance[from * n + to] = detour;
-        }
-      }
-    }
-    return distance;
-  }
 }

@@ -22,18 +22,18 @@ export interface Verdict {
   /** One for each bound that was expected, the violated ones first. */
   readonly bounds: readonly BoundVerdict[];
   /** In the order of the runs; null: it has no value there. */
-  readonly values: readonly (Outcome & { readonly seed: number })[];
+  readonly values: readonly (MetricReading & { readonly seed: number })[];
 }
 
 /** The value of a metric. */
-export interface Outcome {
+export interface MetricReading {
   readonly value: number | null;
   /** The value is only a lower bound. */
   readonly censored?: boolean;
 }
 
 /** Its value is the one over all seeds that is compared with the limit. */
-export interface BoundVerdict extends Outcome {
+export interface BoundVerdict extends MetricReading {
   readonly bound: "max" | "min";
   readonly limit: number;
   readonly met: boolean;
@@ -80,7 +80,7 @@ function boundsOf({ max, min }: Expectation): [Bound, number][] {
 }
 
 /** A limit is met only where the run shows it: never without a value, and an upper one never by a lower bound. */
-export function meetsLimit(bound: Bound, limit: number, { value, censored }: Outcome): boolean {
+export function meetsLimit(bound: Bound, limit: number, { value, censored }: MetricReading): boolean {
   if (value === null) return false;
   return bound === "max" ? !censored && value <= limit : value >= limit;
 }
@@ -91,14 +91,14 @@ function boundVerdict(bound: Bound, limit: number, over: Expectation["over"], va
   return { bound, limit, ...outcome, met: meetsLimit(bound, limit, outcome), worstSeed: worst.seed };
 }
 
-function isWorse(a: Outcome, b: Outcome, bound: Bound): boolean {
+function isWorse(a: MetricReading, b: MetricReading, bound: Bound): boolean {
   if (a.value === null || b.value === null) return b.value !== null;
   if (bound === "min") return a.value < b.value;
   return Boolean(a.censored) === Boolean(b.censored) ? a.value > b.value : Boolean(a.censored);
 }
 
 /** Seeds without a value are the worst; the result has none where one of them decides it. */
-function outcomeOver(over: Expectation["over"], outcomes: readonly Outcome[], bound: Bound): Outcome {
+function outcomeOver(over: Expectation["over"], outcomes: readonly MetricReading[], bound: Bound): MetricReading {
   const observed = outcomes.filter((outcome): outcome is Observation => outcome.value !== null);
   const missing = outcomes.length - observed.length;
   if (over === "mean") return missing > 0 ? { value: null } : meanOf(observed);
@@ -179,7 +179,7 @@ function absenceInWords(metric: string, scope: Scope, { expected, endTime }: Fou
   if (why === "ended") return `the run ended at ${formatDuration(endTime)}, before ${formatDuration(scope.from)}`;
   const table = why === "never" ? neverInWords : nothingInWords;
   const words = present(table.find(([start]) => metric.startsWith(start)))[1];
-  const share = /\.t(\d+)\./.exec(metric)?.[1];
+  const share = /\.t([\d.]+)\./.exec(metric)?.[1];
   return words.replace("{share}", share ?? "");
 }
 
@@ -187,7 +187,9 @@ function absenceInWords(metric: string, scope: Scope, { expected, endTime }: Fou
 const neverInWords: readonly (readonly [string, string])[] = [
   ["coldStart.", "membership was never complete"],
   ["overlay.diameter", "the overlay is not connected"],
+  ["dissemination.delivered", "no version was due at another node"],
   ["dissemination.", "no version reached {share} % of the nodes"],
+  ["bound.overhead", "no info was delivered"],
   ["bound.", "no version reached every node"],
   ["detection.", "not every live node noticed"],
   ["recovery.", "not as before by the end of the run"],
@@ -196,7 +198,7 @@ const neverInWords: readonly (readonly [string, string])[] = [
 
 const nothingInWords: readonly (readonly [string, string])[] = [
   ["dissemination.", "no info was published"],
-  ["bound.overhead", "no bytes were due"],
+  ["bound.overhead", "no info was delivered"],
   ["bound.", "no info was published"],
   ["age.", "no info was held at the end of a bin"],
   ["hops.", "no info arrived"],
@@ -205,10 +207,11 @@ const nothingInWords: readonly (readonly [string, string])[] = [
   ["bytes.perLink", "no message was sent"],
   ["bytes.perSitePair", "no message was sent"],
   ["bytes.", "there was no whole bin"],
-  ["steady.", "the run ended too early"],
+  ["steady.", "no whole bin follows the start or the last fault"],
   ["processor.", "no node ran"],
   ["detection.returned", "no node came back"],
   ["detection.", "no node went down"],
+  ["recovery.bytes", "there was no steady traffic both before and after a fault"],
   ["recovery.", "no fault ended"],
   ["", "nothing was measured"],
 ];

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { type ExploredRun, isAsWritten, worstOf } from "../../explore/found.ts";
+import { caveatsOf, type ExploredRun, isAsWritten, worstOf } from "../../explore/found.ts";
 import { badnessOf, type Goal, goalOf } from "../../explore/goal.ts";
 import { type Candidate, Search } from "../../explore/search.ts";
 import { readSpace, type Space } from "../../explore/space.ts";
@@ -79,7 +79,14 @@ async function search(
       const badness = badnessOf(goal, trial);
       search.learn(candidate, { badness, situations: trial.situations });
       const settings = jobs[index]?.isAsWritten ? [] : space.settingsAt(candidate.shares);
-      runs.push({ seed: candidate.seed, settings, badness, failures: trial.failures, situations: search.situations });
+      runs.push({
+        seed: candidate.seed,
+        settings,
+        badness,
+        ...caveatsOf(goal, trial),
+        failures: trial.failures,
+        situations: search.situations,
+      });
     }
     if (goal.kind === "violation" && runs.some(({ failures }) => failures.length > 0)) break;
   }

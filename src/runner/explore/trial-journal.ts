@@ -14,6 +14,7 @@ const trialSchema = z.strictObject({
   /** JSON has no Infinity. */
   strain: z.number().nullable(),
   metrics: z.record(z.string(), z.number().nullable()).nullable(),
+  censored: z.array(z.string()).exactOptional(),
   situations: z.array(z.string()),
 });
 

@@ -2,7 +2,8 @@ import { present } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { isMeant, type Metric } from "../../metrics/catalog.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
-import { type Context, checkBeforeEnd } from "../context.ts";
+import type { Context } from "../context.ts";
+import { checkWindow, measureWindow } from "../measure-window.ts";
 import type { Scenario } from "../scenario.ts";
 import { checkKeys, type KeyForm, publishedKeys } from "../workload/published-keys.ts";
 import type { FieldPath } from "../written.ts";
@@ -31,7 +32,15 @@ export function resolveExpectations(
     return [expectations].flat().map((expectation, index): Expectation => {
       const at = several ? [...path, index] : path;
       checkBounds(expectation, metric, at, context);
-      const scope = resolveScope(expectation, at, keys, names, scenario, context);
+      const scope = resolveScope(
+        expectation,
+        windowOf(expectation, metric, scenario),
+        at,
+        keys,
+        names,
+        scenario,
+        context,
+      );
       const { over, min = null, max = null } = expectation;
       const id = JSON.stringify([metric.name, over, scope]);
       if (seen.has(id)) context.problems.add(at, `${metric.name} is expected twice over the same part of the run`);
@@ -41,35 +50,30 @@ export function resolveExpectations(
   });
 }
 
+/** Its own, or else that of `measure` if the metric can have one. */
+function windowOf({ from, to }: DeclaredExpectation, metric: Metric, scenario: Scenario): Pick<Scope, "from" | "to"> {
+  if (from === undefined && to === undefined && metric.qualifiers.includes("window")) return measureWindow(scenario);
+  return { from: from ?? 0, to: to ?? Number.POSITIVE_INFINITY };
+}
+
 function resolveScope(
-  { keys, nodes, from = 0, to }: DeclaredExpectation,
+  expectation: DeclaredExpectation,
+  window: Pick<Scope, "from" | "to">,
   path: FieldPath,
   published: readonly KeyForm[],
   names: NodeNames,
-  { cluster, duration }: Scenario,
+  { cluster }: Scenario,
   context: Context,
 ): Scope {
-  const { problems, written } = context;
+  const { keys, nodes } = expectation;
+  const { problems } = context;
   if (keys !== undefined) checkKeys(keys, published, [...path, "keys"], problems);
-  checkBeforeEnd(from, [...path, "from"], context);
-  if (to !== undefined && Number.isFinite(to) && to > duration) {
-    problems.add(
-      [...path, "to"],
-      `expected at most the duration of the run, ${written(["duration"])}, found ${written([...path, "to"])}`,
-    );
-  }
-  if (to !== undefined && to <= from) {
-    problems.add(
-      [...path, "to"],
-      `expected a time after "from", ${formatDuration(from)}, found ${written([...path, "to"])}`,
-    );
-  }
+  checkWindow(expectation, path, context);
   const found = nodes === undefined ? null : names.findAll(nodes, [...path, "nodes"]);
   return {
     keys: keys === undefined || /^\*+$/.test(keys) ? null : keys,
     nodes: found?.length === cluster.nodes.length ? null : found,
-    from,
-    to: to ?? Number.POSITIVE_INFINITY,
+    ...window,
   };
 }
 

@@ -56,7 +56,7 @@ describe("delays of an info", () => {
   test("on an idle network, there is only latency and processing", () => {
     const { arrivals } = spreadOf({ nodes: 2, duration: "5 s", latency: "20 ms", workload: [keys] }, "key:1", 3.5e9);
     expect(arrivals).toHaveLength(1);
-    expect(arrivals[0]).toMatchObject({ node: 2, from: 1, hops: 1, bound: 20e6, delays: { latency: 20e6 } });
+    expect(arrivals[0]).toMatchObject({ node: 2, from: 1, hops: 1, bound: 128_000 + 20e6, delays: { latency: 20e6 } });
   });
 });
 

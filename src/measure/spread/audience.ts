@@ -1,0 +1,68 @@
+import type { Time } from "../../kernel/time.ts";
+import type { SpreadVersion } from "./version.ts";
+
+/** Which nodes are live, and since when. An info is meant for the nodes of its origin's cluster; of those, only the nodes of the part count. */
+export class Audience {
+  /** These are by node id. Infinity while it is down. */
+  readonly #upSince: Float64Array;
+  readonly #startNumber: Float64Array;
+  readonly #clusters: Int32Array;
+  /** The same, but -1 for nodes that do not count. */
+  readonly #countsIn: Int32Array;
+  readonly #liveByCluster = new Map<number, number>();
+  #starts = 0;
+
+  /** `clusters`: that of each node, by its id - 1. */
+  constructor(clusters: readonly number[], counts: (node: number) => boolean) {
+    this.#clusters = Int32Array.from([0, ...clusters]);
+    this.#countsIn = this.#clusters.map((cluster, node) => (counts(node) ? cluster : -1));
+    this.#upSince = new Float64Array(clusters.length + 1).fill(Number.POSITIVE_INFINITY);
+    this.#startNumber = this.#upSince.slice();
+  }
+
+  /** How many there have been. */
+  get starts(): number {
+    return this.#starts;
+  }
+
+  nodeUp(time: Time, node: number): void {
+    this.#upSince[node] = time;
+    this.#startNumber[node] = ++this.#starts;
+    this.#count(node, 1);
+  }
+
+  nodeDown(node: number): void {
+    this.#upSince[node] = Number.POSITIVE_INFINITY;
+    this.#startNumber[node] = Number.POSITIVE_INFINITY;
+    this.#count(node, -1);
+  }
+
+  /** Of a version that this node publishes now. */
+  sizeFor(origin: number): number {
+    return this.#liveByCluster.get(this.#clusters[origin] ?? 0) ?? 0;
+  }
+
+  /** Whether the node has been live since the publication, whether it counts or not. */
+  hasRunSince(node: number, { starts }: SpreadVersion): boolean {
+    return (this.#startNumber[node] ?? 0) <= starts;
+  }
+
+  awaits(node: number, version: SpreadVersion): boolean {
+    return this.hasRunSince(node, version) && this.#countsIn[node] === this.#clusters[version.origin];
+  }
+
+  /** Whether the node is live, and started after the publication. A restarted origin is not owed its own infos. */
+  isLateFor(node: number, version: SpreadVersion): boolean {
+    if (node === version.origin || this.#countsIn[node] !== this.#clusters[version.origin]) return false;
+    return Number.isFinite(this.#startNumber[node]) && !this.hasRunSince(node, version);
+  }
+
+  upSince(node: number): Time {
+    return this.#upSince[node] ?? 0;
+  }
+
+  #count(node: number, change: 1 | -1): void {
+    const cluster = this.#countsIn[node] ?? -1;
+    this.#liveByCluster.set(cluster, (this.#liveByCluster.get(cluster) ?? 0) + change);
+  }
+}

@@ -1,0 +1,278 @@
+import type { Info } from "../../gossip/info.ts";
+import type { Key } from "../../gossip/keys.ts";
+import type { Stamp } from "../../gossip/stamp.ts";
+import { present } from "../../kernel/assert.ts";
+import { Slabs } from "../../kernel/slabs.ts";
+import type { Time } from "../../kernel/time.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { PathBound } from "../bound.ts";
+import { ByKey } from "../by-key.ts";
+import type { Case } from "../explain/case.ts";
+import { everything, type Part } from "../part.ts";
+import type { Reach } from "../reach.ts";
+import type { CompletedSpread } from "../spread-watch.ts";
+import { Audience } from "./audience.ts";
+import { Patience } from "./overdue.ts";
+import { SpreadSamples } from "./samples.ts";
+import { shortfallOf } from "./shortfall.ts";
+import { crosses, type GroupSamples, isComplete, type SpreadVersion, type Threshold, thresholds } from "./version.ts";
+
+/** What is known of a key. */
+interface Followed {
+  readonly key: Key;
+  /** It becomes a sample only when the next one is published or the run ends, since nodes that start later are owed it too. */
+  latest: SpreadVersion | null;
+  /** The version whose value is the newest, which wrong clocks can make another than the latest. */
+  newest: SpreadVersion | null;
+  /** Those that have not reached their whole audience. */
+  readonly open: SpreadVersion[];
+  /** The time of the value of each open version, in one array since each arrival searches them. */
+  readonly valueTimes: Stamp[];
+  /** By node id, from `heldAt` on: the index of the version it holds. */
+  readonly held: Int32Array;
+  readonly heldAt: number;
+  readonly group: GroupSamples;
+}
+
+export interface DisseminationOptions {
+  /** The cluster of each node, by its id - 1. */
+  readonly clusters: readonly number[];
+  readonly bound: PathBound;
+  readonly part?: Part;
+  /** Called when a version, of the window or not, has reached every node. */
+  readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
+  /** Called when a version of the window has reached so many nodes by an arrival. */
+  readonly onReached?: (threshold: Threshold, found: Case) => void;
+}
+
+/**
+ * How fast published versions spread, from arrivals alone: each is looked at once, and a key's open versions are few. Of a part of a run:
+ * versions of its keys that were published in its window, among its nodes; hops are those of arrivals in its window.
+ */
+export class DisseminationProbe implements Probe {
+  readonly #options: DisseminationOptions;
+  readonly #part: Part;
+  readonly #keys = new ByKey<Followed>();
+  readonly #openKeys = new Set<Followed>();
+  readonly #slabs = new Slabs<Int32Array>(Int32Array);
+  readonly #samples = new SpreadSamples();
+  readonly #audience: Audience;
+  readonly #patience: Patience;
+  readonly #hops: number[] = [];
+  #endTime: Time = 0;
+  #isFinished = false;
+
+  constructor(options: DisseminationOptions) {
+    this.#options = options;
+    this.#part = options.part ?? everything;
+    this.#audience = new Audience(options.clusters, this.#part.hasNode);
+    this.#patience = new Patience(options.bound);
+  }
+
+  nodeUp(time: Time, node: number): void {
+    this.#audience.nodeUp(time, node);
+  }
+
+  nodeDown(time: Time, node: number): void {
+    for (const key of this.#openKeys) {
+      for (const version of key.open) {
+        if (!this.#audience.awaits(node, version)) continue;
+        version.audience--;
+        if ((key.held[key.heldAt + node] ?? 0) >= version.index) version.reached--;
+        else if (time > version.publishedAt && !version.isOutranked) version.wasAwaited = true;
+        this.#cross(time, version);
+      }
+      this.#close(key);
+    }
+    this.#audience.nodeDown(node);
+    for (const key of this.#keys.values()) key.held[key.heldAt + node] = 0;
+  }
+
+  fault(time: Time): void {
+    this.#patience.faultChanged(time);
+  }
+
+  stored(time: Time, node: number, info: Info): void {
+    const part = this.#part;
+    if (part !== everything && !part.hasKey(info.key)) return;
+    const key = this.#keys.get(info.keyIndex) ?? this.#follow(info);
+    if (info.nodeId === node && info.peerId === 0) this.#publish(time, node, info, key);
+    if (part.hasNode(node)) this.#arrive(time, node, info, key);
+  }
+
+  ended(time: Time): void {
+    this.#endTime = time;
+  }
+
+  /** hops[h]: the arrivals over h hops. */
+  hops(): number[] {
+    return [...this.#hops];
+  }
+
+  /** After the end of the run. */
+  samples(reach: Reach): SpreadSamples {
+    if (this.#isFinished) return this.#samples;
+    this.#isFinished = true;
+    const { bound, clusters } = this.#options;
+    const ending = { time: this.#endTime, audience: this.#audience, patience: this.#patience, reach, bound };
+    for (const key of this.#keys.values()) {
+      const { latest, open, heldAt } = key;
+      const held = key.held.subarray(heldAt, heldAt + clusters.length + 1);
+      for (const version of latest !== null && isComplete(latest) ? [...open, latest] : open) {
+        this.#samples.add(version, shortfallOf(version, { held, isLatest: version === latest }, ending));
+      }
+    }
+    return this.#samples;
+  }
+
+  #follow(info: Info): Followed {
+    const { key } = info.record;
+    const heldAt = this.#slabs.take(this.#options.clusters.length + 1);
+    const held = this.#slabs.current;
+    const group = this.#samples.groupOf(info);
+    const followed = { key, latest: null, newest: null, open: [], valueTimes: [], held, heldAt, group };
+    this.#keys.set(key, followed);
+    return followed;
+  }
+
+  #publish(time: Time, origin: number, info: Info, key: Followed): void {
+    const { latest, newest } = key;
+    if (latest !== null && isComplete(latest)) this.#samples.add(latest);
+    const valueTime = info.record.time;
+    const isNewest = newest === null || valueTime > newest.valueTime;
+    const version: SpreadVersion = {
+      index: (latest?.index ?? 0) + 1,
+      origin,
+      publishedAt: time,
+      starts: this.#audience.starts,
+      valueTime,
+      // A stamp that is no number lies beyond all virtual time.
+      expiry: Number(info.ttlStamp),
+      isOutranked: !isNewest && newest.origin !== origin,
+      length: info.entryLength,
+      group: this.#isInWindow(time) ? key.group : null,
+      audience: this.#audience.sizeFor(origin),
+      reached: 0,
+      exact: 0,
+      times: [],
+      wasAwaited: false,
+      reachedLateNode: false,
+      bound: 0,
+    };
+    if (version.group !== null) version.group.published++;
+    if (isNewest) key.newest = version;
+    key.latest = version;
+    if (this.#cross(time, version)) return;
+    key.open.push(version);
+    key.valueTimes.push(valueTime);
+    this.#openKeys.add(key);
+  }
+
+  #arrive(time: Time, node: number, info: Info, key: Followed): void {
+    const { open, latest } = key;
+    const place = placeOf(key.valueTimes, info.record.time);
+    const before = key.held[key.heldAt + node] ?? 0;
+    if (place < 0) {
+      // A closed version can only come again to a node that started later.
+      if (latest === null || !isComplete(latest) || info.record.time < latest.valueTime) return;
+      key.held[key.heldAt + node] = latest.index;
+      if (node !== latest.origin) latest.reachedLateNode = true;
+      return;
+    }
+    const arrived = present(open[place]);
+    if (arrived.index <= before) return;
+    key.held[key.heldAt + node] = arrived.index;
+    let isDone = false;
+    for (let at = placeAfter(open, before, place); at <= place; at++) {
+      const version = present(open[at]);
+      if (!this.#audience.awaits(node, version)) continue;
+      const crossed = version.times.length;
+      this.#reach(time, node, version, version === arrived, info);
+      if (this.#cross(time, version)) isDone = true;
+      if (this.#options.onReached !== undefined) this.#tell(time, node, key, { version, arrived, crossed });
+    }
+    const hops = this.#hops;
+    while (hops.length <= info.hops) hops.push(0);
+    if (info.hops > 0 && this.#isInWindow(time)) hops[info.hops] = (hops[info.hops] ?? 0) + 1;
+    if (isDone) this.#close(key);
+  }
+
+  /** `info` has the value time of the version (`isExact`) or a newer one; a peer has sent it, or the node has published it. */
+  #reach(time: Time, node: number, version: SpreadVersion, isExact: boolean, info: Info): void {
+    const { origin, publishedAt } = version;
+    const writer = info.nodeId;
+    version.reached++;
+    if (isExact) version.exact++;
+    if (node !== origin) version.wasAwaited = true;
+    const own = this.#options.bound(origin, node);
+    // The value of a nearer node can be there sooner than this one could.
+    const least = writer === origin ? own : Math.min(own, this.#options.bound(writer, node));
+    if (least > version.bound) version.bound = least;
+    if (info.hops === 0 || version.group === null) return;
+    this.#samples.arrivals.add(time - publishedAt);
+    if (isExact && writer === origin && time < this.#part.to) this.#samples.deliveredBytes += version.length;
+  }
+
+  /** Notes the thresholds that the version has crossed; true when it is complete. */
+  #cross(time: Time, version: SpreadVersion): boolean {
+    const { times, publishedAt } = version;
+    const took = time - publishedAt;
+    while (times.length < thresholds.length && crosses(version.reached, version.audience, times.length))
+      times.push(took);
+    if (times.length < thresholds.length) return false;
+    if (version.wasAwaited) {
+      this.#patience.completed(publishedAt, took);
+      this.#options.onSpread?.(time, { publishedAt, took });
+    }
+    return true;
+  }
+
+  #close(key: Followed): void {
+    for (let place = key.open.length - 1; place >= 0; place--) {
+      const version = present(key.open[place]);
+      if (!isComplete(version)) continue;
+      if (version !== key.latest) this.#samples.add(version);
+      key.open.splice(place, 1);
+      key.valueTimes.splice(place, 1);
+    }
+    if (key.open.length === 0) this.#openKeys.delete(key);
+  }
+
+  /** `crossed`: how many thresholds the version had crossed before this arrival. */
+  #tell(
+    time: Time,
+    node: number,
+    key: Followed,
+    event: { version: SpreadVersion; arrived: SpreadVersion; crossed: number },
+  ): void {
+    const { version, arrived, crossed } = event;
+    if (version.group === null) return;
+    const { publishedAt } = version;
+    const newerFrom = version === arrived ? null : arrived.publishedAt;
+    const what = { type: "arrival", key: key.key.text, publishedAt, newerFrom, node, subject: null } as const;
+    for (const threshold of thresholds.slice(crossed, version.times.length)) {
+      this.#options.onReached?.(threshold, { time, took: time - publishedAt, what });
+    }
+  }
+
+  #isInWindow(time: Time): boolean {
+    return time >= this.#part.from && time < this.#part.to;
+  }
+}
+
+// The open versions are ascending by index, and nearly always one of the newest arrives.
+
+/** Where the version with this value is; -1 when it is not open. Of several that were published at the same moment it is the first. */
+function placeOf(valueTimes: readonly Stamp[], valueTime: Stamp): number {
+  let place = valueTimes.length - 1;
+  while (place >= 0 && valueTimes[place] !== valueTime) place--;
+  while (place > 0 && valueTimes[place - 1] === valueTime) place--;
+  return place;
+}
+
+/** Where those begin that come after version `index`, at or before `place`. */
+function placeAfter(open: readonly SpreadVersion[], index: number, place: number): number {
+  let first = place;
+  while (first > 0 && present(open[first]).index > index + 1 && present(open[first - 1]).index > index) first--;
+  return first;
+}

@@ -1,0 +1,125 @@
+import type { Info } from "../../gossip/info.ts";
+import { present } from "../../kernel/assert.ts";
+import type { Duration } from "../../kernel/time.ts";
+import { Histogram } from "../histogram.ts";
+import { KeyGroups } from "../key-group.ts";
+import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
+import { Sample } from "../sample.ts";
+import { type GroupSamples, isComplete, type SpreadVersion, thresholds } from "./version.ts";
+
+/** The live nodes that lack a version when the run ends. */
+export interface Shortfall {
+  /** For how long the first of them has. */
+  readonly age: Duration;
+  /** At how many it is overdue, and the longest of the shortest paths to those. */
+  readonly overdue: number;
+  readonly bound: Duration;
+  /** The index of the first of `thresholds` that it cannot cross without those. */
+  readonly blockedFrom: number;
+}
+
+/** Ratios of times: a millionth is finer than anybody needs. */
+const stretchUnit = 1 / 1_048_576;
+
+/** The statistics of versions that are followed no further. */
+export class SpreadSamples {
+  /** For each version and node other than its origin: how long it took. */
+  readonly arrivals = new Histogram();
+  /** The bytes of the entries that arrived. */
+  deliveredBytes = 0;
+  readonly #groups = new KeyGroups<GroupSamples>((key) => ({
+    key,
+    published: 0,
+    t50: new Sample(),
+    t99: new Sample(),
+  }));
+  /** Over all versions, for each of `thresholds`. */
+  readonly #times = thresholds.map(() => new Sample());
+  readonly #bounds = new Sample();
+  readonly #stretches = new Sample({ unit: stretchUnit });
+  readonly #counts = { complete: 0, incomplete: 0, undelivered: 0, overtaken: 0 };
+
+  groupOf(info: Info): GroupSamples {
+    return this.#groups.of(info);
+  }
+
+  /** Once for each version. `shortfall` is null where no live node lacks it. */
+  add(version: SpreadVersion, shortfall: Shortfall | null = null): void {
+    const { group, times, wasAwaited } = version;
+    if (group === null) return;
+    for (let threshold = 0; threshold < thresholds.length; threshold++) {
+      const took = times[threshold];
+      const samples = this.#samplesOf(threshold, group);
+      if (shortfall !== null && threshold >= shortfall.blockedFrom) {
+        for (const sample of samples) sample.addCensored(Math.max(shortfall.age, took ?? 0));
+      } else if (took === undefined) {
+        if (shortfall !== null) for (const sample of samples) sample.addUnderWay(shortfall.age);
+      } else if (wasAwaited || !isComplete(version)) {
+        for (const sample of samples) sample.add(took);
+      }
+    }
+    if (shortfall !== null && shortfall.overdue > 0) this.#addIncomplete(shortfall);
+    else if (isComplete(version) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
+  }
+
+  measurement(): DisseminationMeasurement {
+    const groups = this.#groups.all().sort((a, b) => (a.key < b.key ? -1 : 1));
+    const { complete, incomplete, undelivered, overtaken } = this.#counts;
+    const deliveries = this.arrivals.total;
+    const delivered = deliveries / (deliveries + undelivered);
+    return {
+      published: groups.reduce((sum, group) => sum + group.published, 0),
+      complete,
+      incomplete,
+      deliveries,
+      undelivered,
+      overtaken,
+      ...this.#byThreshold((sample) => sample.summary()),
+      cdf: this.arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
+      byKey: groups.map(({ key, published, t50, t99 }) => ({ key, published, t50: t50.summary(), t99: t99.summary() })),
+    };
+  }
+
+  /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
+  leastTimes(): SpreadTimes {
+    return this.#byThreshold((sample) => sample.leastSummary());
+  }
+
+  /** `bytes`: the protobuf bytes that were sent. */
+  bound(bytes: number): BoundMeasurement {
+    return {
+      time: this.#bounds.quantile(50),
+      stretch: this.#stretches.summary(),
+      bytes: this.deliveredBytes,
+      overhead: this.deliveredBytes === 0 ? null : bytes / this.deliveredBytes,
+    };
+  }
+
+  #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
+    const at = (threshold: number) => summaryOf(present(this.#times[threshold]));
+    return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
+  }
+
+  #samplesOf(threshold: number, group: GroupSamples): Sample[] {
+    const all = present(this.#times[threshold]);
+    if (threshold === 0) return [all, group.t50];
+    return threshold === 2 ? [all, group.t99] : [all];
+  }
+
+  #addComplete({ times, exact, reached, bound }: SpreadVersion): void {
+    this.#counts.complete++;
+    if (exact < reached) this.#counts.overtaken++;
+    if (bound === 0) return;
+    this.#bounds.add(bound);
+    this.#stretches.add(present(times.at(-1)) / bound);
+  }
+
+  #addIncomplete({ age, overdue, bound }: Shortfall): void {
+    this.#counts.incomplete++;
+    this.#counts.undelivered += overdue;
+    // It takes at least its bound, however young it is.
+    if (bound > 0) this.#stretches.addCensored(Math.max(1, age / bound));
+  }
+}
+
+export type SpreadTimes = Pick<DisseminationMeasurement, "t50" | "t90" | "t99" | "t999" | "t100">;

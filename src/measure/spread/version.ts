@@ -1,0 +1,54 @@
+import type { Stamp } from "../../gossip/stamp.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Sample } from "../sample.ts";
+
+/** Nodes that a version has to reach, in thousandths. */
+export const thresholds = [500, 900, 990, 999, 1000] as const;
+export type Threshold = (typeof thresholds)[number];
+
+/** Versions of the keys of one prefix: how many there were, and how long they took to reach half and 99 % of the nodes. */
+export interface GroupSamples {
+  readonly key: string;
+  published: number;
+  readonly t50: Sample;
+  readonly t99: Sample;
+}
+
+/** One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the publication. */
+export interface SpreadVersion {
+  /** Position among the versions of its key, from 1. */
+  readonly index: number;
+  readonly origin: number;
+  readonly publishedAt: Time;
+  /** How many starts of nodes came before it; several things can happen at one time. */
+  readonly starts: number;
+  readonly valueTime: Stamp;
+  readonly expiry: Time;
+  /** Another node had published a value that is as new, so stores reject this one. */
+  readonly isOutranked: boolean;
+  /** Of its entry in a delta, at the origin, where it is shortest. */
+  readonly length: number;
+  /** Null: it was published outside of the window, and is followed for the sake of others. */
+  readonly group: GroupSamples | null;
+  /** The size of its audience; of those, how many have it or a newer one, and how many had this very one. */
+  audience: number;
+  reached: number;
+  exact: number;
+  /** How long it took to each of `thresholds` that it has crossed. */
+  readonly times: Duration[];
+  /** Whether a node other than its origin got it, or lacked it for a while. Otherwise it had nobody to reach, and is no sample. */
+  wasAwaited: boolean;
+  /** Whether a node got it that started after the publication. */
+  reachedLateNode: boolean;
+  /** The least time in which it could have reached the nodes that it did. */
+  bound: Duration;
+}
+
+/** Whether `reached` of `audience` nodes cross the threshold with this index. */
+export function crosses(reached: number, audience: number, threshold: number): boolean {
+  return 1000 * reached >= (thresholds[threshold] ?? 0) * audience;
+}
+
+export function isComplete({ times }: SpreadVersion): boolean {
+  return times.length === thresholds.length;
+}

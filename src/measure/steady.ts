@@ -1,0 +1,109 @@
+import type { Duration, Time } from "../kernel/time.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import type { Traffic } from "./bytes.ts";
+import type { Quiet } from "./faults.ts";
+import type { SteadyTraffic } from "./measurements.ts";
+
+/** [from, to). */
+export interface Span {
+  readonly from: Time;
+  readonly to: Time;
+}
+
+/** What decides when a run was at rest. */
+export interface RunPhases {
+  readonly endTime: Time;
+  /** The spans of at least `settle` in which no connection changed, ascending. */
+  readonly quiet: readonly Quiet[];
+  readonly settle: Duration;
+  /** How long a dead connection can go unnoticed. */
+  readonly unnoticed: Duration;
+  /** When membership was first complete; null: never. */
+  readonly known: Time | null;
+  /** Whether the live nodes are split at the end. */
+  readonly isSplit: boolean;
+  /** When faults began or ended. */
+  readonly faultChanges: readonly Time[];
+  /** The same without those of faults that recur, such as churn, apart from their first beginning. */
+  readonly regimeChanges: readonly Time[];
+  readonly bin: Duration;
+  /** How often nodes publish their clients keys; nodes that started together do so together. Infinity: never. */
+  readonly round: Duration;
+}
+
+/** `observed.faults` are those that happened. */
+export function runPhases(
+  { measure, network, protocol, faults }: Scenario,
+  observed: Pick<RunPhases, "endTime" | "quiet" | "known" | "isSplit"> & {
+    readonly faults: readonly { readonly from: Time; readonly to: Time | null }[];
+  },
+): RunPhases {
+  const faultChanges = observed.faults.flatMap(({ from, to }) => (to === null ? [from] : [from, to]));
+  const recurs = faults.some((fault) => fault.kind === "churn" || fault.times > 1);
+  return {
+    ...observed,
+    settle: measure.settle,
+    unnoticed: 2 * network.keepalive.silence,
+    faultChanges,
+    regimeChanges: recurs && faultChanges.length > 0 ? faults.map(({ at }) => at) : faultChanges,
+    bin: measure.bin,
+    round: protocol.clientsInterval,
+  };
+}
+
+/**
+ * The first moment after the faults from which no connection changed for the settle span. Null: there was none before `until`, or the faults left the
+ * cluster split. Faults from `until` on are left aside.
+ */
+export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time | null {
+  const { quiet, settle, unnoticed, endTime, isSplit } = phases;
+  const fault = lastBefore(phases.faultChanges, until);
+  if (fault !== null && isSplit && until >= endTime) return null;
+  const start = fault ?? 0;
+  // The calm before a fault is noticed is no rest.
+  const isAtRest = ({ from, to }: Quiet) =>
+    from >= start || to - start >= settle + (to >= Math.min(until, endTime) ? 0 : unnoticed);
+  const rest = quiet.find((span) => span.from < until && isAtRest(span));
+  return rest === undefined ? null : Math.max(rest.from, start);
+}
+
+/**
+ * The span that stands for the steady state in which `window` ends, on bin boundaries: from when connections and membership had come to rest after the
+ * last fault in it. Where they never did, the last quarter comes nearest, but nothing before that fault. Whole rounds where one fits, since odd spans
+ * would favour one phase. Null when there is no whole bin.
+ */
+export function steadySpan(phases: RunPhases, window: Span): Span | null {
+  const { bin, round } = phases;
+  const until = Math.min(phases.endTime, window.to);
+  const settled = settledAt(phases, until);
+  const known = phases.known !== null && phases.known < until ? phases.known : null;
+  const rest = Math.max(settled ?? 0, known ?? 0, lastBefore(phases.regimeChanges, until) ?? 0, window.from);
+  const unit = round % bin === 0 ? round : bin;
+  const to = Math.floor(until / bin) * bin;
+  const longest = settled === null || known === null ? Math.max(unit, to / 4) : to;
+  const earliest = Math.max(Math.ceil(rest / bin) * bin, Math.ceil((to - longest) / bin) * bin);
+  const rounds = Math.floor((to - earliest) / unit);
+  const from = rounds > 0 ? to - rounds * unit : earliest;
+  return to > from ? { from, to } : null;
+}
+
+/** The traffic of a span, per second. */
+export function steadyTraffic({ from, to }: Span, sums: Traffic, nodes: number): SteadyTraffic {
+  const perSecond = (amount: number) => (amount * 1e9) / (to - from);
+  return {
+    from,
+    to,
+    bytesPerSecond: perSecond(sums.total),
+    wireBytesPerSecond: perSecond(sums.wire),
+    bytesPerSecondPerNode: perSecond(sums.total) / nodes,
+    crossSiteBytesPerSecond: perSecond(sums.crossSite),
+    messagesPerSecond: perSecond(sums.messages),
+  };
+}
+
+function lastBefore(times: readonly Time[], until: Time): Time | null {
+  return times.reduce<Time | null>(
+    (last, time) => (time < until && (last === null || time > last) ? time : last),
+    null,
+  );
+}

@@ -1,0 +1,33 @@
+import type { Scenario } from "../scenario/scenario.ts";
+import type { Probe } from "../simulation/trace.ts";
+import { ageProbe } from "./age.ts";
+import { bytesProbe } from "./bytes.ts";
+import { callbackQueuesProbe } from "./callback-queues.ts";
+import { connectivityProbe } from "./connectivity.ts";
+import { countsProbe } from "./counts.ts";
+import { everything, type Part, within } from "./part.ts";
+import { stampsProbe } from "./stamps.ts";
+
+/** The probes of what `measure.from` and `measure.to` restrict. */
+export function windowedProbes(scenario: Scenario, window: Part) {
+  const places = scenario.cluster.nodes;
+  const nodes = places.length;
+  const { bin } = scenario.measure;
+  const { from, to } = window;
+  return {
+    bytes: bytesProbe({ places, bin, from, to }),
+    counts: countsProbe(),
+    callbackQueues: callbackQueuesProbe(),
+    stamps: stampsProbe({ nodes }),
+    connectivity: connectivityProbe({ nodes, bin }),
+    age: ageProbe({ clusters: places.map(({ cluster }) => cluster), bin, part: window }),
+  };
+}
+
+export type WindowedProbes = ReturnType<typeof windowedProbes>;
+
+/** Those that see the window alone, beside those of the whole run that series and phases need; none where the window is the whole run. */
+export function restricted(window: Part, { age, ...others }: WindowedProbes): Probe[] {
+  // The age depends on events before the window too.
+  return window === everything ? [] : [age, ...Object.values(others).map((probe) => within(window, probe))];
+}
