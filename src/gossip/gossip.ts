@@ -144,6 +144,22 @@ export class Gossip {
     this.#node.dial(address, "call");
   }
 
+  /** The same, unless there is a connection with that address already, in either direction. */
+  connectOnce(address: string): void {
+    if (!this.#node.isDialled(address) && !this.server.isConnected(address)) this.connect(address);
+  }
+
+  /** Replaces the addresses that the bootstrap loop dials in turn; those of nodes that it learns of later are added. */
+  setBootstrapAddresses(addresses: readonly string[]): void {
+    this.#node.bootstrap.relearnResolvers(addresses);
+    this.#node.bootstrap.turnToLast();
+  }
+
+  /** Nodes that never count as the most distant one, such as those that are known to be dead. */
+  avoid(isAvoided: (nodeId: number) => boolean): void {
+    this.#node.avoids = isAvoided;
+  }
+
   /** Ids of the nodes this one has dialled, in the order of the dials; 0 where the first Response has not come yet. */
   clientPeers(): number[] {
     return this.#node.clients.map(({ peerId }) => peerId);

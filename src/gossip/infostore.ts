@@ -112,13 +112,13 @@ export class InfoStore {
     return this.#size;
   }
 
-  /** S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires. */
-  newInfo(key: string, data: Uint8Array, ttl: number): Info {
+  /** S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires. `time`: that of its value, if not now. */
+  newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp): Info {
     const { nodeId } = this;
     const { dialect } = this.#options;
     if (nodeId === 0) throw new Error("a node without an id cannot create infos (S1)");
     const now = this.#clock.now();
-    const value = { bytes: encodeValue(key, data), time: now };
+    const value = { bytes: encodeValue(key, data), time: time ?? now };
     const ttlStamp = ttlStampOf(now, ttl);
     return new Info(
       new InfoRecord(this.keyTable.find(key) ?? new Key(key), { value, originStamp: unset, ttlStamp, nodeId }, dialect),

@@ -23,12 +23,15 @@ import { RedialLoop, type RedialNode } from "./redial-loop.ts";
 import { Server } from "./server.ts";
 import type { GossipSettings } from "./settings.ts";
 import { shuffled } from "./shuffle.ts";
+import type { Stamp } from "./stamp.ts";
 
 export interface NewInfo {
   readonly key: string;
   readonly data: Uint8Array;
   /** Nanoseconds; 0 for no expiry. */
   readonly ttl: number;
+  /** The time of the value, by which it replaces others of its key (S4); by default now. */
+  readonly time?: Stamp;
 }
 
 /**
@@ -59,6 +62,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   /** Of the clients whose connections have ended. */
   readonly endedClients = new Metrics();
   isStalled = false;
+  avoids: ((nodeId: number) => boolean) | null = null;
   readonly #settings: GossipSettings;
   readonly #callbacks: Callbacks;
   readonly #redialLoop = new RedialLoop(this);
@@ -128,8 +132,8 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   /** Publishes several infos in one go: they leave together. False when the store holds something fresher for one of them. */
   publish(infos: readonly NewInfo[]): boolean {
     let added = true;
-    for (const { key, data, ttl } of infos) {
-      const info = this.store.newInfo(key, data, ttl);
+    for (const { key, data, ttl, time } of infos) {
+      const info = this.store.newInfo(key, data, ttl, time);
       if (this.store.add(info)) this.#signalConnected();
       else added = false;
     }

@@ -11,6 +11,7 @@ interface Source {
   readonly store: InfoStore;
   readonly outgoing: NodeSet;
   readonly server: { readonly incoming: NodeSet; connectedNodes(): readonly Peer[] };
+  readonly avoids: ((nodeId: number) => boolean) | null;
   isDialled(address: string): boolean;
   addressOf(nodeId: number): string | null;
 }
@@ -70,7 +71,8 @@ export class Facts implements NodeFacts {
   }
 
   mostDistant(skip: (nodeId: number) => boolean): ReturnType<NodeFacts["mostDistant"]> {
-    return this.#node.store.mostDistant(skip);
+    const { store, avoids } = this.#node;
+    return store.mostDistant(avoids === null ? skip : (nodeId) => avoids(nodeId) || skip(nodeId));
   }
 
   leastUseful(): number {
