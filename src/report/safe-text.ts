@@ -9,7 +9,7 @@ const invisible =
 
 /** Replaces invisible characters by their code, such as `\u001b` for escape. Lines stay lines. */
 export function visibleText(text: string): string {
-  return text.replace(invisible, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return text.replace(invisible, escaped);
 }
 
 /** The same on one line of at most `maxLength` characters; a longer one loses its middle, as both ends tell most. */
@@ -54,4 +54,31 @@ export function plain(text: string): string {
   return visibleLine(text)
     .replace(/[\\`*_[\]<>#~&]/g, "\\$&")
     .replaceAll("@", "@\u200B");
+}
+
+/** Markdown: a sentence that may quote users' names. Backticks enclose code, and nothing else is markup. */
+export function prose(text: string): string {
+  return codeSpans(text)
+    .map((part, index) => (index % 2 === 0 ? plain(part) : code(part)))
+    .join("");
+}
+
+/** Text and the code between backticks, in turn. */
+export function codeSpans(text: string): string[] {
+  return text.split(/`([^`]+)`/);
+}
+
+/**
+ * What every command's standard output passes through. It disarms control characters and the commands of CI runners: GitHub obeys `::error::`
+ * at the start of a line and `##[error]` anywhere, Azure `##vso[`. The escapes keep their meaning in JSON and in quoted YAML.
+ */
+export function inertOutput(text: string): string {
+  return text
+    .replace(/[^\P{Cc}\n\t]/gu, escaped)
+    .replace(/^([^\S\n]*):(?=:)/gm, (_, indent: string) => indent + escaped(":"))
+    .replace(/#(?=#(?:vso)?\[)/gi, escaped);
+}
+
+function escaped(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }

@@ -28,6 +28,8 @@ function yamlOf(printed: Printed, inLine = false): Scalar | YAMLMap | YAMLSeq {
   const node =
     value instanceof Map ? mappingOf(value, flow) : Array.isArray(value) ? listOf(value, flow) : new Scalar(value);
   if (!(node instanceof Scalar)) node.flow = flow;
+  // Standard output escapes what a CI runner would obey, and only double quotes give an escape its meaning.
+  else if (typeof value === "string" && /::|##/.test(value)) node.type = Scalar.QUOTE_DOUBLE;
   if (origin !== null && !inLine && (node instanceof Scalar || flow)) node.comment = ` ${origin}`;
   return node;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { code, csvCell, plain, visibleLine, visibleText } from "../../src/report/safe-text.ts";
+import { code, csvCell, inertOutput, plain, prose, visibleLine, visibleText } from "../../src/report/safe-text.ts";
 
 describe("untrusted text", () => {
   test.each([
@@ -37,4 +37,16 @@ describe("untrusted text", () => {
     expect(plain("<b>*@team*</b>")).toBe("\\<b\\>\\*@\u200Bteam\\*\\</b\\>");
     expect(code("a`b\x1b")).toBe("`` a`b\\u001b ``");
   });
+});
+
+test("in a Markdown sentence only backticks are markup", () => {
+  expect(prose("<b>_a_ `x: <y>` `\n# b")).toBe("\\<b\\>\\_a\\_ `x: <y>` \\` \\# b");
+});
+
+test("standard output has no commands for a CI runner, and JSON keeps its meaning", () => {
+  expect(inertOutput("a::b\n  ::error::x\r::stop\nc ##[error] ##vso[task]\x1b[2J")).toBe(
+    "a::b\n  \\u003a:error::x\\u000d::stop\nc \\u0023#[error] \\u0023#vso[task]\\u001b[2J",
+  );
+  const value = { "##[a]": "b\n::error::\u009b\\##[c]" };
+  expect(JSON.parse(inertOutput(JSON.stringify(value, null, 2)))).toEqual(value);
 });
