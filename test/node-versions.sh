@@ -34,7 +34,7 @@ for version in here 20 22 24; do
     for wire in counted encoded; do
       out="$work/$version-$wire"
       # shellcheck disable=SC2086 # several words
-      "$node" dist/cli/main.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --quiet --out "$out"
+      "$node" dist/bundle/gossipsim.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --quiet --out "$out"
       if cmp "$work/here-counted/$name/report.json" "$out/$name/report.json"; then
         echo "same: $name, Node.js $("$node" --version), $wire"
       else

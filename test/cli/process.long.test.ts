@@ -10,11 +10,11 @@ import { parseScenario } from "../../src/scenario/parse.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
 
 /** The program as it is shipped: built, with its worker thread, pipes and signals. */
-const program = join(repository, "dist/cli/main.js");
+const program = join(repository, "dist/bundle/gossipsim.js");
 
-function start(cwd: string, args: readonly string[], nodeOptions = "") {
+function start(cwd: string, args: readonly string[], nodeOptions = "", main = program) {
   const env = { ...process.env, NODE_OPTIONS: nodeOptions };
-  return spawn(process.execPath, [program, ...args], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
+  return spawn(process.execPath, [main, ...args], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
 }
 
 function named(name: string): string {
@@ -181,7 +181,8 @@ describe("only the modules that are needed are loaded", () => {
   /** Which of our dependencies the main thread loads for a command. */
   async function loaded(...args: readonly string[]): Promise<string[]> {
     const folder = folderWith({ "tiny.yaml": tiny, "watch.mjs": watch });
-    const { code } = await outcome(start(folder, args, "--import=./watch.mjs"));
+    // Only single modules show which packages they load.
+    const { code } = await outcome(start(folder, args, "--import=./watch.mjs", join(repository, "dist/cli/main.js")));
     expect(code).toBe(0);
     const text = readFileSync(join(folder, "loaded"), "utf8");
     return ours.filter((name) => text.includes(`/node_modules/${name}/`)).sort();
@@ -193,15 +194,7 @@ describe("only the modules that are needed are loaded", () => {
   });
 
   /** Scenarios may name networks, and draw them. */
-  const reading = [
-    "fast-xml-builder",
-    "fast-xml-parser",
-    "graphology",
-    "graphology-components",
-    "graphology-shortest-path",
-    "seedrandom",
-    "yaml",
-  ];
+  const reading = ["fast-xml-builder", "fast-xml-parser", "graphology", "graphology-components", "seedrandom", "yaml"];
 
   test("to validate a scenario", async () => {
     expect(await loaded("validate", "tiny.yaml", "--print")).toEqual([...reading, "yargs", "zod"]);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folderWith, repository, tiny } from "./support.ts";
 
-const program = join(repository, "dist/cli/main.js");
+const program = join(repository, "dist/bundle/gossipsim.js");
 
 /** Runs a shell command in which `gossipsim` is the built program. */
 function shell(cwd: string, script: string) {

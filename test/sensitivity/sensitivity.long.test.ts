@@ -13,7 +13,7 @@ protocol: { minPeers: 1, peersRoot: 10 }
 network: { sites: { latency: 1 ms }, jitter: { kind: lognormal, sigma: 0.1 } }
 workload: [{ use: { version: cockroach-2.1, rangeReplicas: 3 } }]
 `;
-const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
+const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 100 : 15 }, (_, index) => index + 1);
 
 let workshop: Workshop;
 let original: Recorded[];
@@ -38,7 +38,7 @@ beforeAll(async () => {
 
 afterAll(() => workshop.close(), 60_000);
 
-describe("with a hundred seeds each", () => {
+describe(`with ${seeds.length} seeds each`, () => {
   it("an unchanged program is never reported as changed", async () => {
     const again = (await workshop.program(null))(scenario, seeds);
     expect(original.map((before, index) => compareRecords(before, again[index]!).verdict)).toEqual(

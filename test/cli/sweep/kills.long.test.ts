@@ -24,7 +24,14 @@ const report = (folder: string) =>
   );
 
 function start(folder: string) {
-  const args = [join(repository, "dist/cli/main.js"), "sweep", "tiny.yaml", "--no-charts", "-j", String(threads)];
+  const args = [
+    join(repository, "dist/bundle/gossipsim.js"),
+    "sweep",
+    "tiny.yaml",
+    "--no-charts",
+    "-j",
+    String(threads),
+  ];
   const child = spawn(process.execPath, args, { cwd: folder, stdio: ["ignore", "pipe", "pipe"] });
   child.stdout.resume();
   let err = "";
@@ -108,7 +115,13 @@ describe("a sweep that is killed at random moments", () => {
     const [whole, folder] = [folderWith({ "tiny.yaml": study }), folderWith({ "tiny.yaml": study })];
     expect((await start(whole).ended).code).toBe(0);
     // No file may be larger than 50 KiB; the journal is to be twice that.
-    const program = [process.execPath, join(repository, "dist/cli/main.js"), "sweep", "tiny.yaml", "--no-charts"];
+    const program = [
+      process.execPath,
+      join(repository, "dist/bundle/gossipsim.js"),
+      "sweep",
+      "tiny.yaml",
+      "--no-charts",
+    ];
     const limited = spawnSync("bash", ["-c", `ulimit -f 50; exec "$@"`, "bash", ...program], {
       cwd: folder,
       encoding: "utf8",
