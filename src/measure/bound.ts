@@ -1,32 +1,71 @@
 import { present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { leastLatencies } from "../scenario/network/least-latencies.ts";
+import type { OverlayEdge } from "../scenario/overlay/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** The least time in which any protocol could bring an info from one node to another. */
 export type PathBound = (from: number, to: number) => Duration;
 
 /**
- * The shortest one-way paths over any number of relays. A hop takes the mean latency, and at each of its ends the processing of a message with
- * one info. Only nodes relay, so sites without any are left out.
+ * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the mean latency, and at each of
+ * its ends the processing of a message with one info.
  */
 export function pathBound(scenario: Scenario): PathBound {
   const { network, cluster } = scenario;
   const processing = leastProcessing(scenario);
-  const sites = [...processing.keys()];
-  const count = sites.length;
   const latency = leastLatencies(network);
+  const hop: SiteHop = (from, to) =>
+    present(latency[from * network.sites.length + to]) + present(processing.get(from)) + present(processing.get(to));
+  const siteOf = cluster.nodes.map(({ site }) => site);
+  const { overlay } = cluster;
+  return overlay === undefined ? overSites(siteOf, hop) : overConnections(siteOf, overlay.connections, hop);
+}
+
+/** How long one hop takes at least, between nodes at these sites. */
+type SiteHop = (from: number, to: number) => Duration;
+
+/** Only nodes relay, so sites without any are left out. `siteOf` is by node id - 1. */
+function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
+  const sites = [...new Set(siteOf)];
+  const count = sites.length;
   const times = new Float64Array(count * count);
   for (const [row, from] of sites.entries()) {
-    for (const [column, to] of sites.entries()) {
-      const ends = present(processing.get(from)) + present(processing.get(to));
-      times[row * count + column] = present(latency[from * network.sites.length + to]) + ends;
-    }
+    for (const [column, to] of sites.entries()) times[row * count + column] = hop(from, to);
   }
   shorten(times, count);
   const places = new Map(sites.map((site, place) => [site, place]));
-  const placeOf = Int32Array.from(cluster.nodes, ({ site }) => present(places.get(site)));
+  const placeOf = Int32Array.from(siteOf, (site) => present(places.get(site)));
   return (from, to) => (from === to ? 0 : (times[(placeOf[from - 1] ?? 0) * count + (placeOf[to - 1] ?? 0)] ?? 0));
+}
+
+/** Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the bound 0. */
+function overConnections(siteOf: readonly number[], connections: readonly OverlayEdge[], hop: SiteHop): PathBound {
+  const peers = Array.from({ length: siteOf.length + 1 }, (): number[] => []);
+  for (const [a, b] of connections) {
+    peers[a]?.push(b);
+    peers[b]?.push(a);
+  }
+  const timesFrom = (origin: number) => {
+    const times = new Float64Array(peers.length).fill(Number.POSITIVE_INFINITY);
+    times[origin] = 0;
+    const queue = new Set([origin]);
+    for (const node of queue) {
+      queue.delete(node);
+      for (const peer of present(peers[node])) {
+        const time = present(times[node]) + hop(present(siteOf[node - 1]), present(siteOf[peer - 1]));
+        if (time >= present(times[peer])) continue;
+        times[peer] = time;
+        queue.add(peer);
+      }
+    }
+    return times.map((time) => (Number.isFinite(time) ? time : 0));
+  };
+  const byOrigin = new Array<Float64Array | undefined>(peers.length);
+  return (from, to) => {
+    byOrigin[from] ??= timesFrom(from);
+    return byOrigin[from][to] ?? 0;
+  };
 }
 
 /** By site: what the fastest of its nodes spends on a message with one info. */

@@ -21,6 +21,15 @@ test("the shortest path goes over nodes that relay, and pays for processing at b
   expect(between(["a", "a"])).toBe(1 * ms + 2 * work);
 });
 
+test.each([
+  ["ring", 3],
+  ["star", 1],
+  ["line", 3],
+])("in a fixed %s of six it follows the connections", (overlay, hops) => {
+  const bound = pathBound(scenarioOf({ duration: "1 s", cluster: { nodes: 6, overlay } }));
+  expect([bound(1, 4), bound(4, 1), bound(4, 4)]).toEqual([hops, hops, 0].map((count) => count * (1 * ms + 2 * work)));
+});
+
 test("two nodes that do nothing else meet the time bound exactly", () => {
   const { metrics } = reportOf({
     duration: "5 s",
@@ -66,16 +75,17 @@ test("no ratio to a bound is below 1 without jitter", { tags: "slow" }, () => {
     every: fc.constantFrom("20 ms", "700 ms"),
     size: fc.constantFrom("1 B", "20 KiB"),
     measure: fc.constantFrom({}, { from: "3 s", to: "3.1 s" }, { from: "4 s" }),
+    overlay: fc.constantFrom({}, {}, { overlay: "line" }),
     faults: fault,
   });
   fc.assert(
     fc.property(
       world,
-      ({ seed, nodes, preset, latency, within, cores, writers, key, every, size, measure, faults }) => {
+      ({ seed, nodes, preset, latency, within, cores, writers, key, every, size, measure, overlay, faults }) => {
         const { bound } = reportOf({
           seed,
           duration: "5 s",
-          cluster: { nodes },
+          cluster: { nodes, ...overlay },
           network: { sites: { names: ["a", "b", "c"], latency, within } },
           host: { cores },
           protocol: { preset },
