@@ -22,6 +22,7 @@ const allowed: Record<string, readonly string[]> = {
     "yaml",
     "zod",
     "fast-xml-parser",
+    "papaparse",
     "graphology",
     "graphology-components",
   ],

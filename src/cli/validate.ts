@@ -65,12 +65,12 @@ interface CheckedFile {
   readonly error: string | null;
   /** In words: nodes, sites, seeds, duration. */
   readonly size: string;
-  /** What was assumed, and what else the scenario does. */
+  /** What was read and assumed, and what else the scenario does. */
   readonly remarks: readonly string[];
 }
 
 /** `trialTime`: milliseconds for estimating the cost of a run. */
-async function check({ file, scenario, study }: LoadedScenario, trialTime: number): Promise<CheckedFile> {
+async function check({ file, scenario, study, readings }: LoadedScenario, trialTime: number): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../report/format.ts");
   const { replayInWords } = await import("../report/run/replay-in-words.ts");
   const { costInWords } = await import("../runner/run-cost.ts");
@@ -91,8 +91,8 @@ async function check({ file, scenario, study }: LoadedScenario, trialTime: numbe
     error: study === null ? null : invalidPoint(study),
     size: size.join(", "),
     remarks: [
-      ...network.remarks,
-      ...scenario.remarks,
+      ...readings.map((reading) => `read ${reading}`),
+      ...new Set([...network.remarks, ...scenario.remarks]),
       ...replays,
       ...points,
       costInWords(scenario, triedCost(scenario, trialTime)),

@@ -10,6 +10,8 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   /** Null when it has no sweep. */
   readonly study: Study | null;
+  /** How each of its tables and graphs was read. */
+  readonly readings: readonly string[];
 }
 
 /** Reads and checks every file, and collects the problems of all: one line each. */

@@ -125,6 +125,6 @@ function measuredSites(file: string, scenario: string, io: Io): MeasuredSites {
     if (error instanceof SystemError) throw error;
     throw new UserError(`${file}: ${error instanceof Error ? error.message : error}`);
   }
-  const { names } = parseLatencyTable(file, text, { values: "round-trip", within: 0 });
+  const { names } = parseLatencyTable(file, text, { within: 0 });
   return { file: relative(dirname(scenario), resolve(io.cwd, file)).replaceAll("\\", "/"), names };
 }

@@ -43,7 +43,6 @@ export const defaults = {
   /** Two hosts of one data centre, or of two in the same city: 20 km of fibre. */
   within: "0.1 ms",
   /** What ping measures, and providers publish. */
-  tableValues: "round-trip",
   /** A network's drawing shows such a node among those that it is linked to. */
   missing: "neighbours",
   /** Fixed, so that all runs of a scenario have the same sites. */

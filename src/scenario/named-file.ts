@@ -8,16 +8,23 @@ export interface NamedFile {
   readonly text: string;
 }
 
-/** Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands. Throws `ScenarioError`. */
-export type ReadFileAt = (path: FieldPath) => NamedFile;
+/** A file that a scenario names. */
+export interface ScenarioFile extends NamedFile {
+  /** Records how it was read, for `validate`. */
+  readonly note: (reading: string) => void;
+}
 
-export function namedFiles(tree: WrittenMapping, read: (path: string) => string): ReadFileAt {
+/** Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands. Throws `ScenarioError`. */
+export type ReadFileAt = (path: FieldPath) => ScenarioFile;
+
+/** Adds what is noted of the files to `readings`. */
+export function namedFiles(tree: WrittenMapping, read: (path: string) => string, readings: string[]): ReadFileAt {
   return (path) => {
     const place = placeOf(tree, path);
     const written = writtenAt(tree, path);
     const name = written?.kind === "scalar" ? String(written.value) : "";
     // An assignment on the command line means the folder in which it was typed.
     const file = resolvePath(place.line === 0 ? "" : place.file, name);
-    return { file, text: readNamed(read, file, place) };
+    return { file, text: readNamed(read, file, place), note: (reading) => readings.push(`${file}: ${reading}`) };
   };
 }

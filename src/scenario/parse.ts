@@ -1,15 +1,13 @@
 import type * as z from "zod";
 import { withPresentFields } from "../compat/old-scenario-fields.ts";
 import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
-import type { Exploration } from "./explore/exploration.ts";
 import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";
 import { sectionsWith } from "./outline.ts";
 import { Problems } from "./problems.ts";
-import { resolve } from "./resolve.ts";
+import { type Resolved, resolve } from "./resolve.ts";
 import type { Scenario } from "./scenario.ts";
 import { ScenarioError, throwMistakes } from "./scenario-error.ts";
 import { type Declared, scenarioSchema } from "./schema.ts";
-import type { Sweep } from "./sweep/sweep.ts";
 import { misplacedLevels } from "./sweep/varied-field.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -38,10 +36,7 @@ export function completeScenario(tree: WrittenMapping, read: (path: string) => s
 }
 
 /** The same with its sweep, null when it has none, and what is to be explored of it. */
-export function completeStudy(
-  tree: WrittenMapping,
-  read: (path: string) => string,
-): { readonly scenario: Scenario; readonly sweep: Sweep | null; readonly exploration: Exploration } {
+export function completeStudy(tree: WrittenMapping, read: (path: string) => string): Resolved {
   const upgraded = withPresentFields(tree);
   return resolve(checkFields(upgraded, read), upgraded, read);
 }

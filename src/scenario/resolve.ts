@@ -29,6 +29,16 @@ import { clusterRelease, resolveGroupReleases } from "./workload/group-releases.
 import { workloadSchema } from "./workload/schema.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
+
+/** All that a scenario file says. */
+export interface Resolved {
+  readonly scenario: Scenario;
+  readonly sweep: Sweep | null;
+  readonly exploration: Exploration;
+  /** How each of its tables and graphs was read. No part of the scenario, whose digest would then depend on how its files are written. */
+  readonly readings: readonly string[];
+}
+
 /**
  * Turns checked fields into a complete scenario: names become node ids and site indices, presets are filled in, and fields
  * that contradict each other are found. `tree` gives the places. Throws `ScenarioError`. Without known sites, nothing is said of what refers to them.
@@ -38,13 +48,14 @@ export function resolve(
   tree: WrittenMapping,
   read: (path: string) => string,
   { hasKnownSites }: { readonly hasKnownSites: boolean } = { hasKnownSites: true },
-): { readonly scenario: Scenario; readonly sweep: Sweep | null; readonly exploration: Exploration } {
+): Resolved {
   const problems = new Problems(tree);
   const context = createContext(tree, written.duration, problems);
   for (const [index, { startDelay = 0 }] of (written.cluster.groups ?? []).entries()) {
     checkBeforeEnd(startDelay, ["cluster", "groups", index, "startDelay"], context);
   }
-  const readFileAt = namedFiles(tree, read);
+  const readings: string[] = [];
+  const readFileAt = namedFiles(tree, read, readings);
   const known = hasKnownSites
     ? problems.attempt(() => resolveSites(written.network.sites, readFileAt, problems), null)
     : null;
@@ -106,7 +117,12 @@ export function resolve(
   const sweep = resolveSweep(declared.sweep, tree, problems);
   const exploration = resolveExploration(declared.explore, tree, problems);
   problems.throwIfAny();
-  return { scenario: { ...scenario, remarks: remarksOn(scenario), expect, invariants }, sweep, exploration };
+  return {
+    scenario: { ...scenario, remarks: [...(sites.warnings ?? []), ...remarksOn(scenario)], expect, invariants },
+    sweep,
+    exploration,
+    readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings],
+  };
 }
 
 /** Stands for sites that mistakes leave unknown, while the rest of the scenario is searched for more. */

@@ -76,14 +76,16 @@ describe("a file", () => {
   });
 
   test.each([
-    ["", '1:1: expected the header "node,knows", found an empty file'],
-    ["id,peer\n", '1:1: expected the header "node,knows", found other text'],
-    ["node,knows\n1\n", "2:1: expected a node and one that it knows, found 1 fields"],
-    ["node,knows\n1,2,3\n", "2:5: expected a node and one that it knows, found 3 fields"],
+    ["", "1:1: expected join lists, found an empty file"],
+    ["a,b\n", '1:1: expected the header "node,knows", found other text'],
+    [
+      "node,knows\n1,2,3\n",
+      "2:5: expected 2 fields, one for each column, found 3; put a field that has a comma in it between quotation marks",
+    ],
     ["node,knows\n1,7\n", "2:3: there is no node 7; ids are 1 to 6"],
     ["node,knows\n\n9,1\n", "3:1: there is no node 9; ids are 1 to 6"],
     ["node,knows\neuu,1\n", '2:1: no group or site is called "euu"; did you mean "eu"?'],
-    ["node,knows\n1,\n", '2:3: no group or site is called ""; known: all, eu, us, frankfurt, dallas'],
+    ["node,knows\n,1\n", '2:1: no group or site is called ""; known: all, eu, us, frankfurt, dallas'],
     ["node,knows\neu,1\nfrankfurt,2\n", '3:1: node 1 has a list already, that of "eu"'],
   ])("%j", (text, message) => {
     expect(refusal(scenario("{ file: join.csv }"), { files: files(text) })).toBe(`scenarios/join.csv:${message}`);

@@ -43,17 +43,14 @@ describe("the file of latency changes", () => {
   test.each([
     ["", "scenarios/l.csv:1:1: expected changes of latencies, found an empty file"],
     ["time,from,to,latency", "scenarios/l.csv:1:1: expected rows below the header, found none"],
+    ["1,west,east,20", 'scenarios/l.csv:1:1: expected the header "time,from,to,latency" (or rtt), found other text'],
     [
-      "1,west,east,20",
-      'scenarios/l.csv:1:1: expected the header "time,from,to,latency" (or rtt), found "1,west,east,20"',
-    ],
-    [
-      "time,from,to,latency\nsoon,wst,east,0\n1,west,east,x",
+      "time,from,to,latency\nsoon,wst,east,-5\n1,west,east,slow",
       [
         'scenarios/l.csv:2:1: expected a time such as "12.5 s", found "soon"',
         'scenarios/l.csv:2:6: no site is called "wst"; did you mean "west"?',
-        'scenarios/l.csv:2:15: expected a latency in milliseconds, or with its unit, found "0"',
-        'scenarios/l.csv:3:13: expected a latency in milliseconds, or with its unit, found "x"',
+        'scenarios/l.csv:2:15: expected a latency in milliseconds, or with its unit, found "-5"',
+        'scenarios/l.csv:3:13: expected a latency in milliseconds, or with its unit, found "slow"',
       ].join("\n"),
     ],
   ])("%j is refused", (text, message) => {

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
-import { type LatencyTableOptions, parseLatencyTable } from "../../src/scenario/sites/latency-table.ts";
+import type { LatencyTableOptions } from "../../src/scenario/sites/latencies/cells.ts";
+import { parseLatencyTable } from "../../src/scenario/sites/latency-table.ts";
 import { parse } from "./support.ts";
 
-const byDefault = { values: "round-trip", within: 100_000 } as const;
+const byDefault = { within: 100_000 } as const;
 
 function read(text: string, options: Partial<LatencyTableOptions> = {}) {
   const { names, latency, remarks } = parseLatencyTable("m.csv", text, { ...byDefault, ...options });
@@ -195,14 +196,16 @@ describe("mistakes are reported together", () => {
       ",a,a,b\na,1,2,3\nc,1,2,3\na,1,2,3,4\n",
       [
         'm.csv:1:4: duplicate site "a"',
-        'm.csv:3:1: no column is called "c"; known: a, a, b',
         'm.csv:4:1: duplicate row "a"; the first is on line 2',
         "m.csv:4:9: expected at most 4 fields, as many as above, found 5",
       ],
     ],
     [",north,b\nnorht,1,2\nb,1,1\n", ['m.csv:2:1: no column is called "norht"; did you mean "north"?']],
     [",a,b\na,1,1e400\nb,1,1\n", ['m.csv:2:5: expected a latency in milliseconds, or with its unit, found "1e400"']],
-    [",a,b\na,1,\nb,,1\n", ['m.csv:1:1: there is no latency between "a" and "b", nor any path over others']],
+    [
+      ",a,b\na,1,\nb,,1\n",
+      ['m.csv:1:1: there is no latency between "a" and "b", nor any path over others (0, -1 and dashes are no values)'],
+    ],
     ["1,2\n3,4\n5,6\n", ["m.csv:1:1: expected as many rows as columns, found 3 rows and 2 columns of values"]],
   ])("%j", (text, lines) => {
     expect(refused(text)).toEqual(lines);

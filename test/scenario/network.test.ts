@@ -197,16 +197,16 @@ describe("jitter", () => {
 
   test.each([
     ["", "1:1: expected measured latencies, found an empty file"],
-    ["s\n1\n", '1:1: expected the header "ms", "factor", "quantile,ms" or "quantile,factor", found other text'],
+    ["x\n1\n", '1:1: expected the header "ms", "factor", "quantile,ms" or "quantile,factor", found other text'],
     ["ms\n", "1:1: expected values below the header, found none"],
     ["ms\n1\n-2\n", '3:1: expected a number that is not negative, found "-2"'],
-    ["ms\n1,2\n", "2:1: expected one value, found 2"],
+    ["ms\n1\nfast\n", '3:1: expected a number that is not negative, found "fast"'],
     ["ms\n0\n0\n", "2:1: expected latencies that are not all 0"],
     ["quantile,ms\n0.1,2\n1,3\n", "2:1: expected the quantile 0 first, found 0.1"],
     ["quantile,ms\n0,2\n0.9,3\n", "3:1: expected the quantile 1 last, found 0.9"],
     ["quantile,ms\n0,2\n0,3\n1,4\n", "3:1: expected quantiles in ascending order, found 0 after 0"],
     ["quantile,ms\n0,2\n1,1\n", "3:3: expected at least the value before, 2, found 1"],
-    ["quantile,ms\n0\n1,1\n", "2:1: expected two values, found 1"],
+    ["quantile,ms\n0\n1,1\n", "2:1: expected a quantile and its value"],
   ])("measured: %j is refused", (csv, message) => {
     expect(
       refusal(network("{ sites: { latency: 1 ms }, jitter: { kind: empirical, file: m.csv } }"), {

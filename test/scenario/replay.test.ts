@@ -26,7 +26,7 @@ describe("a recording", () => {
   test("with plain numbers, as gossipsim writes them", () => {
     const plain = "time_ns,node,key,size_bytes,ttl_ns\n1500000000,2,b,64,30000000000\n0,9,a,0,\n";
     expect(replayed(plain)).toEqual(replayed(`${header}1.5 s,2,b,64 B,30 s\n0,9,a,0 B,\n`));
-    expect(refusal(text(), files(plain.replace("64", "64 B")))).toContain("m.csv:2:16: ");
+    expect(refusal(text(), files(plain.replace("64", "64 X")))).toContain("m.csv:2:16: ");
     expect(refusal(text(), files(plain.replace("time_ns", "time_ns,time")))).toContain('duplicate column "time"');
   });
 
@@ -69,19 +69,17 @@ describe("a mistake in it", () => {
     ["# only a comment\n", "1:1: expected a recording, found an empty file"],
     [header, "1:1: expected rows below the header, found none"],
     ["1 s,1,k,64 B,\n", '1:1: expected the header "time,node,key,size,ttl", found other text'],
-    ["time;node;key;size\n", '1:1: expected the header "time,node,key,size,ttl", found "time;node;key;size"'],
     ["time,nod,key,size\n1 s,1,k,1 B\n", '1:6: no column is called "nod"; did you mean "node"?'],
-    ["time,node,key,size,colour\n", '1:20: no column is called "colour"; known: time, node, key, size, ttl'],
-    ["time,node,key,size,\n", '1:20: no column is called ""; known: time, node, key, size, ttl'],
+    ["time,node,key,size,tll\n", '1:20: no column is called "tll"; did you mean "ttl"?'],
     ["time,node,key,time\n", '1:15: duplicate column "time"'],
     ["time,node,key\n", '1:11: the column "size" is missing: expected the header "time,node,key,size,ttl"'],
     ["# x\n\nnode,key,size\n", '3:10: the column "time" is missing: expected the header "time,node,key,size,ttl"'],
-    [`${header}1 s,1,k,1 B\n`, "2:9: expected 5 fields, one for each column, found 4"],
+    [`${header}1 s,1,k\n`, '2:7: expected a size with its unit such as "64 KiB", found ""'],
     [
       `${header}1 s,1,a,b,1 B,\n`,
       "2:15: expected 5 fields, one for each column, found 6; put a field that has a comma in it between quotation marks",
     ],
-    [`${header}1 s,1,"k,1 B,\n`, "2:7: expected a closing quotation mark in the same line"],
+    [`${header}1 s,1,"k,1 B,\n`, "2:7: expected a closing quotation mark"],
     [`${header}-1 s,1,k,1 B,\n`, '2:1: expected a duration with its unit such as "60 s", found the negative "-1 s"'],
     [
       `${header}1,1,k,1 B,\n`,

@@ -4,6 +4,7 @@ import { suggestion } from "../nearest-name.ts";
 import type { FixedOverlay } from "../overlay/settings.ts";
 import type { Problems } from "../problems.ts";
 import { checkName } from "../sites/site-names.ts";
+import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { maxNodes } from "./node-fields.ts";
 import { placeholders, unknownPlaceholders } from "./placeholders.ts";
@@ -88,7 +89,7 @@ function placeNodes(
   sites: readonly string[],
   problems: Problems,
 ): NodePlace[] {
-  const site = sites.indexOf(placement);
+  const site = indexOfName(sites, placement);
   const shared = ["even", "round-robin"];
   if (site < 0 && !shared.includes(placement)) {
     problems.add(path, `no site is called ${show(placement)}${suggestion(placement, [...shared, ...sites])}`);

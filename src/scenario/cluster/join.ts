@@ -1,8 +1,10 @@
-import { failAt, foundHeader, readRows } from "../csv-rows.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
+import { nameFinder } from "../spelling.ts";
+import { failAt, type Row } from "../table/rows.ts";
+import { called, Table, type TableKind } from "../table/table.ts";
 import { show } from "../written.ts";
-import type { NodeNames } from "./node-names.ts";
+import { type NodeNames, nodeIdIn } from "./node-names.ts";
 import type { DeclaredCluster } from "./schema.ts";
 import type { Join } from "./settings.ts";
 
@@ -72,43 +74,41 @@ function writtenLists(
   });
 }
 
-/** Each row of the file is one node (or group, or site) and one that it knows; rows of the same name are one list. */
+const kind: TableKind<"node" | "knows"> = {
+  what: "join lists",
+  header: '"node,knows"',
+  columns: {
+    node: called(/^node$/, /^(?:nodes|node id|from|source)$/),
+    knows: called(/^knows$/, /^(?:joins?|join list|seeds?|peers?|to|target)$/),
+  },
+};
+
+/** Each row of the file is one node (or group, or site) and those that it knows; rows of the same name are one list. */
 function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
-  const { file, text } = readFileAt([...path, "file"]);
-  const [header, ...rows] = readRows(file, text);
-  const found = new Map<string, List & { knows: number[] }>();
-  const isHeader = header?.fields.map((field) => field.text).join() === "node,knows";
-  if (header === undefined || !isHeader) {
-    const row = header ?? { file, line: 1, fields: [{ text: "", column: 1 }] };
-    failAt(
-      row,
-      0,
-      `expected the header "node,knows", found ${header === undefined ? "an empty file" : foundHeader(header, ["node", "knows"])}`,
-    );
-  }
-  for (const row of rows) {
-    if (row.fields.length !== 2)
-      failAt(row, 2, `expected a node and one that it knows, found ${row.fields.length} fields`);
-    const [name, known] = row.fields.map(({ text }) => text) as [string, string];
-    const idsOf = (text: string, index: number) => {
-      const ids = names.seek(asName(text));
-      return typeof ids === "string" ? failAt(row, index, ids) : ids;
-    };
-    const who = idsOf(name, 0);
-    const knows = idsOf(known, 1);
-    const list = found.get(name) ?? {
-      name: asName(name),
-      who,
-      knows: [],
-      fail: (problem) => failAt(row, 0, problem),
-    };
-    list.knows.push(...knows.filter((id) => !list.knows.includes(id)));
+  const source = readFileAt([...path, "file"]);
+  const table = new Table(source, kind);
+  const find = nameFinder(names.known);
+  const nameIn = (text: string) => (/^\d+$/.test(text) ? undefined : names.known[find(text)]) ?? nodeIdIn(text) ?? text;
+  const idsOf = (row: Row, column: "node" | "knows", text: string) => {
+    const ids = names.seek(nameIn(text));
+    return typeof ids === "string" ? failAt(row, table.index(column), ids) : ids;
+  };
+  const found = new Map<string | number, List & { knows: number[] }>();
+  for (const row of table.rows()) {
+    table.checkLength(row);
+    const [own, known] = [table.text(row, "node"), table.text(row, "knows")];
+    const name = nameIn(own);
+    const fail = (problem: string) => failAt(row, table.index("node"), problem);
+    const list = found.get(name) ?? { name, who: idsOf(row, "node", own), knows: [], fail };
+    const several = find(known) >= 0 ? [known] : known.split(/[\s,;]+/).filter((text) => !/^[-–—]?$/.test(text));
+    list.knows = [...new Set([...list.knows, ...several.flatMap((text) => idsOf(row, "knows", text))])];
     found.set(name, list);
   }
+  source.note([table.inWords(), `${found.size} ${found.size === 1 ? "list" : "lists"}`, ...table.remarks()].join("; "));
   return [...found.values()];
 }
 
-/** Keys and fields of a CSV file are text; what looks like an id is one. */
+/** Keys are text; what looks like an id is one. */
 function asName(text: string): string | number {
   return /^\d{1,9}$/.test(text) ? Number(text) : text;
 }

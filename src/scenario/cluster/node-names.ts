@@ -1,5 +1,6 @@
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
+import { indexOfName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { show } from "../written.ts";
 import type { NodePlace } from "./settings.ts";
@@ -11,6 +12,14 @@ export interface NodeNames {
   findAll(names: string | number | readonly (string | number)[], path: FieldPath): readonly number[];
   /** The ids, or in words what is wrong with the name. */
   seek(name: string | number): readonly number[] | string;
+  /** All names, `all` among them. */
+  readonly known: readonly string[];
+}
+
+/** The id in a cell of a table: `3`, `n3`, or `3.0` as data frames write it. */
+export function nodeIdIn(text: string): number | undefined {
+  const [, digits] = /^n?(\d{1,9})(?:\.0+)?$/.exec(text) ?? [];
+  return digits === undefined ? undefined : Number(digits);
 }
 
 /** `knownSites` is null where mistakes leave them unknown: then any text may be the name of one, and means no node. */
@@ -33,15 +42,15 @@ export function resolveNodeNames(
   }
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);
+  const known = [...new Set(["all", ...groups.keys(), ...sites])];
 
   const seek = (name: string | number): readonly number[] | string => {
     if (typeof name === "number") {
       return name >= 1 && name <= ids.length ? [name] : `there is no node ${name}; ids are 1 to ${ids.length}`;
     }
-    const members = named.get(name);
+    const members = named.get(name) ?? named.get(known[indexOfName(known, name)] ?? "");
     if (members === undefined) {
       if (knownSites === null) return [];
-      const known = [...new Set(["all", ...groups.keys(), ...sites])];
       return `no group or site is called ${show(name)}${suggestion(name, known)}`;
     }
     return members.length === 0 ? `the site ${show(name)} has no nodes` : members;
@@ -57,5 +66,5 @@ export function resolveNodeNames(
     const found = new Set(names.flatMap((name, index) => [...find(name, [...path, index])]));
     return [...found].sort((a, b) => a - b);
   };
-  return { find, findAll, seek };
+  return { find, findAll, seek, known };
 }

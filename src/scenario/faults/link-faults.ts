@@ -6,6 +6,7 @@ import type { Context } from "../context.ts";
 import { hasKey, isMapping, listOf, mapping, oneOf, positiveDurationOr } from "../fields.ts";
 import { checkLink } from "../network/links.ts";
 import type { NetworkSettings } from "../network/settings.ts";
+import { indexOfName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { degradationFields, resolveDegradation } from "./degradation.ts";
 import { timeFields } from "./fault-fields.ts";
@@ -96,7 +97,7 @@ function resolveReach(
   const [sender, receiver] = [present(sides[0]), present(sides[1])];
   const senderPath: FieldPath = oneWay ? [...path, "from"] : [...path, "between", 0];
   const receiverPath: FieldPath = oneWay ? [...path, "to"] : [...path, "between", 1];
-  const siteOf = (side: typeof sender) => (typeof side === "string" ? network.sites.indexOf(side) : -1);
+  const siteOf = (side: typeof sender) => (typeof side === "string" ? indexOfName(network.sites, side) : -1);
   const [from, to] = [siteOf(sender), siteOf(receiver)];
   if (network.links !== null && from >= 0 && to >= 0) {
     const words = `from ${network.sites[from]} to ${network.sites[to]}`;

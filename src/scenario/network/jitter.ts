@@ -70,6 +70,5 @@ export function resolveJitter(
     problems.add([...path, "deviation"], 'expected at most 100 % less "least": most factors would be cut off');
   }
   if (!("file" in declared)) return declared as JitterSettings;
-  const { file, text } = readFileAt([...path, "file"]);
-  return { kind: "empirical", quantiles: parseLatencies(file, text) };
+  return { kind: "empirical", quantiles: parseLatencies(readFileAt([...path, "file"])) };
 }

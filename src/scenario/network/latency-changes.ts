@@ -1,11 +1,16 @@
 import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
-import { exactDuration, formatCount, parseDuration, QuantityError } from "../../kernel/units.ts";
-import { failAt, placeOfField, type Row, readRows, separatorOf } from "../csv-rows.ts";
-import type { NamedFile } from "../named-file.ts";
+import { exactDuration, formatCount, formatDuration, parseDuration, QuantityError } from "../../kernel/units.ts";
+import type { ScenarioFile } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
-import { type Mistake, ScenarioError, throwMistakes } from "../scenario-error.ts";
-import { readLatency, unitIn } from "../sites/latency-value.ts";
+import { readAll } from "../scenario-error.ts";
+import { siteNameOf } from "../sites/latencies/cells.ts";
+import { readLatency } from "../sites/latency-value.ts";
 import type { Link } from "../sites/settings.ts";
+import { nameFinder } from "../spelling.ts";
+import { clockTime } from "../table/clock-time.ts";
+import { directionIn, endIn, latencyRank, unitIn, unitName } from "../table/headings.ts";
+import { cellText, failAt, type Row } from "../table/rows.ts";
+import { called, Table, type TableKind } from "../table/table.ts";
 import { show } from "../written.ts";
 import type { LatencyChange } from "./settings.ts";
 
@@ -18,36 +23,55 @@ export interface LatencyChangeOptions {
   readonly duration: Duration;
 }
 
+type Column = "time" | "from" | "to" | "latency";
+
+const none = Number.POSITIVE_INFINITY;
+
+const kind: TableKind<Column> = {
+  what: "changes of latencies",
+  header: '"time,from,to,latency" (or rtt)',
+  columns: {
+    time: called(/^time$/, /^time/, /^(?:at|t|when|date ?time|date|elapsed|offset)\b/),
+    from: (heading) => (/^(?:from|source|src)/i.test(heading) ? 1 : endIn(heading) === "from" ? 2 : none),
+    to: (heading) => (endIn(heading) === "to" ? 1 : /^(?:to(?!tal)|dest|dst)/i.test(heading) ? 2 : none),
+    latency: (heading) => 1 + latencyRank(heading),
+  },
+  numbers: ["time", "latency"],
+};
+
 /**
- * Reads how latencies change over time. `#` lines at the top are comments, then a header with the columns `time`, `from`, `to` and `latency` in any
- * order, then one change a row, in any order. Times count from the start of the run, or since 1970, in seconds where no unit is given; latencies are milliseconds. With a
- * column `rtt` instead of `latency`, a row is a round trip, half of which each direction takes. Throws `ScenarioError` with all mistakes.
+ * Reads how latencies change over time: a table with the columns `time`, `from`, `to` and `latency`, and one change a row, in any order. Times count from
+ * the start of the run, in seconds where no unit is given, or are those of a clock; latencies are milliseconds. With a column `rtt` instead of `latency`,
+ * a row is a round trip, half of which each direction takes. Throws `ScenarioError` with all mistakes.
  */
-export function parseLatencyChanges({ file, text }: NamedFile, options: LatencyChangeOptions): LatencyChange[] {
-  const [header, ...rows] = readRows(file, text, separatorOf(text));
-  if (header === undefined) {
-    throw new ScenarioError({ file, line: 1, column: 1 }, "expected changes of latencies, found an empty file");
+export function parseLatencyChanges(
+  source: ScenarioFile,
+  options: LatencyChangeOptions,
+): { readonly changes: LatencyChange[]; readonly remarks: string[] } {
+  const table = new Table(source, kind);
+  const rows: Row[] = [];
+  for (const row of table.rows()) {
+    if (rows.push(row) > maxRows) failAt(rows[0] ?? row, 0, `expected at most ${formatCount(maxRows)} rows`);
   }
-  const reader = new ChangeReader(header, options);
   const [first] = rows;
-  if (first === undefined) return failAt(header, 0, "expected rows below the header, found none");
-  if (rows.length > maxRows) failAt(first, 0, `expected at most ${formatCount(maxRows)} rows`);
-  const written = rows.flatMap((row) => reader.read(row));
-  throwMistakes(reader.mistakes);
-  // Measurements have the seconds since 1970; the first of them is the start of the run.
+  if (first === undefined) return failAt(table.header, 0, "expected rows below the header, found none");
+  const reader = new ChangeReader(table, options);
+  const written = readAll(rows, (row) => reader.read(row));
+  // Measurements have the time of a clock; the first of them is the start of the run.
   const earliest = written.reduce((least, { at }) => Math.min(least, at), Number.POSITIVE_INFINITY);
   const begin = earliest > unixTimes ? earliest : 0;
-  const changes = written.map((change) => ({ ...change, at: change.at - begin }));
-  const during = changes.filter(({ at }) => at < options.duration);
+  const changes = written.flatMap(({ at, links }) => links.map((link) => ({ at: at - begin, ...link })));
+  if (changes.length === 0)
+    failAt(first, table.index("latency"), "expected a latency in some row; 0, -1 and dashes are no values");
+  const during = changes.filter(({ at }) => at < options.duration).sort((a, b) => a.at - b.at);
   if (during.length === 0) {
-    const end = exactDuration(options.duration);
-    failAt(
-      first,
-      0,
-      `all rows are past the end of the run: expected a time before ${end}, found ${first.fields[0]?.text}`,
-    );
+    const problem = `expected a time before ${exactDuration(options.duration)}, found ${table.text(first, "time")}`;
+    failAt(first, table.index("time"), `all rows are past the end of the run: ${problem}`);
   }
-  return during.sort((a, b) => a.at - b.at);
+  source.note(`${table.inWords()}; ${reader.inWords()}; ${changesInWords(during, changes.length)}`);
+  const silent = written.filter(({ links }) => links.length === 0).length;
+  const leftOut = silent === 0 ? [] : [`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
+  return { changes: during, remarks: [...table.remarks(), ...leftOut, ...implausibleChange(during)] };
 }
 
 const maxRows = 100_000;
@@ -55,94 +79,109 @@ const maxRows = 100_000;
 /** No run is as long as the time from 1970 to 2001. */
 const unixTimes: Time = 1e9 * second;
 
-const columns = {
-  time: /^time/,
-  from: /^(?:from|source|src)/,
-  to: /^(?:to|destination|dest|dst)/,
-  value: /^(?:latency|delay|rtt)/,
-};
-type Column = keyof typeof columns;
+function rangeOf(changes: readonly LatencyChange[]): readonly [Duration, Duration] {
+  const sorted = changes.map(({ latency }) => latency).sort((a, b) => a - b);
+  return [sorted[0] ?? 0, sorted.at(-1) ?? 0];
+}
+
+function changesInWords(during: readonly LatencyChange[], count: number): string {
+  const [least, most] = rangeOf(during).map(formatDuration);
+  const span = `${formatDuration(during[0]?.at ?? 0)} to ${formatDuration(during.at(-1)?.at ?? 0)}`;
+  return `${formatCount(during.length)} of ${formatCount(count)} changes are within the run (${span}), to ${least === most ? least : `between ${least} and ${most}`} one way`;
+}
+
+function implausibleChange(changes: readonly LatencyChange[]): string[] {
+  const [least, most] = rangeOf(changes);
+  const odd = most > 5 * second ? most : least < 500 ? least : null;
+  const cure = 'is the unit right? A header such as "latency_us" states it';
+  return odd === null ? [] : [`${kind.what}: ${formatDuration(odd)} one way is implausible; ${cure}`];
+}
 
 class ChangeReader {
-  readonly mistakes: Mistake[] = [];
+  readonly #table: Table<Column>;
   readonly #options: LatencyChangeOptions;
-  readonly #header: Row;
-  readonly #indexOf: Readonly<Record<Column, number>>;
+  readonly #find: (name: string) => number;
   readonly #isRoundTrip: boolean;
+  readonly #unit: Duration | undefined;
+  readonly #timeUnit: Duration | undefined;
 
-  constructor(header: Row, options: LatencyChangeOptions) {
+  constructor(table: Table<Column>, options: LatencyChangeOptions) {
+    this.#table = table;
     this.#options = options;
-    this.#header = header;
-    const find = (column: Column) => {
-      const index = header.fields.findIndex(({ text }) => columns[column].test(text.toLowerCase()));
-      if (index < 0) failAt(header, 0, `expected the header "time,from,to,latency" (or rtt), found ${found(header)}`);
-      return index;
-    };
-    this.#indexOf = { time: find("time"), from: find("from"), to: find("to"), value: find("value") };
-    this.#isRoundTrip = this.#name("value").toLowerCase().startsWith("rtt");
+    this.#find = nameFinder(options.sites);
+    const heading = table.heading("latency");
+    this.#isRoundTrip = (directionIn(heading) ?? (/ping/i.test(heading) ? "round-trip" : "one-way")) === "round-trip";
+    this.#unit = unitIn(heading);
+    this.#timeUnit = /\bmin(?:utes)?\b/i.test(table.heading("time").replace("_", " "))
+      ? 60 * second
+      : unitIn(table.heading("time"));
   }
 
-  read(row: Row): LatencyChange[] {
-    const before = this.mistakes.length;
-    const at = this.#time(row);
-    const [from, to] = [this.#site(row, "from"), this.#site(row, "to")];
-    const value = this.#latency(row);
-    if (this.mistakes.length > before) return [];
-    const change = { at, from, to, latency: this.#isRoundTrip ? Math.round(value / 2) : Math.round(value) };
-    const all = this.#isRoundTrip && from !== to ? [change, { ...change, from: to, to: from }] : [change];
-    for (const { from, to } of all) this.#checkLink(row, from, to);
-    return all;
+  /** No links for a row without a value. */
+  read(row: Row): { readonly at: Time; readonly links: Omit<LatencyChange, "at">[] } {
+    // Notes may follow; digits are those behind a decimal comma.
+    if (/^\d+$/.test(cellText(row, this.#table.header.fields.length))) this.#table.checkLength(row);
+    const cells = [
+      () => this.#time(row),
+      () => this.#site(row, "from"),
+      () => this.#site(row, "to"),
+      () => this.#latency(row),
+    ];
+    const [at = 0, from = 0, to = 0, value = 0] = readAll(cells, (read) => read());
+    if (value === 0) return { at, links: [] };
+    const link = { from, to, latency: Math.round(this.#isRoundTrip ? value / 2 : value) };
+    const links = this.#isRoundTrip && from !== to ? [link, { ...link, from: to, to: from }] : [link];
+    readAll(links, (each) => this.#checkLink(row, each.from, each.to));
+    return { at, links };
   }
 
-  #name(column: Column): string {
-    return this.#header.fields[this.#indexOf[column]]?.text ?? "";
-  }
-
-  #text(row: Row, column: Column): string {
-    return row.fields[this.#indexOf[column]]?.text ?? "";
+  inWords(): string {
+    return `${this.#isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(this.#unit ?? millisecond)}`;
   }
 
   #time(row: Row): Time {
-    const text = this.#text(row, "time");
-    const plain = readLatency(text, { hasDecimalComma: false, unit: unitIn(this.#name("time")) ?? second });
-    const time = plain ?? durationIn(text);
+    const text = this.#table.number(row, "time", this.#timeUnit === 1);
+    const time = readLatency(text, this.#timeUnit ?? unitOfStamp(Number(text))) ?? clockTime(text) ?? durationIn(text);
     return time === undefined ? this.#wrong(row, "time", 'expected a time such as "12.5 s"') : Math.round(time);
   }
 
+  /** 0 for no value. */
   #latency(row: Row): Duration {
-    const unit = unitIn(this.#name("value")) ?? millisecond;
-    const latency = readLatency(this.#text(row, "value"), { hasDecimalComma: false, unit });
-    const isOne = typeof latency === "number" && latency > 0 && latency <= maxLatency;
-    return isOne ? latency : this.#wrong(row, "value", "expected a latency in milliseconds, or with its unit");
+    const latency = readLatency(this.#table.number(row, "latency", this.#unit === 1), this.#unit ?? millisecond);
+    if (latency !== undefined && (latency ?? 0) <= longest) return latency ?? 0;
+    return this.#wrong(row, "latency", "expected a latency in milliseconds, or with its unit");
   }
 
   #site(row: Row, column: "from" | "to"): number {
-    const { sites } = this.#options;
-    const text = this.#text(row, column);
-    const site = sites.indexOf(text);
+    const text = this.#table.text(row, column);
+    const site = this.#find(text) < 0 ? this.#find(siteNameOf(text)) : this.#find(text);
     if (site >= 0) return site;
-    const problem = `no site is called ${show(text)}${suggestion(text, sites)}`;
-    this.mistakes.push({ place: placeOfField(row, this.#indexOf[column]), problem });
-    return -1;
+    return failAt(
+      row,
+      this.#table.index(column),
+      `no site is called ${show(text)}${suggestion(text, this.#options.sites)}`,
+    );
   }
 
   #checkLink(row: Row, from: number, to: number): void {
     const { graph, sites } = this.#options;
     if (graph === null || graph.some((link) => link.from === from && link.to === to)) return;
-    const problem = `there is no link from ${sites[from]} to ${sites[to]}`;
-    this.mistakes.push({ place: placeOfField(row, this.#indexOf.from), problem });
+    failAt(row, this.#table.index("from"), `there is no link from ${sites[from]} to ${sites[to]}`);
   }
 
-  #wrong(row: Row, column: Column, expected: string): number {
-    const text = this.#text(row, column);
-    const problem = `${expected}, found ${text === "" ? "nothing" : show(text)}`;
-    this.mistakes.push({ place: placeOfField(row, this.#indexOf[column]), problem });
-    return 0;
+  #wrong(row: Row, column: Column, expected: string): never {
+    const text = this.#table.text(row, column);
+    return failAt(row, this.#table.index(column), `${expected}, found ${text === "" ? "nothing" : show(text)}`);
   }
 }
 
 /** An hour. */
-const maxLatency: Duration = 3600 * second;
+const longest: Duration = 3600 * second;
+
+/** The time since 1970 has three more digits for each smaller unit. */
+function unitOfStamp(stamp: number): Duration {
+  return stamp > 1e17 ? 1 : stamp > 1e14 ? 1000 : stamp > 1e11 ? millisecond : second;
+}
 
 /** What has larger units than latencies have. */
 function durationIn(text: string): Duration | undefined {
@@ -152,8 +191,4 @@ function durationIn(text: string): Duration | undefined {
     if (error instanceof QuantityError) return undefined;
     throw error;
   }
-}
-
-function found({ fields }: Row): string {
-  return show(fields.map(({ text }) => text).join());
 }

@@ -13,11 +13,19 @@ export function readLinkSpeed({ raw = "", speed = "", units = "", label = "" }: 
   return believable(raw === "" ? Number.NaN : Number(raw)) ?? fromText(`${speed} ${units}`) ?? fromText(label);
 }
 
+/** Bits per second of a speed with its unit, which may count bytes: `100 Mibit`, `12.5 MB/s`. Undefined for other text. */
+export function readSpeed(text: string): number | undefined {
+  const bytes = /(?<=[\d\s]|[kKMGT]i?)(?:B(?=\/s|ps)|[Bb]ytes?)/;
+  const speed = fromText(text.replace(bytes, "bit"));
+  return speed !== undefined && bytes.test(text) ? believable(8 * speed) : speed;
+}
+
 /** A speed with its unit, as in `10 Gbps`, `<2.5 Gbit/s` (where the bound is all that is known) and `2x10G`, or a name such as `OC-3`. */
 function fromText(text: string): number | undefined {
-  const [, times, metric, prefix] = withPrefix.exec(text) ?? withoutPrefix.exec(text) ?? [];
+  const [, times, metric, prefix = ""] = withPrefix.exec(text) ?? withoutPrefix.exec(text) ?? [];
   if (metric !== undefined) {
-    return believable(Number(times ?? 1) * Number(metric) * (prefixes.get(prefix?.charAt(0).toLowerCase() ?? "") ?? 1));
+    const key = /^[kmgt]i$/i.test(prefix) ? prefix.slice(0, 2) : prefix.charAt(0);
+    return believable(Number(times ?? 1) * Number(metric) * (prefixes.get(key.toLowerCase()) ?? 1));
   }
   for (const [pattern, bitsPerSecond] of names) {
     const found = pattern.exec(text);
@@ -27,7 +35,7 @@ function fromText(text: string): number | undefined {
 }
 
 const withPrefix =
-  /(?<![\d.])(?:(\d+)\s*[x×*]\s*)?(\d+(?:\.\d+)?)\s*(k(?:ilo)?|m(?:ega)?|g(?:iga)?|t(?:era)?)(?:b(?:it)?s?)?\s*(?:ps|\/s(?:ec)?)?(?![a-z])/i;
+  /(?<![\d.])(?:(\d+)\s*[x×*]\s*)?(\d+(?:\.\d+)?)\s*([kmgt]i(?=b)|k(?:ilo)?|m(?:ega)?|g(?:iga)?|t(?:era)?)(?:b(?:it)?s?)?\s*(?:ps|\/s(?:ec)?)?(?![a-z])/i;
 const withoutPrefix = /(?<![\d.])(?:(\d+)\s*[x×*]\s*)?(\d+(?:\.\d+)?)\s*(?:bps|b(?:it)?s?\/s(?:ec)?)(?![a-z])/i;
 
 const prefixes = new Map([
@@ -35,6 +43,10 @@ const prefixes = new Map([
   ["m", 1e6],
   ["g", 1e9],
   ["t", 1e12],
+  ["ki", 1024],
+  ["mi", 1_048_576],
+  ["gi", 1_073_741_824],
+  ["ti", 1_099_511_627_776],
 ]);
 
 /** Bits per second of what telephony and Ethernet have names for, times the number in the name. */

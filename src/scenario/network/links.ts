@@ -6,6 +6,7 @@ import type { ReadFileAt } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Link } from "../sites/settings.ts";
+import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { jitterSchema, resolveJitter } from "./jitter.ts";
 import type { LinkLimit } from "./settings.ts";
@@ -78,7 +79,7 @@ export function resolveLinks(
     if (latency === null && jitter === undefined && rate === null && loss === null)
       problems.add(path, 'expected a "latency", "jitter", "rate" or "loss": what is this link like?');
     const find = (name: string, at: FieldPath) => {
-      const site = sites.indexOf(name);
+      const site = indexOfName(sites, name);
       if (site < 0) problems.add([...path, ...at], `no site is called ${show(name)}${suggestion(name, sites)}`);
       return site;
     };

@@ -1,6 +1,11 @@
 import { present } from "../../kernel/assert.ts";
-import { failAt, foundHeader, type Row, readRows } from "../csv-rows.ts";
-import { ScenarioError } from "../scenario-error.ts";
+import { type Duration, millisecond } from "../../kernel/time.ts";
+import { formatCount } from "../../kernel/units.ts";
+import type { ScenarioFile } from "../named-file.ts";
+import { maxLatency, readLatency } from "../sites/latency-value.ts";
+import { latencyRank, unitIn } from "../table/headings.ts";
+import { failAt, type Row } from "../table/rows.ts";
+import { called, Table, type TableKind } from "../table/table.ts";
 import { show } from "../written.ts";
 
 interface Quantile {
@@ -8,61 +13,81 @@ interface Quantile {
   readonly factor: number;
 }
 
+type Column = "quantile" | "ms";
+
+const kind: TableKind<Column> = {
+  what: "measured latencies",
+  header: '"ms", "factor", "quantile,ms" or "quantile,factor"',
+  columns: {
+    quantile: called(/^quantiles?$/),
+    ms: (heading) => (/^factors?$/i.test(heading) ? 0 : 1 + latencyRank(heading)),
+  },
+  optional: ["quantile"],
+  numbers: ["quantile", "ms"],
+};
+
 /**
- * Reads measured latencies as quantiles of a factor with mean 1. `#` lines at the top are comments, then a header: `ms` or `factor` before one
- * measured value a line, in any order; `quantile,ms` or `quantile,factor` before quantiles, ascending from 0 to 1. `file` is for messages.
- * Throws `ScenarioError`.
+ * Reads measured latencies as quantiles of a factor with mean 1: a table with a column `ms` or `factor` and one measured value a row, in any order; or with
+ * a column `quantile` beside it, ascending from 0 to 1. Throws `ScenarioError`.
  */
-export function parseLatencies(file: string, text: string): Quantile[] {
-  const [header, ...rows] = readRows(file, text);
-  if (header === undefined) {
-    throw new ScenarioError({ file, line: 1, column: 1 }, "expected measured latencies, found an empty file");
-  }
-  const columns = header.fields.map(({ text }) => text).join();
-  const isTable = columns === "quantile,ms" || columns === "quantile,factor";
-  if (!isTable && columns !== "ms" && columns !== "factor") {
-    failAt(
-      header,
-      0,
-      `expected the header "ms", "factor", "quantile,ms" or "quantile,factor", found ${foundHeader(header, ["quantile", "ms", "factor"])}`,
-    );
-  }
-  if (rows.length === 0) failAt(header, 0, "expected values below the header, found none");
-  const quantiles = isTable ? readTable(rows) : quantilesOf(rows.map((row) => present(readFields(row, 1)[0])));
+export function parseLatencies(source: ScenarioFile): Quantile[] {
+  const table = new Table(source, kind);
+  const rows = [...table.rows()];
+  if (rows.length === 0) failAt(table.header, 0, "expected values below the header, found none");
+  const isTable = table.index("quantile") >= 0;
+  const unit = unitIn(table.heading("ms")) ?? millisecond;
+  const read = (row: Row, column: Column) => valueIn(table, row, column, unit);
+  const values = isTable ? [] : rows.flatMap((row) => read(row, "ms") ?? []);
+  if (!isTable && values.length === 0) failAt(table.header, 0, "expected values below the header, found none");
+  const quantiles = isTable ? readQuantiles(table, rows, read) : quantilesOf(values);
   const mean = meanOf(quantiles);
   if (mean === 0) failAt(present(rows[0]), 0, "expected latencies that are not all 0");
-  return quantiles.map(({ share, factor }) => ({ share, factor: factor / mean }));
+  const factors = quantiles.map(({ share, factor }) => ({ share, factor: factor / mean }));
+  const [least, most] = [factors[0], factors.at(-1)].map((each) => each?.factor.toPrecision(3));
+  const count = isTable
+    ? `${formatCount(rows.length)} quantiles`
+    : `values in ${formatCount(values.length)} of ${formatCount(rows.length)} rows`;
+  source.note([table.inWords(), `${count}, from ${least} to ${most} times their mean`, ...table.remarks()].join("; "));
+  return factors;
 }
 
-function readTable(rows: readonly Row[]): Quantile[] {
+function readQuantiles(
+  table: Table<Column>,
+  rows: readonly Row[],
+  read: (row: Row, column: Column) => number | null,
+): Quantile[] {
+  const [shares, factors] = [table.index("quantile"), table.index("ms")];
   let previous: Quantile | null = null;
   const quantiles = rows.map((row) => {
-    const [share, factor] = readFields(row, 2) as [number, number];
-    if (previous === null && share !== 0) failAt(row, 0, `expected the quantile 0 first, found ${share}`);
+    const [share, factor] = [read(row, "quantile"), read(row, "ms")];
+    if (share === null || factor === null) return failAt(row, 0, "expected a quantile and its value");
+    if (previous === null && share !== 0) failAt(row, shares, `expected the quantile 0 first, found ${share}`);
     if (previous !== null && share <= previous.share)
-      failAt(row, 0, `expected quantiles in ascending order, found ${share} after ${previous.share}`);
+      failAt(row, shares, `expected quantiles in ascending order, found ${share} after ${previous.share}`);
     if (previous !== null && factor < previous.factor)
-      failAt(row, 1, `expected at least the value before, ${previous.factor}, found ${factor}`);
+      failAt(row, factors, `expected at least the value before, ${previous.factor}, found ${factor}`);
     previous = { share, factor };
     return previous;
   });
   const last = present(quantiles.at(-1));
-  if (last.share !== 1) failAt(present(rows.at(-1)), 0, `expected the quantile 1 last, found ${last.share}`);
+  if (last.share !== 1) failAt(present(rows.at(-1)), shares, `expected the quantile 1 last, found ${last.share}`);
   return quantiles;
 }
 
-function readFields(row: Row, count: number): number[] {
-  if (row.fields.length !== count)
-    failAt(row, 0, `expected ${count === 1 ? "one value" : "two values"}, found ${row.fields.length}`);
-  return row.fields.map(({ text }, index) => {
-    const value = /^(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/.test(text) ? Number(text) : Number.NaN;
-    if (!(value <= maxValue))
-      failAt(row, index, `expected a number that is not negative, found ${text === "" ? "nothing" : show(text)}`);
-    return value;
-  });
+/** In the `unit` of the column; null for no value. */
+function valueIn(table: Table<Column>, row: Row, column: Column, unit: Duration): number | null {
+  table.checkLength(row);
+  const text = table.number(row, column);
+  const latency = readLatency(text, unit);
+  if (latency === null) return null;
+  const value = Number.isNaN(Number(text)) ? (latency ?? Number.NaN) / unit : Number(text);
+  if (latency !== undefined && latency <= maxLatency) return value;
+  return failAt(
+    row,
+    table.index(column),
+    `expected a number that is not negative, found ${show(table.text(row, column))}`,
+  );
 }
-
-const maxValue = 86_400_000;
 
 /** The distribution that is linear between each two neighbours of the sorted values (Hyndman and Fan 1996, type 7), at most a thousand steps of it. */
 function quantilesOf(values: readonly number[]): Quantile[] {

@@ -9,7 +9,7 @@ import { resolveJitter } from "./jitter.ts";
 import { parseLatencyChanges } from "./latency-changes.ts";
 import { type DescribedLink, resolveLinks } from "./links.ts";
 import type { DeclaredNetwork } from "./schema.ts";
-import type { LatencyChange, LinkLimit, NetworkSettings, TransportSettings } from "./settings.ts";
+import type { LinkLimit, NetworkSettings, TransportSettings } from "./settings.ts";
 
 /** The sites are resolved earlier, because nodes need them. */
 export function resolveNetwork(
@@ -34,16 +34,17 @@ export function resolveNetwork(
   const sites = withLatencies(resolved.sites, described);
   if (declared.reroute !== undefined && sites.links === null)
     problems.add(["network", "reroute"], "goes with sites that are a graph: others have one link for each pair");
+  const changed = latencyChanges === undefined ? null : resolveChanges(sites, readFileAt, context);
   return {
     ...rest,
     sites: sites.names,
     latency: sites.latency,
     links: sites.links,
     ...(sites.positions === undefined ? {} : { positions: sites.positions }),
-    remarks: sites.remarks,
+    remarks: [...sites.remarks, ...(changed?.remarks ?? [])],
     ...siteHosts(sites, context),
     limits: withLosses(described, sites.losses ?? []),
-    ...(latencyChanges === undefined ? {} : { latencyChanges: resolveChanges(sites, readFileAt, context) }),
+    ...(changed === null ? {} : { latencyChanges: changed.changes }),
     jitter: problems.attempt(() => resolveJitter(declared.jitter, ["network", "jitter"], { readFileAt, problems }), {
       kind: "none",
     }),
@@ -68,9 +69,9 @@ function resolveChanges(
   { names, links }: Sites,
   readFileAt: ReadFileAt,
   { duration, problems }: Context,
-): readonly LatencyChange[] {
+): ReturnType<typeof parseLatencyChanges> | null {
   const path = ["network", "latencyChanges"];
-  return problems.attempt(() => parseLatencyChanges(readFileAt(path), { sites: names, graph: links, duration }), []);
+  return problems.attempt(() => parseLatencyChanges(readFileAt(path), { sites: names, graph: links, duration }), null);
 }
 
 /** What the scenario says of a link's latency takes precedence over the sites' file; paths then are the shortest over these links. */

@@ -1,9 +1,11 @@
 import { present } from "../../kernel/assert.ts";
-import { failAt, readRows, separatorOf } from "../csv-rows.ts";
 import type { NamedFile } from "../named-file.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { parseGraphFile } from "../sites/graph-file.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
+import { plainName } from "../spelling.ts";
+import { endIn, headingWords } from "../table/headings.ts";
+import { cellText, failAt, type Row, readRows, sampleSize, separatorOf } from "../table/rows.ts";
 
 interface NamedGraph {
   /** In order of appearance. */
@@ -38,29 +40,37 @@ function graphIn(file: string, text: string): NamedGraph {
 }
 
 const headers =
-  /^(from to|source target|source destination|src dst|src dest|node (knows|peer|neighbou?r)|node_?(a|1) node_?(b|2)|client server|parent child|child parent)$/i;
+  /^(from to|source target|source destination|src dst|src dest|node (knows|peer|neighbou?r)|node ?(a|1) node ?(b|2)|client server|parent child|child parent)$/;
 
 function edgeListIn(file: string, text: string): NamedGraph {
+  const names: string[] = [];
   const indices = new Map<string, number>();
-  const indexOf = (name: string): number => {
-    if (!indices.has(name)) indices.set(name, indices.size);
-    return present(indices.get(name));
+  const indexOf = (row: Row, column: number): number => {
+    const name = cellText(row, column);
+    if (name === "") failAt(row, column, "expected the two nodes of a connection");
+    if (!indices.has(plainName(name))) indices.set(plainName(name), names.push(name) - 1);
+    return present(indices.get(plainName(name)));
   };
-  const rows = [...readRows(file, text, separatorOf(text))].filter(
-    ({ fields }) => fields.some((field) => field.text !== "") && !fields[0]?.text.startsWith("#"),
-  );
-  const pairs = rows.map((row): readonly [string, string] => {
-    const [a = "", b = ""] = row.fields.map((field) => field.text.normalize());
-    if (a === "" || b === "") failAt(row, a === "" ? 0 : 1, "expected the two nodes of a connection");
-    return [a, b];
-  });
-  const edges = pairs.slice(hasHeader(pairs) ? 1 : 0).map(([a, b]): Edge => [indexOf(a), indexOf(b)]);
-  return { names: [...indices.keys()], edges };
+  const separator = separatorOf(text, (rows) => rows.filter((cells) => cells.length > 1).length);
+  const { body, from, to } = belowHeader([...readRows({ file, text }, separator)]);
+  const edges = body.map((row): Edge => [indexOf(row, from), indexOf(row, to)]);
+  return { names, edges };
 }
 
-/** A usual header, or any words above rows of numbers. */
-function hasHeader([first, ...rest]: readonly (readonly [string, string])[]): boolean {
-  const isNumber = (name: string) => /^\d+$/.test(name);
-  if (first === undefined) return false;
-  return headers.test(first.join(" ")) || (rest.length > 0 && !first.some(isNumber) && rest.flat().every(isNumber));
+/** The rows below a usual header, or below any words above rows of numbers; and the columns of the two ends. */
+function belowHeader(rows: readonly Row[]): { body: readonly Row[]; from: number; to: number } {
+  for (const [index, { fields }] of rows.slice(0, sampleSize).entries()) {
+    const words = fields.map(({ text }) => headingWords(text));
+    const ends = words.map(endIn);
+    const body = rows.slice(index + 1);
+    if (headers.test(words.slice(0, 2).join(" "))) return { body, from: 0, to: 1 };
+    const isNamed = index === 0 || words.length > 2;
+    if (isNamed && ends.includes("from") && ends.includes("to") && !words.some((word) => /\d/.test(word))) {
+      return { body, from: ends.indexOf("from"), to: ends.indexOf("to") };
+    }
+  }
+  const numbers = (row: Row) => [0, 1].filter((column) => /^\d+$/.test(cellText(row, column))).length;
+  const start = rows.findIndex((row) => numbers(row) > 0);
+  const isNumbered = start > 0 && rows.slice(start).every((row) => numbers(row) === 2);
+  return { body: isNumbered ? rows.slice(start) : rows, from: 0, to: 1 };
 }

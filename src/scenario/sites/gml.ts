@@ -41,7 +41,7 @@ export function parseGml(file: string, text: string): WrittenGraph {
     };
     return { ...element, from: end("source"), to: end("target"), directed };
   });
-  return { place: reader.placeAt(graph.at), nodes, edges };
+  return { place: reader.placeAt(graph.at), format: "GML", attributes: elementOf(graph).attributes, nodes, edges };
 }
 
 /** `key value` or `key [ … ]`; offsets into the text. */

@@ -1,8 +1,9 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
-import { readLinkSpeed } from "../network/link-speed.ts";
+import { readLinkSpeed, readSpeed } from "../network/link-speed.ts";
 import type { Mistake } from "../scenario-error.ts";
+import { directionIn, headingWords, timeUnitOf, unitIn, unitName } from "../table/headings.ts";
 import { show } from "../written.ts";
-import { readLatency, unitIn } from "./latency-value.ts";
+import { maxLatency, readLatency } from "./latency-value.ts";
 import type { WrittenElement, WrittenGraph } from "./written-graph.ts";
 
 /** What `weight`, `distance` and `length` are, of which files do not say it. */
@@ -41,11 +42,13 @@ export interface DescribedGraph {
   readonly remarks: readonly string[];
   /** Edges have a weight or length, of which nothing says what it is. */
   readonly hasUnknownWeights: boolean;
+  /** What is read of edges and hosts, and as what: `"delay" in µs`. */
+  readonly read: readonly string[];
 }
 
 /**
  * Reads the attributes that the Internet Topology Zoo, Shadow, networkx and igraph give nodes and edges. Names count in whatever case, with or
- * without `_`; latencies are milliseconds where neither value nor name has a unit. Adds to `mistakes`.
+ * without `_`; latencies are milliseconds where no unit is stated: by the value, the name, or an attribute such as `delay_unit`. Adds to `mistakes`.
  */
 export function describeGraph(
   graph: WrittenGraph,
@@ -53,7 +56,14 @@ export function describeGraph(
   mistakes: Mistake[],
 ): DescribedGraph {
   const unread = new Map<string, Set<string>>();
-  const readerOf = (element: WrittenElement, kind: string) => new Attributes(element, kind, unread, mistakes);
+  const shared: Shared = {
+    units: unitsIn(graph.attributes),
+    isMininet: isMininet(graph),
+    unread,
+    read: new Set(),
+    mistakes,
+  };
+  const readerOf = (element: WrittenElement, kind: string) => new Attributes(element, kind, shared);
   const nodes = graph.nodes.map((node) => {
     const read = readerOf(node, "nodes");
     const latitude = read.degrees(90, "latitude", "lat");
@@ -65,20 +75,28 @@ export function describeGraph(
     read.rest();
     return { id: node.id, label, coordinates, up, down };
   });
+  const weights = weightUnit ?? weightUnitOf(shared.units);
+  let zeros = 0;
   const edges = graph.edges.map((edge) => {
     const read = readerOf(edge, "edges");
-    const weight = weightUnit === undefined ? undefined : read.number("weight", "distance", "length", "dist");
-    const stated = read.latency();
+    const weight = weights === undefined ? undefined : read.number("weight", "distance", "length", "dist");
+    const written = read.latency();
+    if (weight !== undefined && written === undefined) shared.read.add(`weights in ${weights}`);
+    // Where the distance can tell, 0 between two sites is no value.
+    const isUnknown =
+      written === 0 && edge.from !== edge.to && [edge.from, edge.to].every((end) => nodes[end]?.coordinates);
+    if (isUnknown) zeros++;
+    const stated = isUnknown ? undefined : written;
     const described = {
       from: edge.from,
       to: edge.to,
       directed: edge.directed,
       latency:
         stated ??
-        (weight === undefined || weightUnit === undefined || weightUnit === "km"
+        (weight === undefined || weights === undefined || weights === "km"
           ? undefined
-          : Math.round(weight * unitSizes[weightUnit])),
-      length: weightUnit === "km" ? weight : undefined,
+          : Math.round(weight * unitSizes[weights])),
+      length: weights === "km" ? weight : undefined,
       rate: read.rate(),
       loss: read.loss(),
     };
@@ -92,15 +110,49 @@ export function describeGraph(
         : "";
     return `not read of ${kind}: ${[...names].sort().join(", ")}${hint}`;
   });
+  if (zeros > 0)
+    remarks.push(`${zeros} of ${edges.length} edges with a latency of 0: no value, so their lengths count`);
+  if (shared.read.has(lossInPercent) && !shared.units.has("loss")) {
+    remarks.push('"loss" is taken for percent, as Mininet means it; "packet_loss" is a share of one');
+  }
   const unreadOfEdges = unread.get("edges") ?? new Set();
   const hasUnknownWeights = ["weight", "distance", "length", "dist"].some((name) => unreadOfEdges.has(name));
-  return { nodes, edges, remarks, hasUnknownWeights };
+  return { nodes, edges, remarks, hasUnknownWeights, read: [...shared.read] };
 }
 
-const unitSizes = { ns: nanosecond, us: microsecond, ms: millisecond, s: second } as const;
+/** What the attributes of all elements are read with, and into. */
+interface Shared {
+  /** By plain name of the attribute that they are for. */
+  readonly units: ReadonlyMap<string, string>;
+  readonly isMininet: boolean;
+  /** By kind of element. */
+  readonly unread: Map<string, Set<string>>;
+  readonly read: Set<string>;
+  readonly mistakes: Mistake[];
+}
 
-/** A day. */
-const maxLatency: Duration = 86_400 * second;
+/** `delay_unit "us"` and `capacity_unit "Mbps"`, as FNSS writes them. */
+function unitsIn(attributes: ReadonlyMap<string, string>): Map<string, string> {
+  const units = [...attributes].filter(([name]) => /units?$/.test(plainName(name)));
+  return new Map(units.map(([name, unit]) => [plainName(name).replace(/units?$/, ""), unit]));
+}
+
+function weightUnitOf(units: ReadonlyMap<string, string>): WeightUnit | undefined {
+  const size = timeUnitOf(units.get("weight") ?? "");
+  return (Object.keys(unitSizes) as (keyof typeof unitSizes)[]).find((unit) => unitSizes[unit] === size);
+}
+
+/** Mininet's links have `bw`, and a `loss` in percent; no share of one that is 1 or more makes sense. */
+function isMininet({ edges }: WrittenGraph): boolean {
+  return edges.some(({ attributes }) => {
+    const loss = numberIn(attributes.get("loss") ?? "");
+    return loss >= 1 || (loss > 0 && numberIn(attributes.get("bw") ?? "") > 0);
+  });
+}
+
+const lossInPercent = '"loss" in percent';
+
+const unitSizes = { ns: nanosecond, us: microsecond, ms: millisecond, s: second } as const;
 
 /** Attributes that do not describe the network. Other numeric ones that are not read get a remark. */
 const descriptive =
@@ -109,17 +161,17 @@ const descriptive =
 class Attributes {
   readonly #element: WrittenElement;
   readonly #kind: string;
-  readonly #unread: Map<string, Set<string>>;
-  readonly #mistakes: Mistake[];
+  readonly #shared: Shared;
+  readonly #units: ReadonlyMap<string, string>;
   /** By plain name: the name in the file, and the value. */
   readonly #values = new Map<string, readonly [name: string, text: string]>();
   readonly #read = new Set<string>();
 
-  constructor(element: WrittenElement, kind: string, unread: Map<string, Set<string>>, mistakes: Mistake[]) {
+  constructor(element: WrittenElement, kind: string, shared: Shared) {
     this.#element = element;
     this.#kind = kind;
-    this.#unread = unread;
-    this.#mistakes = mistakes;
+    this.#shared = shared;
+    this.#units = new Map([...shared.units, ...unitsIn(element.attributes)]);
     for (const [name, text] of element.attributes)
       if (!isNothing(text)) this.#values.set(plainName(name), [name, text]);
   }
@@ -143,20 +195,40 @@ class Attributes {
   }
 
   latency(): Duration | undefined {
-    const found = this.#find(["latency", "delay", "propagationdelay", "linkdelay", "rtt", "roundtrip"]);
+    const found = this.#find(latencyNames);
     if (found === undefined) return undefined;
     const [name, text] = found;
-    const value = readLatency(text, { hasDecimalComma: false, unit: unitIn(name) ?? millisecond });
-    if (value === undefined || value === null || value > maxLatency)
+    const stated = [plainName(name), "delay", "latency", "time", ""].map((each) => this.#units.get(each)).find(Boolean);
+    const unit = unitIn(name) ?? (stated === undefined ? undefined : timeUnitOf(stated));
+    const value = readLatency(text.replace(/^(\d+),(\d\d?)(?!\d)/, "$1.$2"), unit ?? millisecond);
+    if (value === null) return undefined;
+    if (value === undefined || value > maxLatency)
       return this.#wrong(found, "expected a latency in milliseconds, or with its unit");
-    return Math.round(/rtt|round/i.test(name) ? value / 2 : value);
+    const isBare = /[\d.]$/.test(text);
+    if (isBare && unit === undefined && stated !== undefined) {
+      return this.#wrong([name, stated], `expected ns, us, ms or s as the unit of ${show(name)}`);
+    }
+    const isRoundTrip = directionIn(name) === "round-trip";
+    const how = isBare
+      ? `in ${unitName(unit ?? millisecond)}${unit === undefined ? " (assumed)" : ""}`
+      : "with its unit";
+    this.#shared.read.add(`${show(name)} ${isRoundTrip ? "as a round trip" : "one way"} ${how}`);
+    return Math.round(isRoundTrip ? value / 2 : value);
   }
 
   loss(): number | undefined {
     const found = this.#find(["packetloss", "loss", "lossrate", "packetlossrate", "plr"]);
     if (found === undefined) return undefined;
-    const [, text] = found;
-    const value = text.endsWith("%") ? numberIn(text.slice(0, -1).trimEnd()) / 100 : numberIn(text);
+    const [name, text] = found;
+    const unit = this.#units.get(plainName(name)) ?? this.#units.get("loss");
+    const isPercent =
+      /%|pct|percent/i.test(`${name} ${unit ?? ""}`) ||
+      (unit === undefined && name === "loss" && this.#shared.isMininet);
+    const hasSign = text.endsWith("%");
+    const value = numberIn(hasSign ? text.slice(0, -1).trimEnd() : text) / (hasSign || isPercent ? 100 : 1);
+    this.#shared.read.add(
+      `${show(name)} ${hasSign ? "with its unit" : isPercent ? "in percent" : "as a share of one"}`,
+    );
     return value >= 0 && value <= 1
       ? value
       : this.#wrong(found, 'expected a share from 0 to 1, or a percentage such as "5 %"');
@@ -175,11 +247,20 @@ class Attributes {
 
   /** A speed with its unit: without one it may be anything from bits to gigabytes. */
   speed(...names: readonly string[]): number | undefined {
-    const name = names.find((each) => this.#values.has(each));
-    const text = name === undefined ? undefined : this.#values.get(name)?.[1];
-    if (name === undefined || text === undefined || /^[\d.e+]+$/i.test(text)) return undefined;
-    const speed = readLinkSpeed({ raw: undefined, speed: undefined, units: undefined, label: text });
-    if (speed !== undefined) this.#read.add(name);
+    const plain = names.find((each) => this.#values.has(each));
+    const [name, text] = this.#values.get(plain ?? "") ?? [];
+    if (plain === undefined || name === undefined || text === undefined) return undefined;
+    const isBare = !Number.isNaN(numberIn(text));
+    const stated = [plain, "bandwidth", "capacity"].map((each) => this.#units.get(each)).find(Boolean);
+    const unit =
+      headingWords(name)
+        .split(" ")
+        .find((word) => speedUnit.test(word)) ?? stated;
+    if (isBare && unit === undefined) return undefined;
+    const speed = readSpeed(isBare ? `${numberIn(text)} ${unit}` : text);
+    if (speed === undefined) return undefined;
+    this.#read.add(plain);
+    this.#shared.read.add(`${show(name)} ${isBare ? `in ${unit}` : "with its unit"}`);
     return speed;
   }
 
@@ -187,8 +268,8 @@ class Attributes {
   rest(): void {
     for (const [plain, [name, text]] of this.#values) {
       if (this.#read.has(plain) || descriptive.test(plain) || !/^[+-]?\.?\d/.test(text)) continue;
-      const names = this.#unread.get(this.#kind) ?? new Set();
-      this.#unread.set(this.#kind, names.add(name));
+      const names = this.#shared.unread.get(this.#kind) ?? new Set();
+      this.#shared.unread.set(this.#kind, names.add(name));
     }
   }
 
@@ -200,16 +281,23 @@ class Attributes {
   }
 
   #wrong([name, text]: readonly [string, string], expected: string): undefined {
-    this.#mistakes.push({ place: this.#element.placeOf(name), problem: `${expected}, found ${show(text)}` });
+    this.#shared.mistakes.push({ place: this.#element.placeOf(name), problem: `${expected}, found ${show(text)}` });
   }
 }
 
+const latencyNames = [
+  ...["latency", "delay", "propagationdelay", "linkdelay", "rtt", "roundtrip", "roundtriptime", "linklatency"],
+  ...["onewaylatency", "onewaydelay", "avglatency", "avgdelay", "avgrtt", "latencyavg", "rttavg", "meanrtt"],
+];
+
+const speedUnit = /^[kmgt]?(?:bps|bits?)$/;
+
 /** `Packet_Loss` and `packetloss`, `latency_ms` and `latency` are one. */
 function plainName(name: string): string {
-  return name
-    .toLowerCase()
-    .replace(/[_\s-](?:ns|us|ms|s|sec)$/, "")
-    .replace(/[_\s-]/g, "");
+  const isUnit = (word: string) =>
+    timeUnitOf(word) !== undefined || speedUnit.test(word) || /^(?:%|pct|percent)$/.test(word);
+  const words = headingWords(name).split(" ");
+  return words.filter((word, index) => index === 0 || !isUnit(word)).join("");
 }
 
 function numberIn(text: string): number {

@@ -1,7 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { type Coordinates, distance, middle, positionOf } from "../../kernel/sphere.ts";
 import { type Duration, microsecond, second } from "../../kernel/time.ts";
-import { formatDuration, formatRate } from "../../kernel/units.ts";
+import { formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
 import { type Mistake, ScenarioError, type SourcePosition, throwMistakes } from "../scenario-error.ts";
 import { show } from "../written.ts";
 import {
@@ -13,6 +13,7 @@ import {
 } from "./graph-attributes.ts";
 import { parseGraphFile } from "./graph-file.ts";
 import { latencyAlong, maxLinks, maxSites, partsOf } from "./graph-sites.ts";
+import { implausibleLatencies, latenciesInWords } from "./latency-value.ts";
 import type { Link, Sites } from "./settings.ts";
 import { reservedNames } from "./site-names.ts";
 
@@ -80,15 +81,34 @@ export function graphFileSites(file: string, text: string, options: GraphFileOpt
       ? []
       : [{ site, ...(up === undefined ? {} : { up }), ...(down === undefined ? {} : { down }) }],
   );
+  const losses = [...between, ...within];
+  const cure = 'is the unit right? A value such as "5 us" states it, or the attribute "delay_unit" of the graph';
+  const warnings = [...implausibleLatencies({ names, latency }, cure), ...implausibleLoss(losses, names)];
+  const distances = part.some((arc) => arc.latency === undefined) ? ["latencies from distances"] : [];
+  const what = [
+    `${written.format} with ${graph.edges.length} ${graph.edges.length === 1 ? "edge" : "edges"}`,
+    ...graph.read,
+    ...distances,
+  ];
   return {
     names,
     latency,
     links,
-    losses: [...between, ...within],
+    losses,
     hosts,
     ...map,
-    remarks: [...remarks, ...graph.remarks],
+    remarks: [...remarks, ...graph.remarks, ...warnings],
+    warnings,
+    reading: `${file}: ${what.join(", ")}; ${latenciesInWords({ names, latency })}`,
   };
+}
+
+/** A link that loses half of its packets carries no TCP connection; mostly a percentage was written as a share. */
+function implausibleLoss(losses: NonNullable<Sites["losses"]>, names: readonly string[]): string[] {
+  const [worst] = losses.filter(({ loss }) => loss >= 0.5).sort((a, b) => b.loss - a.loss);
+  if (worst === undefined) return [];
+  const link = `from ${show(names[worst.from])} to ${show(names[worst.to])}`;
+  return [`a loss of ${formatPercent(worst.loss)} ${link} is implausible; for percent, write "${worst.loss} %"`];
 }
 
 function checkSize(count: number, most: number, what: string, place: SourcePosition): void {

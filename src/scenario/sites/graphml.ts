@@ -27,7 +27,7 @@ export function parseGraphml(file: string, text: string): WrittenGraph {
   if (nodes.length === 0) throw new ScenarioError(placeOf(graph), "expected nodes, found none");
   const directed = attribute(graph, "edgedefault") === "directed";
   const edges = readAll(children(graph, "edge"), (edge) => readEdge(edge, directed, indices, elementOf));
-  return { place: placeOf(graph), nodes, edges };
+  return { place: placeOf(graph), format: "GraphML", attributes: elementOf(graph, "graph").attributes, nodes, edges };
 }
 
 /** An XML element: `@name` is an attribute, `#text` what stands in it, all else its children by name. */
@@ -72,7 +72,7 @@ const parser = new XMLParser({
   isArray: (_name, _path, _isLeaf, isAttribute) => !isAttribute,
 });
 
-type ElementOf = (element: Element, kind: "node" | "edge") => WrittenElement;
+type ElementOf = (element: Element, kind: "node" | "edge" | "graph") => WrittenElement;
 
 function readNode(node: Element, index: number, indices: Map<string, number>, elementOf: ElementOf): WrittenNode {
   const read = elementOf(node, "node");

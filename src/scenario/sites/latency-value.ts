@@ -1,42 +1,73 @@
-import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
+import { type Duration, microsecond, second } from "../../kernel/time.ts";
+import { formatDuration } from "../../kernel/units.ts";
+import { timeUnitOf } from "../table/headings.ts";
+import { show } from "../written.ts";
 
-/** Nanoseconds of a unit. */
-export type LatencyUnit = Duration;
-
-const units: ReadonlyMap<string, LatencyUnit> = new Map([
-  ["ns", nanosecond],
-  ["us", microsecond],
-  ["µs", microsecond], // U+00B5, the micro sign
-  ["μs", microsecond], // U+03BC, the Greek letter
-  ["ms", millisecond],
-  ["msec", millisecond],
-  ["s", second],
-  ["sec", second],
-]);
-
-export interface LatencyNotation {
-  /** Whether `12,5` is twelve and a half. */
-  readonly hasDecimalComma: boolean;
-  /** Of a number without one. */
-  readonly unit: LatencyUnit;
+/**
+ * Nanoseconds of a measured latency in plain notation: `12.5`, `12 ms`; `unit` is that of a bare number. Null for what stands for no value; undefined for
+ * other text.
+ */
+export function readLatency(text: string, unit: Duration): Duration | null | undefined {
+  if (noValue.test(text)) return null;
+  const [, digits, suffix = ""] = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?)\s*(\p{L}*)$/iu.exec(text) ?? [];
+  const factor = suffix === "" ? unit : timeUnitOf(suffix);
+  return digits === undefined || factor === undefined ? undefined : Number(digits) * factor;
 }
 
-/** Nanoseconds of what a file of measured latencies says: `12.5`, `12 ms`. Null for what stands for no value; undefined for what is none. */
-export function readLatency(text: string, { hasDecimalComma, unit }: LatencyNotation): Duration | null | undefined {
-  if (isNothing(text)) return null;
-  const [, digits, suffix = ""] = /^\+?((?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?)\s*([a-zµμ]*)$/iu.exec(text) ?? [];
-  const factor = suffix === "" ? unit : units.get(suffix.toLowerCase());
-  if (digits === undefined || factor === undefined || (digits.includes(",") && !hasDecimalComma)) return undefined;
-  return Number(digits.replace(",", ".")) * factor;
+/** Probes write -1 where no answer came. */
+const noValue =
+  /^(?:|[-‐–—]+|[.*x?/\\]|-1(?:\.0*)?(?: ?[a-z]s)?|#?n[/.]?a\.?|nan|none|null|nil|\\N|inf(?:inity)?|∞|timeout)$/i;
+
+/** A day. */
+export const maxLatency: Duration = 86_400 * second;
+
+/** Sites with one-way latencies, row-major. */
+interface Latencies {
+  readonly names: readonly string[];
+  readonly latency: readonly Duration[];
 }
 
-/** Texts that stand for a missing value. */
-function isNothing(text: string): boolean {
-  return /^(?:|[-–—.*x/\\]|#?n\/?a|nan|none|null|nil|inf|timeout)$/i.test(text);
+interface Extreme {
+  readonly roundTrip: Duration;
+  readonly between: string;
 }
 
-/** The unit that the name of a column states, as in `avg_ms`, `latency (us)`; null for none. */
-export function unitIn(name: string): LatencyUnit | null {
-  const [, unit] = /(?:^|[^a-zµμ])(ns|us|µs|μs|ms|msec|s|sec)\)?\]?$/iu.exec(name.trim()) ?? [];
-  return units.get(unit?.toLowerCase() ?? "") ?? null;
+/** The shortest and the longest round trip between two different sites; none for one site. */
+function extremesOf({ names, latency }: Latencies): Extreme[] {
+  const size = names.length;
+  const roundTrip = (from: number, to: number) => (latency[from * size + to] ?? 0) + (latency[to * size + from] ?? 0);
+  let least: readonly [number, number] = [0, 1];
+  let most = least;
+  for (let from = 0; from < size; from++) {
+    for (let to = from + 1; to < size; to++) {
+      if (roundTrip(from, to) < roundTrip(...least)) least = [from, to];
+      if (roundTrip(from, to) > roundTrip(...most)) most = [from, to];
+    }
+  }
+  return (size < 2 ? [] : [least, most]).map(([from, to]) => ({
+    roundTrip: roundTrip(from, to),
+    between: `${show(names[from])} and ${show(names[to])}`,
+  }));
+}
+
+/** `3 sites ("a", "b", "c"); round trips from 2 ms ("a" and "b") to 9 ms ("a" and "c")` */
+export function latenciesInWords(sites: Latencies): string {
+  const { length } = sites.names;
+  const names = [...sites.names.slice(0, 5).map(show), ...(length > 5 ? ["…"] : [])].join(", ");
+  const [least, most] = extremesOf(sites).map(({ roundTrip, between }) => `${formatDuration(roundTrip)} (${between})`);
+  const range = least === most ? `a round trip of ${least}` : `round trips from ${least} to ${most}`;
+  return length === 1 ? `1 site (${names})` : `${length} sites (${names}); ${range}`;
+}
+
+/** Round trips that no network has, which mostly come from a wrong unit. `cure` says how to state the right one. */
+export function implausibleLatencies(sites: Latencies, cure: string): string[] {
+  const [least, most] = extremesOf(sites);
+  const odd = [
+    ...(least !== undefined && least.roundTrip < microsecond ? [least] : []),
+    ...(most !== undefined && most.roundTrip > 10 * second ? [most] : []),
+  ];
+  return odd.map(
+    ({ roundTrip, between }) =>
+      `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; ${cure}`,
+  );
 }

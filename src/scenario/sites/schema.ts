@@ -106,8 +106,15 @@ const drawnShapes = oneKind({
 /** How a table of latencies is to be read. */
 const tableFields = () => ({
   values: enumOf("round-trip", "one-way")
-    .prefault(defaults.tableValues)
-    .describe("What the values are; `one-way` for a table of latencies, which are not halved."),
+    .exactOptional()
+    .describe("What the values are: round trips, which are halved, unless this or their header says `one-way`."),
+  unit: enumOf("ms", "us", "ns", "s")
+    .exactOptional()
+    .describe("Unit of plain numbers: `ms`, unless this, their header or a title says another."),
+  decimal: enumOf("point", "comma")
+    .exactOptional()
+    .describe("The decimal mark, where `1,210` is ambiguous and no other number shows it."),
+  layout: enumOf("matrix", "pairs").exactOptional().describe("What the table is, if it has no header that shows it."),
   within: duration()
     .prefault(defaults.within)
     .describe("One-way latency between two hosts of a site for which the table has none, or 0."),

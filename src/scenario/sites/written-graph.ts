@@ -3,6 +3,9 @@ import type { SourcePosition } from "../scenario-error.ts";
 /** What a file says of a graph, whatever its format. */
 export interface WrittenGraph {
   readonly place: SourcePosition;
+  readonly format: "GraphML" | "GML";
+  /** Those of the graph as a whole. */
+  readonly attributes: ReadonlyMap<string, string>;
   readonly nodes: readonly WrittenNode[];
   readonly edges: readonly WrittenEdge[];
 }

@@ -2,6 +2,7 @@ import { present } from "../../kernel/assert.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
+import type { Resolved } from "../resolve.ts";
 import type { Scenario } from "../scenario.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import type { WrittenMapping } from "../written.ts";
@@ -27,11 +28,13 @@ export function readStudy(source: ScenarioSource): Study {
 }
 
 /** Reads a scenario, and its sweep if it has one. Throws `ScenarioError`. */
-export function readWithSweep(source: ScenarioSource): { readonly scenario: Scenario; readonly study: Study | null } {
+export function readWithSweep(
+  source: ScenarioSource,
+): Pick<Resolved, "scenario" | "readings"> & { readonly study: Study | null } {
   const read = remembering(source.read);
   const tree = readLayers({ ...source, read });
-  const { scenario, sweep } = completeStudy(tree, read);
-  return { scenario, study: sweep === null ? null : studyOf(scenario, sweep, tree, read) };
+  const { scenario, sweep, readings } = completeStudy(tree, read);
+  return { scenario, readings, study: sweep === null ? null : studyOf(scenario, sweep, tree, read) };
 }
 
 function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (path: string) => string): Study {

@@ -1,12 +1,13 @@
 import type * as z from "zod";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration, formatCount } from "../../kernel/units.ts";
-import type { NodeNames } from "../cluster/node-names.ts";
-import { failAt, foundHeader, type Row, readRows } from "../csv-rows.ts";
+import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { duration, positiveDurationOr, size } from "../fields.ts";
-import type { NamedFile } from "../named-file.ts";
-import { suggestion } from "../nearest-name.ts";
+import type { ScenarioFile } from "../named-file.ts";
 import { type Mistake, ScenarioError, throwMistakes } from "../scenario-error.ts";
+import { headingWords, unitIn, unitName } from "../table/headings.ts";
+import { failAt, type Row } from "../table/rows.ts";
+import { called, Table, type TableKind } from "../table/table.ts";
 import { show } from "../written.ts";
 import { keyProblems } from "./key-problems.ts";
 import { maxValueSize, type ReplayedInfo, type WorkloadItem } from "./settings.ts";
@@ -23,26 +24,18 @@ export interface ReplayOptions {
 }
 
 /**
- * Reads what was published when, and by whom. `#` lines at the top are comments, then a header with the columns `time`, `node`, `key`, `size` and
- * `ttl` in any order, of which the last may be missing; then one info a row, in any order. Columns called `time_ns`, `size_bytes` and `ttl_ns` have
- * plain numbers instead. Throws `ScenarioError`.
+ * Reads what was published when, and by whom: a table with the columns `time`, `node`, `key`, `size` and `ttl`, of which the last may be missing, and one
+ * info a row, in any order. A column whose name has a unit, such as `time_ns` or `Size (KiB)`, may have plain numbers. Throws `ScenarioError`.
  */
-export function parseReplay(
-  { file, text }: NamedFile,
-  options: ReplayOptions,
-): Extract<WorkloadItem, { replay: unknown }> {
-  const rows = readRows(file, text);
-  const header = rows.next().value;
-  if (header === undefined) {
-    throw new ScenarioError({ file, line: 1, column: 1 }, "expected a recording, found an empty file");
-  }
-  const reader = new InfoReader(readHeader(header), options);
+export function parseReplay(source: ScenarioFile, options: ReplayOptions): Extract<WorkloadItem, { replay: unknown }> {
+  const table = new Table(source, kind);
+  const reader = new InfoReader(table, options);
   const replay: ReplayedInfo[] = [];
   const mistakes: Mistake[] = [];
   let count = 0;
   let first: Row | undefined;
   // Row by row, and nothing of it is kept but the infos: recordings are long.
-  for (const row of rows) {
+  for (const row of table.rows()) {
     first ??= row;
     if (++count > maxRows) failAt(row, 0, `expected at most ${formatCount(maxRows)} rows`);
     try {
@@ -55,12 +48,17 @@ export function parseReplay(
     }
   }
   throwMistakes(mistakes);
-  if (first === undefined) return failAt(header, 0, "expected rows below the header, found none");
+  if (first === undefined) return failAt(table.header, 0, "expected rows below the header, found none");
   if (replay.length === 0) {
     const end = exactDuration(options.duration - options.at);
-    const { index, text } = reader.field(first, "time");
-    failAt(first, index, `all rows are past the end of the run: expected a time before ${end}, found ${show(text)}`);
+    const text = table.text(first, "time");
+    failAt(
+      first,
+      table.index("time"),
+      `all rows are past the end of the run: expected a time before ${end}, found ${show(text)}`,
+    );
   }
+  source.note([table.inWords(), ...table.remarks()].join("; "));
   return { replay: replay.sort((a, b) => a.at - b.at), leftOut: count - replay.length };
 }
 
@@ -70,61 +68,53 @@ const maxMistakes = 10;
 /** What ten nodes publish by themselves in a day. */
 const maxRows = 1_000_000;
 
-const columns = ["time", "node", "key", "size", "ttl"] as const;
-type Column = (typeof columns)[number];
-/** Where a column is, and what its numbers lack to be quantities. */
-type IndexOf = ReadonlyMap<Column, { readonly index: number; readonly unit: string }>;
+type Column = "time" | "node" | "key" | "size" | "ttl";
+type Quantity = Exclude<Column, "node" | "key">;
 
-/** Names of columns with plain numbers, as data tools like them. */
-const plainColumns: Readonly<Record<string, { readonly column: Column; readonly unit: string }>> = {
-  time_ns: { column: "time", unit: " ns" },
-  size_bytes: { column: "size", unit: " B" },
-  ttl_ns: { column: "ttl", unit: " ns" },
+const kind: TableKind<Column> = {
+  what: "a recording",
+  header: '"time,node,key,size,ttl"',
+  columns: {
+    ttl: called(/^ttl(?: \S+)?$/, /^time to live(?: \S+)?$/),
+    time: called(/^time(?: (?:[nuμm]?s|min|h))?$/u, /^(?:time|timestamp|at|t)(?: \S+)?$/),
+    node: called(/^node$/, /^(?:node id|nodeid|publisher|origin)$/),
+    key: called(/^key$/, /^(?:info|gossip) key$/),
+    size: called(/^size(?: (?:bytes|[kmg]?i? ?b))?$/, /^(?:bytes|(?:value|payload) size(?: \S+)?)$/),
+  },
+  optional: ["ttl"],
+  numbers: ["time", "size", "ttl"],
+  text: "key",
 };
 
-const whole = `expected the header ${show(columns.join())}`;
-
-function readHeader(header: Row): IndexOf {
-  const indexOf = new Map<Column, { index: number; unit: string }>();
-  for (const [index, { text }] of header.fields.entries()) {
-    const { column, unit } = plainColumns[text] ?? { column: columns.find((name) => name === text), unit: "" };
-    if (column === undefined) failAt(header, index, unknownColumn(text, header));
-    if (indexOf.has(column)) failAt(header, index, `duplicate column ${show(column)}`);
-    indexOf.set(column, { index, unit });
+/** The unit that a heading gives the plain numbers below it; empty for none. */
+function unitOf(column: Quantity, heading: string): string {
+  if (column === "size") {
+    const [found, prefix = "", binary = ""] = /\b(?:([kmg])(i?) ?b|b|bytes)$/.exec(headingWords(heading)) ?? [];
+    if (found === undefined) return "";
+    return `${prefix === "k" && binary === "" ? prefix : prefix.toUpperCase()}${binary}B`;
   }
-  const missing = columns.find((column) => column !== "ttl" && !indexOf.has(column));
-  if (missing !== undefined) failAt(header, header.fields.length, `the column ${show(missing)} is missing: ${whole}`);
-  return indexOf;
-}
-
-/** Where no column is known, there is most likely no header. */
-function unknownColumn(name: string, header: Row): string {
-  const isHeader = header.fields.some(({ text }) => (columns as readonly string[]).includes(text));
-  return isHeader
-    ? `no column is called ${show(name)}${suggestion(name, columns)}`
-    : `${whole}, found ${foundHeader(header, columns)}`;
+  const unit = unitIn(heading);
+  return unit === undefined ? (/\b(min|h)$/.exec(headingWords(heading))?.[1] ?? "") : unitName(unit);
 }
 
 class InfoReader {
-  readonly #indexOf: IndexOf;
+  readonly #table: Table<Column>;
+  readonly #units: Readonly<Record<Quantity, string>>;
   readonly #options: ReplayOptions;
   /** The same few keys, sizes and times to live come again and again. */
   readonly #keys = new Map<string, string>();
   readonly #numbers = new Map<string, number>();
 
-  constructor(indexOf: IndexOf, options: ReplayOptions) {
-    this.#indexOf = indexOf;
+  constructor(table: Table<Column>, options: ReplayOptions) {
+    this.#table = table;
+    const unit = (column: Quantity) => unitOf(column, table.heading(column));
+    this.#units = { time: unit("time"), size: unit("size"), ttl: unit("ttl") };
     this.#options = options;
   }
 
   read(row: Row): ReplayedInfo {
-    const found = row.fields.length;
-    const expected = this.#indexOf.size;
-    if (found !== expected) {
-      const hint = found > expected ? "; put a field that has a comma in it between quotation marks" : "";
-      failAt(row, expected, `expected ${expected} fields, one for each column, found ${found}${hint}`);
-    }
-    const hasTtl = this.#indexOf.has("ttl") && this.field(row, "ttl").text !== "";
+    this.#table.checkLength(row);
+    const hasTtl = !/^(?:|[-–—]|null|none|n\/a)$/i.test(this.#table.text(row, "ttl"));
     const key = this.#key(row);
     return {
       at: this.#options.at + this.#number(row, "time", timeField),
@@ -135,18 +125,12 @@ class InfoReader {
     };
   }
 
-  field(row: Row, column: Column): { readonly index: number; readonly text: string } {
-    const { index, unit } = this.#indexOf.get(column) ?? { index: 0, unit: "" };
-    const text = row.fields[index]?.text ?? "";
-    return { index, text: text === "" ? "" : text + unit };
-  }
-
   #key(row: Row): string {
-    const { index, text } = this.field(row, "key");
+    const text = this.#table.text(row, "key");
     const known = this.#keys.get(text);
     if (known !== undefined) return known;
     const [problem] = keyProblems(text, this.#options.placeholders);
-    if (problem !== undefined) failAt(row, index, problem);
+    if (problem !== undefined) failAt(row, this.#table.index("key"), problem);
     // A text of its own, so that it does not keep the whole file in memory.
     const key = ` ${text}`.slice(1);
     this.#keys.set(key, key);
@@ -154,8 +138,10 @@ class InfoReader {
   }
 
   /** Read as it would be in a scenario, where a bare 0 is a number. */
-  #number(row: Row, column: Column, field: z.ZodType<number>): number {
-    const { index, text } = this.field(row, column);
+  #number(row: Row, column: Quantity, field: z.ZodType<number>): number {
+    const [index, unit] = [this.#table.index(column), this.#units[column]];
+    const plain = this.#table.number(row, column, unit === "ns" || unit === "B");
+    const text = unit !== "" && /\d$/.test(plain) ? `${plain} ${unit}` : plain;
     const known = column === "time" ? undefined : this.#numbers.get(`${column} ${text}`);
     if (known !== undefined) return known;
     const result = field.safeParse(text === "0" ? 0 : text);
@@ -165,11 +151,10 @@ class InfoReader {
   }
 
   #node(row: Row): number {
-    const { index, text } = this.field(row, "node");
-    if (!/^\d{1,9}$/.test(text)) failAt(row, index, `expected the id of a node, found ${show(text)}`);
-    const found = this.#options.names.seek(Number(text));
-    if (typeof found === "string") failAt(row, index, found);
-    return Number(text);
+    const [index, text] = [this.#table.index("node"), this.#table.text(row, "node")];
+    const id = nodeIdIn(text) ?? failAt(row, index, `expected the id of a node, found ${show(text)}`);
+    const found = this.#options.names.seek(id);
+    return typeof found === "string" ? failAt(row, index, found) : id;
   }
 }
 

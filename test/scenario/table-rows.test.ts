@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { failAt, readRows } from "../../src/scenario/csv-rows.ts";
+import { failAt, readRows } from "../../src/scenario/table/rows.ts";
 
-const rowsOf = (...given: Parameters<typeof readRows>) => [...readRows(...given)];
+const rowsOf = (file: string, text: string) => [...readRows({ file, text }, ",", true)];
 
 /** Each with its column behind it. */
 const fields = (line: string) => rowsOf("m.csv", line)[0]!.fields.map(({ text, column }) => `${text}@${column}`);
@@ -31,8 +31,8 @@ test("accepts comments at the top, empty lines, all kinds of line ends, and a by
 });
 
 test.each([
-  ['a,"b', "m.csv:1:3: expected a closing quotation mark in the same line"],
-  ['a,"b""', "m.csv:1:3: expected a closing quotation mark in the same line"],
+  ['a,"b', "m.csv:1:3: expected a closing quotation mark"],
+  ['a,"b""', "m.csv:1:3: expected a closing quotation mark"],
   ['a,"b" c,d', 'm.csv:1:6: expected a comma after the closing quotation mark, found "c"'],
   ['"a"b"', 'm.csv:1:4: expected a comma after the closing quotation mark, found "b\\""'],
 ])("%s is refused", (line, message) => {

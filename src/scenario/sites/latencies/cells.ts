@@ -1,0 +1,155 @@
+import { type Duration, millisecond } from "../../../kernel/time.ts";
+import { type Mistake, ScenarioError } from "../../scenario-error.ts";
+import { tidyName } from "../../spelling.ts";
+import { directionIn, timeUnitOf, unitIn, unitInSentence, unitName } from "../../table/headings.ts";
+import { type DecimalMark, NumberReader, plainNumber } from "../../table/numbers.ts";
+import { cellText, placeOfField, type Row } from "../../table/rows.ts";
+import type { Separator } from "../../table/split-line.ts";
+import { show } from "../../written.ts";
+import { maxLatency, readLatency } from "../latency-value.ts";
+
+/** What a scenario may say of a table, where the table itself does not. */
+export interface LatencyTableOptions {
+  /** What the values are: there and back, as ping measures it, or one way. */
+  readonly values?: "round-trip" | "one-way";
+  /** One-way latency between two hosts of a site for which the table says none. */
+  readonly within: Duration;
+  /** Of the sites, for a matrix without them. */
+  readonly names?: readonly string[];
+  /** The column of a list that is meant. */
+  readonly column?: string;
+  /** Of numbers without one. */
+  readonly unit?: "ns" | "us" | "ms" | "s";
+  readonly decimal?: DecimalMark;
+  /** Of a table that has nothing but numbers. */
+  readonly layout?: "matrix" | "pairs";
+}
+
+/** What a table says. */
+export interface WrittenLatencies {
+  readonly place: Row;
+  readonly names: readonly string[];
+  /** One way, row-major; undefined where the table says nothing. */
+  readonly latency: readonly (Duration | undefined)[];
+  /** For people: "a matrix". */
+  readonly layout: string;
+}
+
+/** Whether a cell is a latency, or stands for none. */
+export function isValueCell(text: string): boolean {
+  return readLatency(plainNumber(text), 1) !== undefined;
+}
+
+export function isNumberCell(text: string): boolean {
+  return typeof readLatency(plainNumber(text), 1) === "number";
+}
+
+/** A number alone would mean a node wherever a scenario names sites. */
+export function siteNameOf(text: string): string {
+  const [, number] = /^(\d+)(?:\.0+)?$/.exec(text) ?? [];
+  return number === undefined ? tidyName(text) : `site-${number}`;
+}
+
+/** Reads the latencies of one table, and collects what is wrong with it and what is assumed. */
+export class LatencyCells {
+  readonly mistakes: Mistake[] = [];
+  readonly options: LatencyTableOptions;
+  readonly #remarks: string[] = [];
+  readonly #titles: readonly string[];
+  readonly #numbers: NumberReader;
+  #cells: () => Iterable<string> = () => [];
+  #unit: Duration = millisecond;
+  #isOneWay = false;
+  #origin = "assumed";
+  #isAmbiguous = false;
+  readonly #seen = { bare: 0, zeros: 0 };
+
+  /** `titles`: the text above the table. */
+  constructor(options: LatencyTableOptions, separator: Separator, titles: readonly string[]) {
+    this.options = options;
+    this.#titles = titles;
+    this.#numbers = new NumberReader({
+      separator,
+      stated: options.decimal,
+      cells: () => this.#cells(),
+      setting: (mark) => `"decimal: ${mark}"`,
+    });
+  }
+
+  /** Settles what the values mean: as the scenario says, or else their `heading`, or else a title. `cells` are all of them. */
+  begin(heading: string, cells: () => Iterable<string>): void {
+    this.#cells = cells;
+    const { unit, values } = this.options;
+    const sources = [
+      { origin: "as the scenario says", unit: unit === undefined ? undefined : timeUnitOf(unit) },
+      { origin: "as the header says", unit: unitIn(heading) },
+      { origin: "as the text above it says", unit: this.#titles.map(unitInSentence).findLast(Boolean) },
+    ];
+    const found = sources.find((source) => source.unit !== undefined);
+    this.#unit = found?.unit ?? millisecond;
+    this.#origin = found?.origin ?? "assumed";
+    this.#isOneWay = (values ?? directionIn(heading)) === "one-way";
+    const [title] = this.#titles.filter((each) => directionIn(each) === "one-way");
+    const isRoundTrip = [heading, ...this.#titles].some((each) => /rtt|round.?trip/i.test(each));
+    if (values === undefined && !this.#isOneWay && title !== undefined && !isRoundTrip) {
+      this.remark(
+        'the values are halved as round trips, though the text above them says one way; "values: one-way" keeps them',
+      );
+    } else if (values === "round-trip" && directionIn(heading) === "one-way") {
+      this.remark(
+        `the values are halved as round trips, though their header says one way; "values: one-way" keeps them`,
+      );
+    }
+  }
+
+  /** One way; undefined for no value. No packet gets from one site to another in no time, so 0 is none. */
+  latency(row: Row, index: number, { isWithin, unit }: { isWithin: boolean; unit?: Duration }): Duration | undefined {
+    const text = this.#number(row, index, unit ?? this.#unit);
+    const value = text === undefined ? null : readLatency(text, unit ?? this.#unit);
+    if (value === null) return undefined;
+    if (value === undefined || value > maxLatency) {
+      const name = (unit ?? this.#unit) === millisecond ? "milliseconds" : unitName(unit ?? this.#unit);
+      this.add(row, index, `expected a latency in ${name}, or with its unit, found ${show(cellText(row, index))}`);
+      return undefined;
+    }
+    if (value === 0 && !isWithin) this.#seen.zeros++;
+    if (value === 0) return undefined;
+    if (unit === undefined && /[\d.]$/.test(text ?? "")) this.#seen.bare++;
+    return Math.round(this.#isOneWay ? value : value / 2);
+  }
+
+  add(row: Row, index: number, problem: string): void {
+    if (this.mistakes.length < maxMistakes) this.mistakes.push({ place: placeOfField(row, index), problem });
+  }
+
+  remark(text: string): void {
+    this.#remarks.push(text);
+  }
+
+  remarks(): string[] {
+    const { zeros } = this.#seen;
+    const none = zeros === 0 ? [] : [`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`];
+    return [...this.#remarks, ...this.#numbers.remarks, ...none];
+  }
+
+  /** "round trips in ms (assumed)" */
+  inWords(): string {
+    const what = this.#isOneWay ? "one-way latencies" : "round trips";
+    return this.#seen.bare === 0 ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
+  }
+
+  /** Undefined for an ambiguous one, of which the first is reported: one setting decides them all. */
+  #number(row: Row, index: number, unit: Duration): string | undefined {
+    try {
+      return this.#numbers.read(row, index, unit === 1);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      if (!this.#isAmbiguous) this.add(row, index, error.problem);
+      this.#isAmbiguous = true;
+      return undefined;
+    }
+  }
+}
+
+/** Ten are shown, and the others counted. */
+const maxMistakes = 1000;

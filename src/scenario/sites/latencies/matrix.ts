@@ -1,0 +1,182 @@
+import type { Duration } from "../../../kernel/time.ts";
+import { editDistance, suggestion } from "../../nearest-name.ts";
+import { nameFinder, plainName } from "../../spelling.ts";
+import { summaryWord } from "../../table/extra-rows.ts";
+import { timeUnitOf } from "../../table/headings.ts";
+import { cellText, failAt, type Row } from "../../table/rows.ts";
+import { show } from "../../written.ts";
+import { maxSites } from "../graph-sites.ts";
+import { isNumberCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
+import { type MatrixLayout, widthOf } from "./layout.ts";
+
+/** Reads a matrix: a packet goes from the row to the column. `first` is the table's first row, `units` the one below its header. */
+export function readMatrix(
+  layout: MatrixLayout,
+  first: Row,
+  units: Row | undefined,
+  cells: LatencyCells,
+): WrittenLatencies {
+  const { header, body, side } = layout;
+  const columns = valueColumns(layout, cells);
+  const headings = columns.map((index) => headingOf(header, index));
+  const corner = header === null || side === null ? "" : cellText(header, side);
+  const unit = [...headings.map((each) => each.unit), ...(units?.fields ?? []).map(({ text }) => text)].find((text) =>
+    /\p{L}/u.test(text),
+  );
+  cells.begin(`${corner} ${unit ?? ""}`.trim(), () =>
+    body.flatMap((row) => columns.map((index) => cellText(row, index))),
+  );
+  const { names, siteOfRow } =
+    header !== null && side !== null
+      ? matchedSites({ header, body, side }, columns, cells)
+      : orderedSites(layout, columns, first, cells);
+  const size = names.length;
+  const latency = new Array<Duration | undefined>(size * size).fill(undefined);
+  for (const [index, row] of body.entries()) {
+    const from = siteOfRow[index] ?? -1;
+    // Triangles may end where they have nothing more to say.
+    const width = header?.fields.length ?? Number.POSITIVE_INFINITY;
+    if (row.fields.length > width) {
+      cells.add(row, width, `expected at most ${width} fields, as many as above, found ${row.fields.length}`);
+    }
+    if (from < 0) continue;
+    for (const [to, column] of columns.slice(0, size).entries()) {
+      const own = timeUnitOf(headings[to]?.unit ?? "");
+      const isOwn = own !== undefined && headings[to]?.unit !== unit;
+      latency[from * size + to] = cells.latency(row, column, {
+        isWithin: from === to,
+        ...(isOwn ? { unit: own } : {}),
+      });
+    }
+  }
+  return { place: first, names, latency, layout: "a matrix" };
+}
+
+/** `Oslo (ms)` */
+function headingOf(header: Row | null, index: number): { readonly name: string; readonly unit: string } {
+  const text = header === null ? "" : cellText(header, index);
+  const [, name = "", unit = ""] = /^(.{1,200}?) ?[([]([\p{Ll}]+)[)\]]$/u.exec(text) ?? [];
+  return timeUnitOf(unit) === undefined ? { name: siteNameOf(text), unit: "" } : { name: siteNameOf(name), unit };
+}
+
+/** Without notes: columns that no row is called after, and that have no value or sum up the others. */
+function valueColumns({ header, body, side }: MatrixLayout, cells: LatencyCells): number[] {
+  const width = header?.fields.length ?? widthOf(body);
+  const all = Array.from({ length: width }, (_, index) => index).filter((index) => index !== side);
+  if (header === null || side === null) return all;
+  const rowOf = nameFinder(body.map((row) => siteNameOf(cellText(row, side))));
+  const isNote = (index: number) => {
+    const { name } = headingOf(header, index);
+    if (rowOf(name) >= 0) return false;
+    return (
+      summaryWord.test(name) ||
+      /^(?:#|no\.?|id|index|rank)$/i.test(name) ||
+      !body.some((row) => isNumberCell(cellText(row, index)))
+    );
+  };
+  const notes = all.filter(isNote);
+  const [note] = notes;
+  if (note === undefined || notes.length === all.length || notes.length > maxNotes) return all;
+  cells.remark(`the column ${show(cellText(header, note))} has no latencies between sites: left out`);
+  return all.filter((index) => !notes.includes(index));
+}
+
+/** More columns without values are sites that lack them. */
+const maxNotes = 10;
+
+interface MatrixSites {
+  /** Those of the columns come first. */
+  readonly names: readonly string[];
+  /** -1 after a mistake. */
+  readonly siteOfRow: readonly number[];
+}
+
+/** Names above and at the side: rows may be in another order than the columns, and be more or fewer. */
+function matchedSites(
+  { header, body, side }: { readonly header: Row; readonly body: readonly Row[]; readonly side: number },
+  columns: readonly number[],
+  cells: LatencyCells,
+): MatrixSites {
+  const above = columns.map((index) => ({ name: headingOf(header, index).name, row: header, index }));
+  const names = checkedNames(above, cells);
+  if (cells.options.names !== undefined) cells.add(header, 1, 'the table names its sites itself: leave "names" out');
+  const rowNames = body.map((row) => siteNameOf(cellText(row, side)));
+  const [columnOf, rowOf] = [nameFinder(names), nameFinder(rowNames)];
+  const withoutRow = names.filter((name) => rowOf(name) < 0);
+  const firstRows = new Map<number | string, Row>();
+  const siteOfRow = body.map((row, index) => {
+    const name = rowNames[index] ?? "";
+    const column = columnOf(name);
+    const key = column < 0 ? plainName(name) : column;
+    const earlier = firstRows.get(key);
+    firstRows.set(key, earlier ?? row);
+    if (earlier !== undefined)
+      cells.add(row, side, `duplicate row ${show(name)}; the first is on line ${earlier.line}`);
+    if (column >= 0 || earlier !== undefined) return column;
+    if (names.length === maxSites) failAt(row, side, `expected at most ${maxSites} sites, found more`);
+    const meant = withoutRow.filter((other) => isSlip(name, other));
+    if (name === "") cells.add(row, side, "expected the name of a site, found nothing");
+    else if (meant.length > 0) cells.add(row, side, `no column is called ${show(name)}${suggestion(name, meant)}`);
+    else if (!row.fields.some(({ text }, at) => at !== side && isNumberCell(text)))
+      cells.add(row, side, `no column is called ${show(name)}, and its row has no latency`);
+    else return names.push(name) - 1;
+    return -1;
+  });
+  const added = names.slice(columns.length);
+  if (added.length > 0) {
+    const some = `${added.slice(0, 3).map(show).join(", ")}${added.length > 3 ? ", …" : ""}`;
+    cells.remark(`${added.length} of ${names.length} sites with a row and no column: ${some}`);
+  }
+  return { names, siteOfRow };
+}
+
+/** One letter apart, as by a slip of the finger; names with other numbers are other sites. */
+function isSlip(name: string, other: string): boolean {
+  const digits = (text: string) => text.replace(/\D/g, "");
+  if (name.length < 4 || name.length > 60 || Math.abs(name.length - other.length) > 1) return false;
+  return digits(name) === digits(other) && editDistance(plainName(name), plainName(other)) === 1;
+}
+
+/** A square of values, whose names stand above or at the side alone, or nowhere. */
+function orderedSites(
+  { header, body, side }: MatrixLayout,
+  columns: readonly number[],
+  first: Row,
+  cells: LatencyCells,
+): MatrixSites {
+  const written =
+    header !== null
+      ? columns.map((index) => ({ name: headingOf(header, index).name, row: header, index }))
+      : body.map((row, site) => ({
+          name: side === null ? `site-${site + 1}` : siteNameOf(cellText(row, side)),
+          row,
+          index: side ?? 0,
+        }));
+  const given = header === null && side === null ? cells.options.names : undefined;
+  const names = given ?? checkedNames(written, cells);
+  const size = names.length;
+  // A lower triangle has nothing in its first row, and so no last column.
+  const isTriangle = header === null && !first.fields.some(({ text }) => isNumberCell(text));
+  if (body.length !== size || (columns.length !== size && !(isTriangle && columns.length === size - 1))) {
+    const wanted = given === undefined ? "as many rows as columns" : `${size} rows and columns, as "names" has`;
+    const hint =
+      given === undefined && columns.length > 2
+        ? '; for a list, write the header "from,to,rtt" or "layout: pairs"'
+        : "";
+    cells.add(first, 0, `expected ${wanted}, found ${body.length} rows and ${columns.length} columns of values${hint}`);
+  }
+  return { names, siteOfRow: body.map((_, index) => (index < size ? index : -1)) };
+}
+
+function checkedNames(written: readonly { name: string; row: Row; index: number }[], cells: LatencyCells): string[] {
+  const tooMany = written[maxSites];
+  if (tooMany !== undefined)
+    failAt(tooMany.row, tooMany.index, `expected at most ${maxSites} sites, found ${written.length}`);
+  const seen = new Set<string>();
+  for (const { name, row, index } of written) {
+    if (name === "") cells.add(row, index, "expected the name of a site, found nothing");
+    else if (seen.has(name)) cells.add(row, index, `duplicate site ${show(name)}`);
+    seen.add(name);
+  }
+  return written.map(({ name }) => name);
+}

@@ -1,0 +1,130 @@
+import type { Duration } from "../../../kernel/time.ts";
+import { suggestion } from "../../nearest-name.ts";
+import { throwMistakes } from "../../scenario-error.ts";
+import { nameFinder, plainName } from "../../spelling.ts";
+import { isOtherMeasure, latencyRank, timeUnitOf } from "../../table/headings.ts";
+import { cellText, failAt, type Row } from "../../table/rows.ts";
+import { show } from "../../written.ts";
+import { maxSites } from "../graph-sites.ts";
+import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
+import { type PairsLayout, widthOf } from "./layout.ts";
+
+/** Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one below its header. */
+export function readPairs(
+  layout: PairsLayout,
+  first: Row,
+  units: Row | undefined,
+  cells: LatencyCells,
+): WrittenLatencies {
+  const { header, body } = layout;
+  if (body.length === 0) failAt(first, 0, "expected pairs below the header, found none");
+  const column = valueColumn(layout, first, cells);
+  const heading = header === null ? "" : cellText(header, column);
+  cells.begin(`${heading} ${units === undefined ? "" : cellText(units, column)}`.trim(), () =>
+    body.map((row) => cellText(row, column)),
+  );
+  const unitColumn = header?.fields.findIndex(({ text }) => /^units?$/i.test(text)) ?? -1;
+  const sites = new SiteList(cells);
+  const sums = new Map<number, { sum: number; count: number }>();
+  for (const row of body) {
+    checkLength(row, header, cells);
+    const [from, to] = [sites.indexOf(row, layout.from), sites.indexOf(row, layout.to)];
+    const unit = timeUnitOf(cellText(row, unitColumn));
+    const value = cells.latency(row, column, { isWithin: from === to, ...(unit === undefined ? {} : { unit }) });
+    if (value === undefined) continue;
+    const { sum, count } = sums.get(from * maxSites + to) ?? { sum: 0, count: 0 };
+    sums.set(from * maxSites + to, { sum: sum + value, count: count + 1 });
+  }
+  const names = sites.end(first);
+  throwMistakes(cells.mistakes);
+  const latency = new Array<Duration | undefined>(names.length * names.length).fill(undefined);
+  for (const [pair, { sum, count }] of sums) {
+    latency[Math.floor(pair / maxSites) * names.length + (pair % maxSites)] = Math.round(sum / count);
+  }
+  const repeated = [...sums.values()].filter(({ count }) => count > 1).length;
+  if (repeated > 0)
+    cells.remark(`${repeated} of ${sums.size} pairs are in several rows: the mean of their values is used`);
+  const nameOf = (index: number) => (header === null ? `column ${index + 1}` : show(cellText(header, index)));
+  const words = `a list of pairs (sites in ${nameOf(layout.from)} and ${nameOf(layout.to)}, latencies in ${nameOf(column)})`;
+  return { place: first, names, latency, layout: words };
+}
+
+/** `a,b,30,5` below three names is a decimal comma that lacks its quotation marks. */
+function checkLength(row: Row, header: Row | null, cells: LatencyCells): void {
+  const width = header?.fields.length ?? Number.POSITIVE_INFINITY;
+  if (!isNumberCell(cellText(row, width))) return;
+  const hint = "put a number that has a comma in it between quotation marks";
+  cells.add(row, width, `expected ${width} fields, one for each column, found ${row.fields.length}; ${hint}`);
+}
+
+/** The sites in the order of their appearance, each as it is spelt first. */
+class SiteList {
+  readonly #cells: LatencyCells;
+  readonly #names: string[] = [];
+  readonly #byPlainName = new Map<string, number>();
+  readonly #byText = new Map<string, number>();
+  readonly #respelt = new Set<string>();
+
+  constructor(cells: LatencyCells) {
+    this.#cells = cells;
+  }
+
+  indexOf(row: Row, column: number): number {
+    const text = cellText(row, column);
+    if (text === "") this.#cells.add(row, column, "expected the name of a site, found nothing");
+    const known = this.#byText.get(text);
+    if (known !== undefined) return known;
+    const name = siteNameOf(text);
+    const index = this.#byPlainName.get(plainName(name)) ?? this.#names.push(name) - 1;
+    if (this.#names[index] !== name) this.#respelt.add(`${show(name)} is ${show(this.#names[index])}`);
+    this.#byPlainName.set(plainName(name), index);
+    this.#byText.set(text, index);
+    return index;
+  }
+
+  end(place: Row): string[] {
+    const { length } = this.#names;
+    if (length > maxSites) this.#cells.add(place, 0, `expected at most ${maxSites} sites, found ${length}`);
+    const respelt = [...this.#respelt];
+    if (respelt.length > 0) {
+      const some = `${respelt.slice(0, 3).join(", ")}${respelt.length > 3 ? ", …" : ""}`;
+      this.#cells.remark(`names that differ only by case or spacing are one site: ${some}`);
+    }
+    return this.#names;
+  }
+}
+
+/** Which column has the latencies: the one that the scenario names, or whose name fits best, or the only one with numbers. */
+function valueColumn({ header, body, from, to }: PairsLayout, first: Row, cells: LatencyCells): number {
+  const width = header?.fields.length ?? widthOf(body);
+  const columns = Array.from({ length: width }, (_, index) => index).filter((index) => index !== from && index !== to);
+  const nameOf = (index: number) => (header === null ? `${index + 1}` : cellText(header, index));
+  const { column: wanted } = cells.options;
+  if (wanted !== undefined) {
+    const names = columns.map(nameOf);
+    return (
+      columns[nameFinder(names)(wanted)] ??
+      failAt(first, 0, `no column is called ${show(wanted)}${suggestion(wanted, names)}`)
+    );
+  }
+  const numeric = columns.filter((index) => body.some((row) => isNumberCell(cellText(row, index))));
+  const clean = numeric.filter((index) => body.every((row) => isValueCell(cellText(row, index))));
+  const unnamed = (clean.length > 0 ? clean : numeric).filter((index) => !isOtherMeasure(nameOf(index)));
+  const [only, ...others] = bestNamed(numeric, nameOf) ?? bestNamed(columns, nameOf) ?? unnamed;
+  if (only === undefined && numeric.length === 0) failAt(first, width, "expected a column with latencies, found none");
+  if (only === undefined || others.length > 0) {
+    const choices = `Say "column: ${nameOf(only ?? numeric[0] ?? 0)}"; columns with numbers: ${numeric.map(nameOf).join(", ")}`;
+    return failAt(first, only ?? numeric[0] ?? 0, `which column has the latencies? ${choices}`);
+  }
+  if (clean.length > 1 && header !== null) {
+    cells.remark(`the column ${show(nameOf(only))} is taken, of ${clean.length} with numbers`);
+  }
+  return only;
+}
+
+/** Undefined where no name says anything of latencies. */
+function bestNamed(columns: readonly number[], nameOf: (index: number) => string): number[] | undefined {
+  const ranks = columns.map((index) => latencyRank(nameOf(index)));
+  const best = ranks.reduce((least, rank) => Math.min(least, rank), Number.POSITIVE_INFINITY);
+  return Number.isFinite(best) ? columns.filter((_, index) => ranks[index] === best) : undefined;
+}

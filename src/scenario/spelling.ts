@@ -1,0 +1,36 @@
+/** A name as it looks: composed Unicode, and single plain spaces. */
+export function tidyName(name: string): string {
+  return /^[!-~]*$/.test(name)
+    ? name
+    : name
+        .normalize("NFC")
+        .replace(/[\u200b\u2060]/g, "")
+        .replace(/\s+/g, " ")
+        .trim();
+}
+
+/** What is left of a name without its spelling: `AP South 1`, `ap-south-1` and `apsouth1` are the same. Numbers stay apart: `r1-11` is not `r11-1`. */
+export function plainName(name: string): string {
+  return tidyName(name)
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[ _\u2010-\u2015-]+/g, "-")
+    .replace(/(?<!\d)-|-(?!\d)/g, "");
+}
+
+/** Where a name that a scenario uses is among the known ones, which may differ from it invisibly; -1 if it is not. */
+export function indexOfName(known: readonly string[], name: string): number {
+  const exact = known.indexOf(name);
+  return exact >= 0 ? exact : known.map(tidyName).indexOf(tidyName(name));
+}
+
+/** Returns a function that finds a name from a file among the known ones, in any spelling; -1 if it is not there. */
+export function nameFinder(known: readonly string[]): (name: string) => number {
+  const exact = new Map<string, number>();
+  const plain = new Map<string, number>();
+  for (const [index, name] of known.entries()) {
+    if (!exact.has(name)) exact.set(name, index);
+    if (!plain.has(plainName(name))) plain.set(plainName(name), index);
+  }
+  return (name) => exact.get(name) ?? plain.get(plainName(name)) ?? -1;
+}

@@ -1,0 +1,130 @@
+import { refuseBinary } from "../document.ts";
+import type { NamedFile } from "../named-file.ts";
+import { ScenarioError, type SourcePosition } from "../scenario-error.ts";
+import { cellsOf, type Field, type Separator, separators, splitLine } from "./split-line.ts";
+
+/** One record of a table. */
+export interface Row {
+  readonly file: string;
+  readonly line: number;
+  readonly fields: readonly Field[];
+}
+
+interface Line {
+  readonly text: string;
+  readonly number: number;
+}
+
+/**
+ * The rows of a table, one after the other, without comments, empty rows and what is drawn around a table. `hasText`: cells are free text, so that
+ * below the first row only a `#` with a space behind it begins a comment, and only at the start of a line. Throws `ScenarioError`.
+ */
+export function* readRows({ file, text }: NamedFile, separator: Separator, hasText = false): Generator<Row, undefined> {
+  refuseBinary(text, (line, column) => ({ file, line, column }));
+  const lines = linesOf(text);
+  let isTop = true;
+  for (const line of lines) {
+    const mayBeText = hasText && !isTop && /^\s*(?:#[^\s#]|\/\/\S)/.test(line.text);
+    if (isDecoration(line.text) || (isComment(line.text) && !mayBeText)) continue;
+    const written = hasText ? line.text : line.text.replace(trailingComment, "");
+    const fields = readRecord(written, lines, separator, { file, line: line.number, column: 1 });
+    if (fields.every((field) => field.text === "")) continue;
+    isTop = false;
+    yield { file, line: line.number, fields };
+  }
+}
+
+/** Spreadsheets' errors, such as `#N/A`, are cells. */
+export function isComment(line: string): boolean {
+  return /^\s*(?:#(?!N\/A|[A-Z/0]+[!?])|\/\/|"# )/.test(line);
+}
+
+/** Empty lines, code fences, Excel's `sep=;`, the rules of drawn tables, and the count of rows that SQL shells print. */
+export function isDecoration(line: string): boolean {
+  if (/^[-+=:|,;\s\u2500-\u257f]*$/.test(line)) return /^\s*$|[-=]{3}|:-|-:|[\u2500-\u257f]/.test(line);
+  return /^\s*(?:```|~~~|\(\d+ rows?\)\s*$)/.test(line) || separatorLine.test(line);
+}
+
+const separatorLine = /^"?sep=([,;\t|])"?\s*$/i;
+const trailingComment = /(?<=\d|\d ?[nuµμm]?s)[ \t]+#(?: [^"]*)?$/u;
+
+/** A quoted field may hold line breaks, as notes in spreadsheets do; it then takes further lines from `lines`. */
+function readRecord(first: string, lines: Iterator<Line>, separator: Separator, place: SourcePosition): Field[] {
+  const alone = splitLine(first, separator);
+  if (Array.isArray(alone)) return alone;
+  let text = first;
+  for (let count = 0, { isOpen } = alone; isOpen && count < maxLinesOfRecord; count++) {
+    const next = lines.next();
+    if (next.done) break;
+    text += `\n${next.value.text}`;
+    if (!next.value.text.includes('"')) continue;
+    const fields = splitLine(text, separator);
+    if (Array.isArray(fields))
+      return fields.map((field) => ({ ...field, column: Math.min(field.column, first.length) }));
+    ({ isOpen } = fields);
+  }
+  throw new ScenarioError({ ...place, column: alone.column }, alone.problem);
+}
+
+const maxLinesOfRecord = 50;
+
+/** The separator that the file states, or else the one with which its first lines make most sense, as `sense` rates their cells. */
+export function separatorOf(
+  text: string,
+  sense: (rows: readonly string[][], separator: Separator) => number,
+): Separator {
+  const sample: string[] = [];
+  for (const line of linesOf(text)) {
+    const [, stated] = separatorLine.exec(line.text) ?? [];
+    if (stated !== undefined) return stated as Separator;
+    if (!isDecoration(line.text) && !isComment(line.text) && sample.push(line.text) === sampleSize) break;
+  }
+  let best = { separator: "," as Separator, rating: 0 };
+  for (const separator of separators) {
+    const rows = sample.map((line) => cellsOf(line, separator));
+    const rating = sense(rows, separator);
+    if (rating > best.rating) best = { separator, rating };
+  }
+  return best.separator;
+}
+
+/** Rows among which the header is looked for. */
+export const sampleSize = 40;
+
+/** The comments above the first row, with spaces in place of their marks. */
+export function commentsAbove(text: string): Line[] {
+  const comments: Line[] = [];
+  for (const line of linesOf(text)) {
+    if (isComment(line.text))
+      comments.push({ ...line, text: line.text.replace(/[#/]+/, (mark) => " ".repeat(mark.length)) });
+    else if (!isDecoration(line.text)) break;
+  }
+  return comments;
+}
+
+export function cellText(row: Row, index: number): string {
+  return row.fields[index]?.text ?? "";
+}
+
+/** Throws a `ScenarioError` at the field with this index, or the last one of the row. */
+export function failAt(row: Row, index: number, problem: string): never {
+  throw new ScenarioError(placeOfField(row, index), problem);
+}
+
+/** Where the field with this index stands, or the last one of the row. */
+export function placeOfField({ file, line, fields }: Row, index: number): SourcePosition {
+  return { file, line, column: fields[Math.min(index, fields.length - 1)]?.column ?? 1 };
+}
+
+/** Without a copy of them all at once: recordings are long. */
+function* linesOf(text: string): Generator<Line, undefined> {
+  const end = /\r\n|\n|\r/g;
+  let from = text.startsWith("\uFEFF") ? 1 : 0;
+  for (let number = 1; from <= text.length; number++) {
+    end.lastIndex = from;
+    const found = end.exec(text);
+    yield { text: text.slice(from, found?.index), number };
+    if (found === null) return;
+    from = end.lastIndex;
+  }
+}

@@ -1,0 +1,220 @@
+import type { NamedFile } from "../named-file.ts";
+import { nearestName } from "../nearest-name.ts";
+import { ScenarioError } from "../scenario-error.ts";
+import { show } from "../written.ts";
+import { isFooter, isUnitRow, repeats } from "./extra-rows.ts";
+import { headingWords } from "./headings.ts";
+import { NumberReader, statedMark } from "./numbers.ts";
+import { cellText, commentsAbove, failAt, type Row, readRows, sampleSize, separatorOf } from "./rows.ts";
+import { cellsOf, type Separator, separatorNames, splitLine } from "./split-line.ts";
+
+/** How well a heading fits a column: 0 for the column's own name, more for other names, infinite for none. */
+export type Fit = (heading: string) => number;
+
+/** The fit of a column whose names match these patterns of `headingWords`, its own name first. */
+export function called(...patterns: readonly RegExp[]): Fit {
+  return (heading) => {
+    const words = headingWords(heading);
+    const index = patterns.findIndex((pattern) => pattern.test(words));
+    return index < 0 ? Number.POSITIVE_INFINITY : index;
+  };
+}
+
+/** What a kind of table has in it. */
+export interface TableKind<Column extends string> {
+  /** For messages: "a recording". */
+  readonly what: string;
+  /** For messages: `"time,node"`. */
+  readonly header: string;
+  readonly columns: Readonly<Record<Column, Fit>>;
+  readonly optional?: readonly NoInfer<Column>[];
+  readonly numbers?: readonly NoInfer<Column>[];
+  /** A column of free text, in which `#` and "total" mean nothing. */
+  readonly text?: NoInfer<Column>;
+}
+
+/**
+ * A table whose columns have names, as spreadsheets and people write it: with any usual separator; titles and comments above it; columns in any order
+ * and letter case, with others among them; a row of units; totals below; numbers in any usual notation. Throws `ScenarioError`.
+ */
+export class Table<Column extends string> {
+  readonly header: Row;
+  readonly #source: NamedFile;
+  readonly #kind: TableKind<Column>;
+  readonly #separator: Separator;
+  readonly #indexOf = new Map<Column, number>();
+  readonly #units: Row | undefined;
+  /** Whether the rows end with a separator that the header lacks. */
+  readonly #isPadded: boolean;
+  readonly #numbers: NumberReader;
+  readonly #remarks: string[] = [];
+
+  constructor(source: NamedFile, kind: TableKind<Column>) {
+    this.#source = source;
+    this.#kind = kind;
+    const comments = commentsAbove(source.text).slice(-1);
+    this.#separator = separatorOf(source.text, (rows, separator) => {
+      const commented = comments.map(({ text }) => cellsOf(text, separator));
+      return Math.max(0, ...[...rows, ...commented].map((cells) => this.#knownAmong(cells)));
+    });
+    const top = firstOf(readRows(source, this.#separator, kind.text !== undefined), sampleSize);
+    this.header = this.#findHeader(top);
+    this.#findColumns();
+    const body = top.filter(({ line }) => line > this.header.line);
+    this.#isPadded = body.length > 1 && body.every(({ fields }) => fields.length > this.header.fields.length);
+    const [next] = body;
+    this.#units = next !== undefined && isUnitRow(next) ? next : undefined;
+    this.#numbers = new NumberReader({
+      separator: this.#separator,
+      stated: statedMark(source.text),
+      cells: () => this.#numberCells(),
+      setting: (mark) => `"# decimal: ${mark}" above the table`,
+    });
+  }
+
+  /** The rows with data, one after the other. */
+  *rows(): Generator<Row, undefined> {
+    const { text } = this.#kind;
+    const { line } = this.#units ?? this.header;
+    const beginsWithText = text !== undefined && this.index(text) === 0;
+    for (const row of readRows(this.#source, this.#separator, text !== undefined)) {
+      if (row.line <= line || repeats(this.header, row)) continue;
+      if (!beginsWithText && /^(?:#(?![A-Z])|\/\/)/.test(cellText(row, 0))) continue;
+      if (!isFooter(row) || this.#isComplete(row)) yield row;
+    }
+  }
+
+  /** Throws where a row has cells beyond the header: most likely one of its cells holds the separator. */
+  checkLength(row: Row): void {
+    const expected = this.header.fields.length;
+    const isEmpty = row.fields.slice(expected).every(({ text }) => text === "");
+    // An empty last cell may have been pushed out by such a separator, unless all rows end with one.
+    const mayBePushed = this.#kind.text !== undefined && !this.#isPadded && cellText(row, expected - 1) !== "";
+    if (row.fields.length <= expected || (isEmpty && !mayBePushed)) return;
+    const mark = this.#separator === "," ? "a comma" : show(this.#separator);
+    const hint = `put a field that has ${mark} in it between quotation marks`;
+    failAt(row, expected, `expected ${expected} fields, one for each column, found ${row.fields.length}; ${hint}`);
+  }
+
+  /** -1 for an optional column that is not there. */
+  index(column: Column): number {
+    return this.#indexOf.get(column) ?? -1;
+  }
+
+  /** Its name in the file, with the unit that stands below it. */
+  heading(column: Column): string {
+    const unit = this.#units === undefined ? "" : this.text(this.#units, column);
+    return `${this.text(this.header, column)} ${/\p{L}/u.test(unit) ? unit : ""}`.trim();
+  }
+
+  text(row: Row, column: Column): string {
+    return cellText(row, this.index(column));
+  }
+
+  /** See `NumberReader.read`. */
+  number(row: Row, column: Column, isWhole = false): string {
+    return this.#numbers.read(row, this.index(column), isWhole);
+  }
+
+  /** What was assumed so far. */
+  remarks(): string[] {
+    return [...this.#remarks, ...this.#numbers.remarks].map((remark) => `${this.#kind.what}: ${remark}`);
+  }
+
+  /** Which columns are read, and which are not. */
+  inWords(): string {
+    const used = new Set(this.#indexOf.values());
+    const names = (isUsed: boolean) =>
+      this.header.fields.flatMap(({ text }, index) => (used.has(index) === isUsed && text !== "" ? show(text) : []));
+    const unused = names(false).length === 0 ? "" : `, not ${names(false).slice(0, 5).join(", ")}`;
+    const between = this.header.fields.length > 1 ? ` between ${separatorNames[this.#separator]}` : "";
+    return `${used.size > 1 ? "columns" : "column"} ${names(true).join(", ")}${between}${unused}`;
+  }
+
+  get #columns(): Column[] {
+    return Object.keys(this.#kind.columns) as Column[];
+  }
+
+  get #required(): Column[] {
+    return this.#columns.filter((column) => !this.#kind.optional?.includes(column));
+  }
+
+  /** How many of the columns have a cell of their own among these. */
+  #knownAmong(cells: readonly string[]): number {
+    const headings = cells.slice(0, maxColumns);
+    const found = this.#columns.map((column) => bestFits(headings, this.#kind.columns[column]).indices[0]);
+    return new Set(found.filter((index) => index !== undefined)).size;
+  }
+
+  /** The first row that names most columns. Some tools write the header as a comment. */
+  #findHeader(top: readonly Row[]): Row {
+    const { file, text } = this.#source;
+    const known = (row: Row) => this.#knownAmong(row.fields.map((field) => field.text));
+    const [first] = top;
+    if (first === undefined) {
+      throw new ScenarioError({ file, line: 1, column: 1 }, `expected ${this.#kind.what}, found an empty file`);
+    }
+    const best = top.reduce((most, row) => (known(row) > known(most) ? row : most));
+    const comment = commentsAbove(text).at(-1);
+    const fields = splitLine(comment?.text ?? "", this.#separator);
+    const commented = { file, line: comment?.number ?? 0, fields: Array.isArray(fields) ? fields : [] };
+    if (known(best) < this.#required.length && known(commented) >= this.#required.length) return commented;
+    // A scenario may name any file, and its first line may be a password: what is no header is not quoted.
+    if (known(best) === 0) failAt(first, 0, `expected the header ${this.#kind.header}, found other text`);
+    return best;
+  }
+
+  #findColumns(): void {
+    const { header } = this;
+    const headings = header.fields.slice(0, maxColumns).map(({ text }) => text);
+    for (const column of this.#columns) {
+      const free = headings.map((text, index) => ([...this.#indexOf.values()].includes(index) ? "" : text));
+      const { indices, rank } = bestFits(free, this.#kind.columns[column]);
+      const [index, second] = indices;
+      if (index === undefined) continue;
+      this.#indexOf.set(column, index);
+      if (second === undefined) continue;
+      if (rank === 0) failAt(header, second, `duplicate column ${show(column)}`);
+      this.#remarks.push(`the column ${show(headings[index])} is taken, not ${show(headings[second])}`);
+    }
+    this.#checkMissing(headings);
+  }
+
+  #checkMissing(headings: readonly string[]): void {
+    const missing = this.#columns.filter((column) => !this.#indexOf.has(column));
+    for (const [index, text] of headings.entries()) {
+      const meant = [...this.#indexOf.values()].includes(index) ? undefined : nearestName(text, missing);
+      if (meant !== undefined)
+        failAt(this.header, index, `no column is called ${show(text)}; did you mean ${show(meant)}?`);
+    }
+    const needed = missing.find((column) => this.#required.includes(column));
+    if (needed === undefined) return;
+    const problem = `the column ${show(needed)} is missing: expected the header ${this.#kind.header}`;
+    failAt(this.header, headings.length, problem);
+  }
+
+  /** Whether the row is data although it begins like a total: a key or a site may be called "max". */
+  #isComplete(row: Row): boolean {
+    const isName = (column: Column) => this.index(column) > 0 || !this.#kind.numbers?.includes(column);
+    return this.#required.every((column) => this.text(row, column) !== "" && isName(column));
+  }
+
+  *#numberCells(): Generator<string, undefined> {
+    for (const row of this.rows()) for (const column of this.#kind.numbers ?? []) yield this.text(row, column);
+  }
+}
+
+/** Columns further to the right are not looked at. */
+const maxColumns = 200;
+
+function bestFits(headings: readonly string[], fit: Fit): { readonly indices: number[]; readonly rank: number } {
+  const ranks = headings.map(fit);
+  const rank = Math.min(...ranks);
+  return { indices: Number.isFinite(rank) ? ranks.flatMap((each, index) => (each === rank ? index : [])) : [], rank };
+}
+
+function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
+  const first: Item[] = [];
+  for (const item of items) if (first.push(item) === count) break;
+  return first;
+}
