@@ -1,8 +1,8 @@
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
 import { nameFinder } from "../spelling.ts";
-import { failAt, type Row } from "../table/rows.ts";
-import { called, Table, type TableKind } from "../table/table.ts";
+import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
+import { failAt, type TableRow } from "../table/rows.ts";
 import { show } from "../written.ts";
 import { type NodeNames, nodeIdIn } from "./node-names.ts";
 import type { DeclaredCluster } from "./schema.ts";
@@ -86,10 +86,10 @@ const kind: TableKind<"node" | "knows"> = {
 /** Each row of the file is one node (or group, or site) and those that it knows; rows of the same name are one list. */
 function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
   const source = readFileAt([...path, "file"]);
-  const table = new Table(source, kind);
+  const table = new HeadedTable(source, kind);
   const find = nameFinder(names.known);
   const nameIn = (text: string) => (/^\d+$/.test(text) ? undefined : names.known[find(text)]) ?? nodeIdIn(text) ?? text;
-  const idsOf = (row: Row, column: "node" | "knows", text: string) => {
+  const idsOf = (row: TableRow, column: "node" | "knows", text: string) => {
     const ids = names.seek(nameIn(text));
     return typeof ids === "string" ? failAt(row, table.index(column), ids) : ids;
   };

@@ -8,9 +8,9 @@ import { readLatency } from "../sites/latency-value.ts";
 import type { Link } from "../sites/settings.ts";
 import { nameFinder } from "../spelling.ts";
 import { clockTime } from "../table/clock-time.ts";
+import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { directionIn, endIn, latencyRank, unitIn, unitName } from "../table/headings.ts";
-import { cellText, failAt, type Row } from "../table/rows.ts";
-import { called, Table, type TableKind } from "../table/table.ts";
+import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { show } from "../written.ts";
 import type { LatencyChange } from "./settings.ts";
 
@@ -48,8 +48,8 @@ export function parseLatencyChanges(
   source: ScenarioFile,
   options: LatencyChangeOptions,
 ): { readonly changes: LatencyChange[]; readonly remarks: string[] } {
-  const table = new Table(source, kind);
-  const rows: Row[] = [];
+  const table = new HeadedTable(source, kind);
+  const rows: TableRow[] = [];
   for (const row of table.rows()) {
     if (rows.push(row) > maxRows) failAt(rows[0] ?? row, 0, `expected at most ${formatCount(maxRows)} rows`);
   }
@@ -98,14 +98,14 @@ function implausibleChange(changes: readonly LatencyChange[]): string[] {
 }
 
 class ChangeReader {
-  readonly #table: Table<Column>;
+  readonly #table: HeadedTable<Column>;
   readonly #options: LatencyChangeOptions;
   readonly #find: (name: string) => number;
   readonly #isRoundTrip: boolean;
   readonly #unit: Duration | undefined;
   readonly #timeUnit: Duration | undefined;
 
-  constructor(table: Table<Column>, options: LatencyChangeOptions) {
+  constructor(table: HeadedTable<Column>, options: LatencyChangeOptions) {
     this.#table = table;
     this.#options = options;
     this.#find = nameFinder(options.sites);
@@ -118,7 +118,7 @@ class ChangeReader {
   }
 
   /** No links for a row without a value. */
-  read(row: Row): { readonly at: Time; readonly links: Omit<LatencyChange, "at">[] } {
+  read(row: TableRow): { readonly at: Time; readonly links: Omit<LatencyChange, "at">[] } {
     // Notes may follow; digits are those behind a decimal comma.
     if (/^\d+$/.test(cellText(row, this.#table.header.fields.length))) this.#table.checkLength(row);
     const cells = [
@@ -139,20 +139,20 @@ class ChangeReader {
     return `${this.#isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(this.#unit ?? millisecond)}`;
   }
 
-  #time(row: Row): Time {
+  #time(row: TableRow): Time {
     const text = this.#table.number(row, "time", this.#timeUnit === 1);
     const time = readLatency(text, this.#timeUnit ?? unitOfStamp(Number(text))) ?? clockTime(text) ?? durationIn(text);
     return time === undefined ? this.#wrong(row, "time", 'expected a time such as "12.5 s"') : Math.round(time);
   }
 
   /** 0 for no value. */
-  #latency(row: Row): Duration {
+  #latency(row: TableRow): Duration {
     const latency = readLatency(this.#table.number(row, "latency", this.#unit === 1), this.#unit ?? millisecond);
     if (latency !== undefined && (latency ?? 0) <= longest) return latency ?? 0;
     return this.#wrong(row, "latency", "expected a latency in milliseconds, or with its unit");
   }
 
-  #site(row: Row, column: "from" | "to"): number {
+  #site(row: TableRow, column: "from" | "to"): number {
     const text = this.#table.text(row, column);
     const site = this.#find(text) < 0 ? this.#find(siteNameOf(text)) : this.#find(text);
     if (site >= 0) return site;
@@ -163,13 +163,13 @@ class ChangeReader {
     );
   }
 
-  #checkLink(row: Row, from: number, to: number): void {
+  #checkLink(row: TableRow, from: number, to: number): void {
     const { graph, sites } = this.#options;
     if (graph === null || graph.some((link) => link.from === from && link.to === to)) return;
     failAt(row, this.#table.index("from"), `there is no link from ${sites[from]} to ${sites[to]}`);
   }
 
-  #wrong(row: Row, column: Column, expected: string): never {
+  #wrong(row: TableRow, column: Column, expected: string): never {
     const text = this.#table.text(row, column);
     return failAt(row, this.#table.index(column), `${expected}, found ${text === "" ? "nothing" : show(text)}`);
   }

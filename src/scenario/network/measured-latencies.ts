@@ -3,9 +3,9 @@ import { type Duration, millisecond } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { maxLatency, readLatency } from "../sites/latency-value.ts";
+import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { latencyRank, unitIn } from "../table/headings.ts";
-import { failAt, type Row } from "../table/rows.ts";
-import { called, Table, type TableKind } from "../table/table.ts";
+import { failAt, type TableRow } from "../table/rows.ts";
 import { show } from "../written.ts";
 
 interface Quantile {
@@ -31,12 +31,12 @@ const kind: TableKind<Column> = {
  * a column `quantile` beside it, ascending from 0 to 1. Throws `ScenarioError`.
  */
 export function parseLatencies(source: ScenarioFile): Quantile[] {
-  const table = new Table(source, kind);
+  const table = new HeadedTable(source, kind);
   const rows = [...table.rows()];
   if (rows.length === 0) failAt(table.header, 0, "expected values below the header, found none");
   const isTable = table.index("quantile") >= 0;
   const unit = unitIn(table.heading("ms")) ?? millisecond;
-  const read = (row: Row, column: Column) => valueIn(table, row, column, unit);
+  const read = (row: TableRow, column: Column) => valueIn(table, row, column, unit);
   const values = isTable ? [] : rows.flatMap((row) => read(row, "ms") ?? []);
   if (!isTable && values.length === 0) failAt(table.header, 0, "expected values below the header, found none");
   const quantiles = isTable ? readQuantiles(table, rows, read) : quantilesOf(values);
@@ -52,9 +52,9 @@ export function parseLatencies(source: ScenarioFile): Quantile[] {
 }
 
 function readQuantiles(
-  table: Table<Column>,
-  rows: readonly Row[],
-  read: (row: Row, column: Column) => number | null,
+  table: HeadedTable<Column>,
+  rows: readonly TableRow[],
+  read: (row: TableRow, column: Column) => number | null,
 ): Quantile[] {
   const [shares, factors] = [table.index("quantile"), table.index("ms")];
   let previous: Quantile | null = null;
@@ -75,7 +75,7 @@ function readQuantiles(
 }
 
 /** In the `unit` of the column; null for no value. */
-function valueIn(table: Table<Column>, row: Row, column: Column, unit: Duration): number | null {
+function valueIn(table: HeadedTable<Column>, row: TableRow, column: Column, unit: Duration): number | null {
   table.checkLength(row);
   const text = table.number(row, column);
   const latency = readLatency(text, unit);

@@ -5,7 +5,7 @@ import { parseGraphFile } from "../sites/graph-file.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import { plainName } from "../spelling.ts";
 import { endIn, headingWords } from "../table/headings.ts";
-import { cellText, failAt, type Row, readRows, sampleSize, separatorOf } from "../table/rows.ts";
+import { cellText, failAt, readRows, sampleSize, separatorOf, type TableRow } from "../table/rows.ts";
 
 interface NamedGraph {
   /** In order of appearance. */
@@ -45,7 +45,7 @@ const headers =
 function edgeListIn(file: string, text: string): NamedGraph {
   const names: string[] = [];
   const indices = new Map<string, number>();
-  const indexOf = (row: Row, column: number): number => {
+  const indexOf = (row: TableRow, column: number): number => {
     const name = cellText(row, column);
     if (name === "") failAt(row, column, "expected the two nodes of a connection");
     if (!indices.has(plainName(name))) indices.set(plainName(name), names.push(name) - 1);
@@ -58,7 +58,7 @@ function edgeListIn(file: string, text: string): NamedGraph {
 }
 
 /** The rows below a usual header, or below any words above rows of numbers; and the columns of the two ends. */
-function belowHeader(rows: readonly Row[]): { body: readonly Row[]; from: number; to: number } {
+function belowHeader(rows: readonly TableRow[]): { body: readonly TableRow[]; from: number; to: number } {
   for (const [index, { fields }] of rows.slice(0, sampleSize).entries()) {
     const words = fields.map(({ text }) => headingWords(text));
     const ends = words.map(endIn);
@@ -69,7 +69,7 @@ function belowHeader(rows: readonly Row[]): { body: readonly Row[]; from: number
       return { body, from: ends.indexOf("from"), to: ends.indexOf("to") };
     }
   }
-  const numbers = (row: Row) => [0, 1].filter((column) => /^\d+$/.test(cellText(row, column))).length;
+  const numbers = (row: TableRow) => [0, 1].filter((column) => /^\d+$/.test(cellText(row, column))).length;
   const start = rows.findIndex((row) => numbers(row) > 0);
   const isNumbered = start > 0 && rows.slice(start).every((row) => numbers(row) === 2);
   return { body: isNumbered ? rows.slice(start) : rows, from: 0, to: 1 };

@@ -1,7 +1,7 @@
-import { cellText, type Row } from "./rows.ts";
+import { cellText, type TableRow } from "./rows.ts";
 
 /** Whether a row has nothing but the units of the columns: `-,-,ms` or `,,[µs]`. */
-export function isUnitRow({ fields }: Row): boolean {
+export function isUnitRow({ fields }: TableRow): boolean {
   return fields.every(({ text }) => unitCell.test(text));
 }
 
@@ -12,7 +12,7 @@ const unitCell =
 export const summaryWord = /^(?:avg|average|mean|median|min|minimum|max|maximum|sum|(?:grand |sub)?totals?):?$/i;
 
 /** Whether a row is the total of those above it, which leaves cells empty, or a note below the table. */
-export function isFooter({ fields }: Row): boolean {
+export function isFooter({ fields }: TableRow): boolean {
   const filled = fields.filter(({ text }) => text !== "");
   const [first = ""] = filled.map(({ text }) => text);
   if (filled.length === 1 && /^(?:\*|(?:sources?|notes?|generated|exported|updated|time)\b.*[: ])/i.test(first))
@@ -23,6 +23,6 @@ export function isFooter({ fields }: Row): boolean {
 }
 
 /** Files that were put together repeat their header. */
-export function repeats(header: Row, row: Row): boolean {
+export function repeats(header: TableRow, row: TableRow): boolean {
   return header.fields.every(({ text }, index) => text === cellText(row, index));
 }

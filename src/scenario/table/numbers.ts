@@ -1,5 +1,5 @@
 import { show } from "../written.ts";
-import { commentsAbove, failAt, type Row } from "./rows.ts";
+import { commentsAbove, failAt, type TableRow } from "./rows.ts";
 import type { Separator } from "./split-line.ts";
 
 export type DecimalMark = "point" | "comma";
@@ -60,7 +60,7 @@ export class NumberReader {
   }
 
   /** The cell as `plainNumber` writes it. `isWhole`: its column counts bytes or nanoseconds. Throws `ScenarioError`. */
-  read(row: Row, index: number, isWhole = false): string {
+  read(row: TableRow, index: number, isWhole = false): string {
     const cell = row.fields[index]?.text ?? "";
     const [, , digits = "", rest = ""] = written.exec(ascii(cell)) ?? [];
     if (!ambiguous.test(digits) || /^e/i.test(rest)) return plainNumber(cell);

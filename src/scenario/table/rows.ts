@@ -4,7 +4,7 @@ import { ScenarioError, type SourcePosition } from "../scenario-error.ts";
 import { cellsOf, type Field, type Separator, separators, splitLine } from "./split-line.ts";
 
 /** One record of a table. */
-export interface Row {
+export interface TableRow {
   readonly file: string;
   readonly line: number;
   readonly fields: readonly Field[];
@@ -19,7 +19,11 @@ interface Line {
  * The rows of a table, one after the other, without comments, empty rows and what is drawn around a table. `hasText`: cells are free text, so that
  * below the first row only a `#` with a space behind it begins a comment, and only at the start of a line. Throws `ScenarioError`.
  */
-export function* readRows({ file, text }: NamedFile, separator: Separator, hasText = false): Generator<Row, undefined> {
+export function* readRows(
+  { file, text }: NamedFile,
+  separator: Separator,
+  hasText = false,
+): Generator<TableRow, undefined> {
   refuseBinary(text, (line, column) => ({ file, line, column }));
   const lines = linesOf(text);
   let isTop = true;
@@ -102,17 +106,17 @@ export function commentsAbove(text: string): Line[] {
   return comments;
 }
 
-export function cellText(row: Row, index: number): string {
+export function cellText(row: TableRow, index: number): string {
   return row.fields[index]?.text ?? "";
 }
 
 /** Throws a `ScenarioError` at the field with this index, or the last one of the row. */
-export function failAt(row: Row, index: number, problem: string): never {
+export function failAt(row: TableRow, index: number, problem: string): never {
   throw new ScenarioError(placeOfField(row, index), problem);
 }
 
 /** Where the field with this index stands, or the last one of the row. */
-export function placeOfField({ file, line, fields }: Row, index: number): SourcePosition {
+export function placeOfField({ file, line, fields }: TableRow, index: number): SourcePosition {
   return { file, line, column: fields[Math.min(index, fields.length - 1)]?.column ?? 1 };
 }
 

@@ -5,9 +5,9 @@ import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { duration, positiveDurationOr, size } from "../fields.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { type Mistake, ScenarioError, throwMistakes } from "../scenario-error.ts";
+import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { headingWords, unitIn, unitName } from "../table/headings.ts";
-import { failAt, type Row } from "../table/rows.ts";
-import { called, Table, type TableKind } from "../table/table.ts";
+import { failAt, type TableRow } from "../table/rows.ts";
 import { show } from "../written.ts";
 import { keyProblems } from "./key-problems.ts";
 import { maxValueSize, type ReplayedInfo, type WorkloadItem } from "./settings.ts";
@@ -28,12 +28,12 @@ export interface ReplayOptions {
  * info a row, in any order. A column whose name has a unit, such as `time_ns` or `Size (KiB)`, may have plain numbers. Throws `ScenarioError`.
  */
 export function parseReplay(source: ScenarioFile, options: ReplayOptions): Extract<WorkloadItem, { replay: unknown }> {
-  const table = new Table(source, kind);
+  const table = new HeadedTable(source, kind);
   const reader = new InfoReader(table, options);
   const replay: ReplayedInfo[] = [];
   const mistakes: Mistake[] = [];
   let count = 0;
-  let first: Row | undefined;
+  let first: TableRow | undefined;
   // Row by row, and nothing of it is kept but the infos: recordings are long.
   for (const row of table.rows()) {
     first ??= row;
@@ -98,21 +98,21 @@ function unitOf(column: Quantity, heading: string): string {
 }
 
 class InfoReader {
-  readonly #table: Table<Column>;
+  readonly #table: HeadedTable<Column>;
   readonly #units: Readonly<Record<Quantity, string>>;
   readonly #options: ReplayOptions;
   /** The same few keys, sizes and times to live come again and again. */
   readonly #keys = new Map<string, string>();
   readonly #numbers = new Map<string, number>();
 
-  constructor(table: Table<Column>, options: ReplayOptions) {
+  constructor(table: HeadedTable<Column>, options: ReplayOptions) {
     this.#table = table;
     const unit = (column: Quantity) => unitOf(column, table.heading(column));
     this.#units = { time: unit("time"), size: unit("size"), ttl: unit("ttl") };
     this.#options = options;
   }
 
-  read(row: Row): ReplayedInfo {
+  read(row: TableRow): ReplayedInfo {
     this.#table.checkLength(row);
     const hasTtl = !/^(?:|[-–—]|null|none|n\/a)$/i.test(this.#table.text(row, "ttl"));
     const key = this.#key(row);
@@ -125,7 +125,7 @@ class InfoReader {
     };
   }
 
-  #key(row: Row): string {
+  #key(row: TableRow): string {
     const text = this.#table.text(row, "key");
     const known = this.#keys.get(text);
     if (known !== undefined) return known;
@@ -138,7 +138,7 @@ class InfoReader {
   }
 
   /** Read as it would be in a scenario, where a bare 0 is a number. */
-  #number(row: Row, column: Quantity, field: z.ZodType<number>): number {
+  #number(row: TableRow, column: Quantity, field: z.ZodType<number>): number {
     const [index, unit] = [this.#table.index(column), this.#units[column]];
     const plain = this.#table.number(row, column, unit === "ns" || unit === "B");
     const text = unit !== "" && /\d$/.test(plain) ? `${plain} ${unit}` : plain;
@@ -150,7 +150,7 @@ class InfoReader {
     return result.data;
   }
 
-  #node(row: Row): number {
+  #node(row: TableRow): number {
     const [index, text] = [this.#table.index("node"), this.#table.text(row, "node")];
     const id = nodeIdIn(text) ?? failAt(row, index, `expected the id of a node, found ${show(text)}`);
     const found = this.#options.names.seek(id);

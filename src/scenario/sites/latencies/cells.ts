@@ -3,7 +3,7 @@ import { type Mistake, ScenarioError } from "../../scenario-error.ts";
 import { tidyName } from "../../spelling.ts";
 import { directionIn, timeUnitOf, unitIn, unitInSentence, unitName } from "../../table/headings.ts";
 import { type DecimalMark, NumberReader, plainNumber } from "../../table/numbers.ts";
-import { cellText, placeOfField, type Row } from "../../table/rows.ts";
+import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
 import { maxLatency, readLatency } from "../latency-value.ts";
@@ -27,7 +27,7 @@ export interface LatencyTableOptions {
 
 /** What a table says. */
 export interface WrittenLatencies {
-  readonly place: Row;
+  readonly place: TableRow;
   readonly names: readonly string[];
   /** One way, row-major; undefined where the table says nothing. */
   readonly latency: readonly (Duration | undefined)[];
@@ -103,7 +103,11 @@ export class LatencyCells {
   }
 
   /** One way; undefined for no value. No packet gets from one site to another in no time, so 0 is none. */
-  latency(row: Row, index: number, { isWithin, unit }: { isWithin: boolean; unit?: Duration }): Duration | undefined {
+  latency(
+    row: TableRow,
+    index: number,
+    { isWithin, unit }: { isWithin: boolean; unit?: Duration },
+  ): Duration | undefined {
     const text = this.#number(row, index, unit ?? this.#unit);
     const value = text === undefined ? null : readLatency(text, unit ?? this.#unit);
     if (value === null) return undefined;
@@ -118,7 +122,7 @@ export class LatencyCells {
     return Math.round(this.#isOneWay ? value : value / 2);
   }
 
-  add(row: Row, index: number, problem: string): void {
+  add(row: TableRow, index: number, problem: string): void {
     if (this.mistakes.length < maxMistakes) this.mistakes.push({ place: placeOfField(row, index), problem });
   }
 
@@ -139,7 +143,7 @@ export class LatencyCells {
   }
 
   /** Undefined for an ambiguous one, of which the first is reported: one setting decides them all. */
-  #number(row: Row, index: number, unit: Duration): string | undefined {
+  #number(row: TableRow, index: number, unit: Duration): string | undefined {
     try {
       return this.#numbers.read(row, index, unit === 1);
     } catch (error) {

@@ -1,7 +1,7 @@
 import type { Duration } from "../../../kernel/time.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import { ScenarioError } from "../../scenario-error.ts";
-import { placeOfField, type Row } from "../../table/rows.ts";
+import { placeOfField, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import type { Sites } from "../settings.ts";
 import type { WrittenLatencies } from "./cells.ts";
@@ -45,7 +45,7 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
 }
 
 /** Puts the shortest path over other sites where nothing is known (Floyd 1962). */
-function fillByShortestWays(latency: (Duration | undefined)[], names: readonly string[], place: Row): void {
+function fillByShortestWays(latency: (Duration | undefined)[], names: readonly string[], place: TableRow): void {
   const size = names.length;
   const shortest = Float64Array.from(latency, (value) => value ?? Number.POSITIVE_INFINITY);
   const at = (from: number, to: number): number => shortest[from * size + to] ?? Number.POSITIVE_INFINITY;

@@ -2,7 +2,7 @@ import type { NamedFile } from "../../named-file.ts";
 import { nameFinder } from "../../spelling.ts";
 import { isFooter, isUnitRow, repeats } from "../../table/extra-rows.ts";
 import { endIn } from "../../table/headings.ts";
-import { cellText, commentsAbove, type Row, readRows, sampleSize, separatorOf } from "../../table/rows.ts";
+import { cellText, commentsAbove, readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
 import { type Separator, splitLine } from "../../table/split-line.ts";
 import { isNumberCell, isValueCell } from "./cells.ts";
 
@@ -12,9 +12,9 @@ export interface Grid {
   /** Comments and titles above it. */
   readonly titles: readonly string[];
   /** The header, if there is one, comes first. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly TableRow[];
   /** The row of units below the header. */
-  readonly units: Row | undefined;
+  readonly units: TableRow | undefined;
 }
 
 export function readGrid(source: NamedFile): Grid {
@@ -29,14 +29,14 @@ export function readGrid(source: NamedFile): Grid {
   const [first, ...rest] = [...commentedHeader(source, separator, written[0]), ...written.slice(start)];
   if (first === undefined) return { separator, titles, rows: [], units: undefined };
   const isSite = nameFinder(first.fields.map(({ text }) => text));
-  const isOfSite = (row: Row) => cellText(row, 0) !== "" && isSite(cellText(row, 0)) >= 0;
+  const isOfSite = (row: TableRow) => cellText(row, 0) !== "" && isSite(cellText(row, 0)) >= 0;
   const hasHeader = hasNoNumbers(first) && hasText(first);
   const [second] = rest;
   const hasUnits = hasHeader && second !== undefined && isUnitRow(second) && !isOfSite(second) && rest.some(hasText);
-  const isExtra = (row: Row) => (hasHeader && repeats(first, row)) || (isFooter(row) && !isOfSite(row));
+  const isExtra = (row: TableRow) => (hasHeader && repeats(first, row)) || (isFooter(row) && !isOfSite(row));
   const body = rest.slice(hasUnits ? 1 : 0).filter((row) => !isExtra(row));
   const kept = keptColumns([withCorner(first, body), ...body]);
-  const narrowed = (row: Row): Row => ({ ...row, fields: kept.flatMap((index) => row.fields[index] ?? []) });
+  const narrowed = (row: TableRow): TableRow => ({ ...row, fields: kept.flatMap((index) => row.fields[index] ?? []) });
   const rows = [withCorner(first, body), ...body].map(narrowed);
   return { separator, titles, rows, units: hasUnits ? narrowed(second) : undefined };
 }
@@ -57,7 +57,7 @@ function sense(rows: readonly string[][], separator: Separator, hasTabs: boolean
 }
 
 /** The row with which the table begins. Titles, details of an export and names of groups of columns have fewer cells than the header below them. */
-function startOf(rows: readonly Row[]): number {
+function startOf(rows: readonly TableRow[]): number {
   const top = rows.slice(0, sampleSize);
   const pairs = top.findIndex((row) => namesEnds(row) && hasNoNumbers(row));
   if (pairs >= 0) return pairs;
@@ -73,14 +73,14 @@ function startOf(rows: readonly Row[]): number {
     if (countNumbers(row) > 1) break;
   }
   // A title above a table without a header.
-  const isTitle = (row?: Row, next?: Row) =>
+  const isTitle = (row?: TableRow, next?: TableRow) =>
     row !== undefined && countTexts(row) === 1 && hasNoNumbers(row) && (next?.fields.length ?? 0) > 2;
   const isTriangle = top.length > start + 2 && top.slice(start).every((row, index) => countNumbers(row) === index);
   return isTitle(top[start], top[start + 1]) && !isTriangle ? start + 1 : start;
 }
 
 /** gnuplot and NumPy write the header of a list as a comment. */
-function commentedHeader({ file, text }: NamedFile, separator: Separator, first: Row | undefined): Row[] {
+function commentedHeader({ file, text }: NamedFile, separator: Separator, first: TableRow | undefined): TableRow[] {
   const comment = commentsAbove(text).at(-1);
   const fields = splitLine(comment?.text ?? "", separator);
   if (comment === undefined || first === undefined || !Array.isArray(fields) || hasNoNumbers(first)) return [];
@@ -88,13 +88,13 @@ function commentedHeader({ file, text }: NamedFile, separator: Separator, first:
   return fields.length === first.fields.length && namesEnds(row) ? [row] : [];
 }
 
-function namesEnds({ fields }: Row): boolean {
+function namesEnds({ fields }: TableRow): boolean {
   const ends = fields.map(({ text }) => endIn(text));
   return fields.length > 2 && ends.includes("from") && ends.includes("to");
 }
 
 /** Between spaces an empty corner is nothing, and R writes none: the names above are one less than the fields below. */
-function withCorner(header: Row, body: readonly Row[]): Row {
+function withCorner(header: TableRow, body: readonly TableRow[]): TableRow {
   const lacksCorner =
     body.length > 0 &&
     header.fields.every(({ text }) => /\p{L}/u.test(text)) &&
@@ -103,7 +103,7 @@ function withCorner(header: Row, body: readonly Row[]): Row {
 }
 
 /** The columns that are not empty. */
-function keptColumns(rows: readonly Row[]): number[] {
+function keptColumns(rows: readonly TableRow[]): number[] {
   const filled = new Set<number>();
   for (const { fields } of rows) for (const [index, { text }] of fields.entries()) if (text !== "") filled.add(index);
   const kept = [...filled].sort((a, b) => a - b);
@@ -113,18 +113,18 @@ function keptColumns(rows: readonly Row[]): number[] {
   return hasNames || isSquare ? kept : Array.from({ length: (kept.at(-1) ?? 0) + 1 }, (_, index) => index);
 }
 
-function hasText({ fields }: Row): boolean {
+function hasText({ fields }: TableRow): boolean {
   return fields.some(({ text }) => !isValueCell(text));
 }
 
-function hasNoNumbers(row: Row): boolean {
+function hasNoNumbers(row: TableRow): boolean {
   return countNumbers(row) === 0;
 }
 
-function countNumbers({ fields }: Row): number {
+function countNumbers({ fields }: TableRow): number {
   return fields.filter(({ text }) => isNumberCell(text)).length;
 }
 
-function countTexts({ fields }: Row): number {
+function countTexts({ fields }: TableRow): number {
   return fields.filter(({ text }) => text !== "").length;
 }

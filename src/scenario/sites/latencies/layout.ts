@@ -1,18 +1,18 @@
 import { nameFinder } from "../../spelling.ts";
 import { endIn, latencyRank } from "../../table/headings.ts";
 import { plainNumber } from "../../table/numbers.ts";
-import { cellText, type Row } from "../../table/rows.ts";
+import { cellText, type TableRow } from "../../table/rows.ts";
 import { maxSites } from "../graph-sites.ts";
 import { readLatency } from "../latency-value.ts";
 import { isNumberCell, isValueCell, type LatencyCells } from "./cells.ts";
 
-export type Rows = readonly [Row, ...Row[]];
+export type Rows = readonly [TableRow, ...TableRow[]];
 
 /** A list with a source, a destination and values in each row. */
 export interface PairsLayout {
   readonly kind: "pairs";
-  readonly header: Row | null;
-  readonly body: readonly Row[];
+  readonly header: TableRow | null;
+  readonly body: readonly TableRow[];
   /** Columns. */
   readonly from: number;
   readonly to: number;
@@ -21,8 +21,8 @@ export interface PairsLayout {
 export interface MatrixLayout {
   readonly kind: "matrix";
   /** The row with the names of the columns. */
-  readonly header: Row | null;
-  readonly body: readonly Row[];
+  readonly header: TableRow | null;
+  readonly body: readonly TableRow[];
   /** The column with the names of the rows. */
   readonly side: number | null;
 }
@@ -63,7 +63,7 @@ export function layoutOf(rows: Rows, cells: LatencyCells): PairsLayout | MatrixL
 }
 
 /** The column that repeats the names above the others, as in a matrix; null where none does. */
-function sideOfNames(header: Row, body: readonly Row[]): number | null {
+function sideOfNames(header: TableRow, body: readonly TableRow[]): number | null {
   if (body.length > 2 * maxSites) return null;
   const columnOf = nameFinder(header.fields.map(({ text }) => text));
   const texts = textColumns(body);
@@ -80,7 +80,7 @@ function sideOfNames(header: Row, body: readonly Row[]): number | null {
 }
 
 /** Sites that are called by numbers above and at the side, around a corner that is none: `,1,2` and `1,…`. */
-function isNumbered(header: Row, body: readonly Row[], cells: LatencyCells): boolean {
+function isNumbered(header: TableRow, body: readonly TableRow[], cells: LatencyCells): boolean {
   const [corner = "", ...above] = header.fields.map(({ text }) => text);
   const side = new Set(body.map((row) => cellText(row, 0)));
   const areNames = above.length === body.length && above.every((name) => /^\d+$/.test(name) && side.has(name));
@@ -96,7 +96,7 @@ function isNumbered(header: Row, body: readonly Row[], cells: LatencyCells): boo
 }
 
 /** A list may have sites that are called like its columns: "client", "server". */
-function isListBelow(header: Row, side: number): boolean {
+function isListBelow(header: TableRow, side: number): boolean {
   const ends = header.fields.map(({ text }) => endIn(text));
   return (
     ends[side] !== undefined &&
@@ -106,7 +106,7 @@ function isListBelow(header: Row, side: number): boolean {
 }
 
 /** A list whose header says which columns are the source and the destination. */
-function namedPairs(header: Row, body: readonly Row[]): PairsLayout | null {
+function namedPairs(header: TableRow, body: readonly TableRow[]): PairsLayout | null {
   const ends = header.fields.map(({ text }) => endIn(text));
   const [from, to] = [ends.indexOf("from"), ends.indexOf("to")];
   const isData = header.fields.some(isNumber);
@@ -114,7 +114,7 @@ function namedPairs(header: Row, body: readonly Row[]): PairsLayout | null {
 }
 
 /** Two columns of names, of which the second is no column of notes; or numbered sites beside a column that is called latency. */
-function isListOfPairs(header: Row | null, body: readonly Row[]): boolean {
+function isListOfPairs(header: TableRow | null, body: readonly TableRow[]): boolean {
   const [from, to] = textColumns(body);
   if (from !== undefined && to !== undefined) {
     const sources = new Set(body.map((row) => cellText(row, from)));
@@ -126,18 +126,18 @@ function isListOfPairs(header: Row | null, body: readonly Row[]): boolean {
 }
 
 /** `0 1 10`: whole numbers in the first two columns, few enough to be connected by the rows, and nothing of a matrix. */
-function areNumberedPairs(rows: readonly Row[]): boolean {
+function areNumberedPairs(rows: readonly TableRow[]): boolean {
   if (widthOf(rows) < 3 || !rows.every(hasIds) || looksLikeMatrix(rows)) return false;
   const ids = new Set(rows.flatMap((row) => [cellText(row, 0), cellText(row, 1)]));
   return ids.size <= rows.length + 1 && (widthOf(rows) === 3 || rows.length > widthOf(rows));
 }
 
-function hasIds(row: Row): boolean {
+function hasIds(row: TableRow): boolean {
   return [0, 1].every((index) => /^\d+(?:\.0+)?$/.test(cellText(row, index)));
 }
 
 /** Nothing is nearer to a site than itself, or there and back are the same. */
-function looksLikeMatrix(rows: readonly Row[]): boolean {
+function looksLikeMatrix(rows: readonly TableRow[]): boolean {
   if (rows.length > widthOf(rows) || rows.length < 2) return false;
   const values = rows.map(({ fields }) => fields.map(({ text }) => readLatency(plainNumber(text), 1) ?? 0));
   const isNearest = values.every((row, from) => row.every((value) => value === 0 || (row[from] ?? 0) <= value));
@@ -145,7 +145,7 @@ function looksLikeMatrix(rows: readonly Row[]): boolean {
 }
 
 /** Columns with names or notes: no value in them, or mostly none. */
-function textColumns(rows: readonly Row[]): number[] {
+function textColumns(rows: readonly TableRow[]): number[] {
   const top = rows.slice(0, 200);
   return Array.from({ length: widthOf(top) }, (_, index) => index).filter((index) => {
     const texts = top.filter((row) => !isValueCell(cellText(row, index))).length;
@@ -153,10 +153,10 @@ function textColumns(rows: readonly Row[]): number[] {
   });
 }
 
-function isNumber({ text }: Row["fields"][number]): boolean {
+function isNumber({ text }: TableRow["fields"][number]): boolean {
   return isNumberCell(text);
 }
 
-export function widthOf(rows: readonly Row[]): number {
+export function widthOf(rows: readonly TableRow[]): number {
   return rows.reduce((most, { fields }) => Math.max(most, fields.length), 0);
 }

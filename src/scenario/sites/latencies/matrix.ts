@@ -3,7 +3,7 @@ import { editDistance, suggestion } from "../../nearest-name.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
 import { summaryWord } from "../../table/extra-rows.ts";
 import { timeUnitOf } from "../../table/headings.ts";
-import { cellText, failAt, type Row } from "../../table/rows.ts";
+import { cellText, failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
@@ -12,8 +12,8 @@ import { type MatrixLayout, widthOf } from "./layout.ts";
 /** Reads a matrix: a packet goes from the row to the column. `first` is the table's first row, `units` the one below its header. */
 export function readMatrix(
   layout: MatrixLayout,
-  first: Row,
-  units: Row | undefined,
+  first: TableRow,
+  units: TableRow | undefined,
   cells: LatencyCells,
 ): WrittenLatencies {
   const { header, body, side } = layout;
@@ -53,7 +53,7 @@ export function readMatrix(
 }
 
 /** `Oslo (ms)` */
-function headingOf(header: Row | null, index: number): { readonly name: string; readonly unit: string } {
+function headingOf(header: TableRow | null, index: number): { readonly name: string; readonly unit: string } {
   const text = header === null ? "" : cellText(header, index);
   const [, name = "", unit = ""] = /^(.{1,200}?) ?[([]([\p{Ll}]+)[)\]]$/u.exec(text) ?? [];
   return timeUnitOf(unit) === undefined ? { name: siteNameOf(text), unit: "" } : { name: siteNameOf(name), unit };
@@ -93,7 +93,7 @@ interface MatrixSites {
 
 /** Names above and at the side: rows may be in another order than the columns, and be more or fewer. */
 function matchedSites(
-  { header, body, side }: { readonly header: Row; readonly body: readonly Row[]; readonly side: number },
+  { header, body, side }: { readonly header: TableRow; readonly body: readonly TableRow[]; readonly side: number },
   columns: readonly number[],
   cells: LatencyCells,
 ): MatrixSites {
@@ -103,7 +103,7 @@ function matchedSites(
   const rowNames = body.map((row) => siteNameOf(cellText(row, side)));
   const [columnOf, rowOf] = [nameFinder(names), nameFinder(rowNames)];
   const withoutRow = names.filter((name) => rowOf(name) < 0);
-  const firstRows = new Map<number | string, Row>();
+  const firstRows = new Map<number | string, TableRow>();
   const siteOfRow = body.map((row, index) => {
     const name = rowNames[index] ?? "";
     const column = columnOf(name);
@@ -141,7 +141,7 @@ function isSlip(name: string, other: string): boolean {
 function orderedSites(
   { header, body, side }: MatrixLayout,
   columns: readonly number[],
-  first: Row,
+  first: TableRow,
   cells: LatencyCells,
 ): MatrixSites {
   const written =
@@ -168,7 +168,10 @@ function orderedSites(
   return { names, siteOfRow: body.map((_, index) => (index < size ? index : -1)) };
 }
 
-function checkedNames(written: readonly { name: string; row: Row; index: number }[], cells: LatencyCells): string[] {
+function checkedNames(
+  written: readonly { name: string; row: TableRow; index: number }[],
+  cells: LatencyCells,
+): string[] {
   const tooMany = written[maxSites];
   if (tooMany !== undefined)
     failAt(tooMany.row, tooMany.index, `expected at most ${maxSites} sites, found ${written.length}`);

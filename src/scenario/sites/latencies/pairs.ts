@@ -3,7 +3,7 @@ import { suggestion } from "../../nearest-name.ts";
 import { throwMistakes } from "../../scenario-error.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
 import { isOtherMeasure, latencyRank, timeUnitOf } from "../../table/headings.ts";
-import { cellText, failAt, type Row } from "../../table/rows.ts";
+import { cellText, failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
@@ -12,8 +12,8 @@ import { type PairsLayout, widthOf } from "./layout.ts";
 /** Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one below its header. */
 export function readPairs(
   layout: PairsLayout,
-  first: Row,
-  units: Row | undefined,
+  first: TableRow,
+  units: TableRow | undefined,
   cells: LatencyCells,
 ): WrittenLatencies {
   const { header, body } = layout;
@@ -50,7 +50,7 @@ export function readPairs(
 }
 
 /** `a,b,30,5` below three names is a decimal comma that lacks its quotation marks. */
-function checkLength(row: Row, header: Row | null, cells: LatencyCells): void {
+function checkLength(row: TableRow, header: TableRow | null, cells: LatencyCells): void {
   const width = header?.fields.length ?? Number.POSITIVE_INFINITY;
   if (!isNumberCell(cellText(row, width))) return;
   const hint = "put a number that has a comma in it between quotation marks";
@@ -69,7 +69,7 @@ class SiteList {
     this.#cells = cells;
   }
 
-  indexOf(row: Row, column: number): number {
+  indexOf(row: TableRow, column: number): number {
     const text = cellText(row, column);
     if (text === "") this.#cells.add(row, column, "expected the name of a site, found nothing");
     const known = this.#byText.get(text);
@@ -82,7 +82,7 @@ class SiteList {
     return index;
   }
 
-  end(place: Row): string[] {
+  end(place: TableRow): string[] {
     const { length } = this.#names;
     if (length > maxSites) this.#cells.add(place, 0, `expected at most ${maxSites} sites, found ${length}`);
     const respelt = [...this.#respelt];
@@ -95,7 +95,7 @@ class SiteList {
 }
 
 /** Which column has the latencies: the one that the scenario names, or whose name fits best, or the only one with numbers. */
-function valueColumn({ header, body, from, to }: PairsLayout, first: Row, cells: LatencyCells): number {
+function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, cells: LatencyCells): number {
   const width = header?.fields.length ?? widthOf(body);
   const columns = Array.from({ length: width }, (_, index) => index).filter((index) => index !== from && index !== to);
   const nameOf = (index: number) => (header === null ? `${index + 1}` : cellText(header, index));

@@ -5,7 +5,7 @@ import { show } from "../written.ts";
 import { isFooter, isUnitRow, repeats } from "./extra-rows.ts";
 import { headingWords } from "./headings.ts";
 import { NumberReader, statedMark } from "./numbers.ts";
-import { cellText, commentsAbove, failAt, type Row, readRows, sampleSize, separatorOf } from "./rows.ts";
+import { cellText, commentsAbove, failAt, readRows, sampleSize, separatorOf, type TableRow } from "./rows.ts";
 import { cellsOf, type Separator, separatorNames, splitLine } from "./split-line.ts";
 
 /** How well a heading fits a column: 0 for the column's own name, more for other names, infinite for none. */
@@ -37,13 +37,13 @@ export interface TableKind<Column extends string> {
  * A table whose columns have names, as spreadsheets and people write it: with any usual separator; titles and comments above it; columns in any order
  * and letter case, with others among them; a row of units; totals below; numbers in any usual notation. Throws `ScenarioError`.
  */
-export class Table<Column extends string> {
-  readonly header: Row;
+export class HeadedTable<Column extends string> {
+  readonly header: TableRow;
   readonly #source: NamedFile;
   readonly #kind: TableKind<Column>;
   readonly #separator: Separator;
   readonly #indexOf = new Map<Column, number>();
-  readonly #units: Row | undefined;
+  readonly #units: TableRow | undefined;
   /** Whether the rows end with a separator that the header lacks. */
   readonly #isPadded: boolean;
   readonly #numbers: NumberReader;
@@ -73,7 +73,7 @@ export class Table<Column extends string> {
   }
 
   /** The rows with data, one after the other. */
-  *rows(): Generator<Row, undefined> {
+  *rows(): Generator<TableRow, undefined> {
     const { text } = this.#kind;
     const { line } = this.#units ?? this.header;
     const beginsWithText = text !== undefined && this.index(text) === 0;
@@ -85,7 +85,7 @@ export class Table<Column extends string> {
   }
 
   /** Throws where a row has cells beyond the header: most likely one of its cells holds the separator. */
-  checkLength(row: Row): void {
+  checkLength(row: TableRow): void {
     const expected = this.header.fields.length;
     const isEmpty = row.fields.slice(expected).every(({ text }) => text === "");
     // An empty last cell may have been pushed out by such a separator, unless all rows end with one.
@@ -107,12 +107,12 @@ export class Table<Column extends string> {
     return `${this.text(this.header, column)} ${/\p{L}/u.test(unit) ? unit : ""}`.trim();
   }
 
-  text(row: Row, column: Column): string {
+  text(row: TableRow, column: Column): string {
     return cellText(row, this.index(column));
   }
 
   /** See `NumberReader.read`. */
-  number(row: Row, column: Column, isWhole = false): string {
+  number(row: TableRow, column: Column, isWhole = false): string {
     return this.#numbers.read(row, this.index(column), isWhole);
   }
 
@@ -147,9 +147,9 @@ export class Table<Column extends string> {
   }
 
   /** The first row that names most columns. Some tools write the header as a comment. */
-  #findHeader(top: readonly Row[]): Row {
+  #findHeader(top: readonly TableRow[]): TableRow {
     const { file, text } = this.#source;
-    const known = (row: Row) => this.#knownAmong(row.fields.map((field) => field.text));
+    const known = (row: TableRow) => this.#knownAmong(row.fields.map((field) => field.text));
     const [first] = top;
     if (first === undefined) {
       throw new ScenarioError({ file, line: 1, column: 1 }, `expected ${this.#kind.what}, found an empty file`);
@@ -194,7 +194,7 @@ export class Table<Column extends string> {
   }
 
   /** Whether the row is data although it begins like a total: a key or a site may be called "max". */
-  #isComplete(row: Row): boolean {
+  #isComplete(row: TableRow): boolean {
     const isName = (column: Column) => this.index(column) > 0 || !this.#kind.numbers?.includes(column);
     return this.#required.every((column) => this.text(row, column) !== "" && isName(column));
   }
