@@ -37,7 +37,7 @@ export interface DetectionHooks {
  */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
   /** `isSplit`: whether the live nodes are at the end. */
-  measurement(isSplit: boolean): DetectionMeasurement;
+  measurement(isSplit?: boolean): DetectionMeasurement;
   /** The same if all that is still awaited had happened at the last moment. */
   least(): DetectionMeasurement;
 } {
@@ -152,7 +152,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       for (const { since } of returns.values()) awaited.returned.push(time - since);
       for (const [node, outage] of outages) endOutage(time, node, outage);
     },
-    measurement: (isSplit) => ({
+    measurement: (isSplit = false) => ({
       connections: withOverdue(byConnections, awaited.connections, false),
       liveness: summarize(byLiveness),
       returned: withOverdue(returned, awaited.returned, isSplit),
