@@ -10,15 +10,16 @@ export function countsProbe(): Probe & {
   let received = 0;
   let fresh = 0;
   let callbacks = 0;
-  const refused = new Map<string, number>();
+  const refused = new Map<string, Measurements["infos"]["refused"][number]>();
   return {
     combined(_, __, all, accepted) {
       received += all;
       fresh += accepted;
     },
-    refused(_, __, key) {
+    refused(time, node, key) {
       const group = groupOf(key);
-      refused.set(group, (refused.get(group) ?? 0) + 1);
+      const known = refused.get(group) ?? { key: group, count: 0, first: { time, node, key } };
+      refused.set(group, { ...known, count: known.count + 1 });
     },
     calledBack(_, __, count) {
       callbacks += count;
@@ -27,7 +28,7 @@ export function countsProbe(): Probe & {
       received,
       fresh,
       redundancy: received === 0 ? null : (received - fresh) / received,
-      refused: [...refused].map(([key, count]) => ({ key, count })).sort((a, b) => b.count - a.count),
+      refused: [...refused.values()].sort((a, b) => b.count - a.count),
     }),
     callbacks: () => callbacks,
   };

@@ -1,26 +1,36 @@
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../kernel/units.ts";
-import { type NodeWords, nodeSitesOf, nodeWords } from "../scenario/cluster/node-words.ts";
+import { type NodeSite, type NodeWords, nodeSitesOf, nodeWords } from "../scenario/cluster/node-words.ts";
 import type { LinkReach } from "../scenario/faults/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 
 /** The names of a fault's targets in reports. */
-interface Names {
+export interface Names {
   readonly nodes: NodeWords;
   /** By index. */
   readonly sites: readonly string[];
 }
 
-/** Names the effects of a scenario's faults as its author names nodes and sites: `partition of west from east`. */
-export function faultWords({
-  cluster,
-  network,
-}: Pick<Scenario, "cluster" | "network">): (effect: FaultEffect) => string {
-  const names = { nodes: nodeWords(nodeSitesOf(cluster.nodes, network.sites)), sites: network.sites };
-  return (effect) => inWords(effect, names);
+/** Of a scenario as a report keeps it. */
+export function namesOf(
+  scenario: Pick<Scenario, "faultTargets"> & {
+    readonly cluster: { readonly places: readonly NodeSite[] };
+    readonly network: Pick<Scenario["network"], "sites">;
+  },
+): Names {
+  return { nodes: nodeWords(scenario.cluster.places, scenario.faultTargets), sites: scenario.network.sites };
 }
 
-function inWords(effect: FaultEffect, names: Names): string {
+/** Names the effects of a scenario's faults as its author names nodes and sites: `partition of west from east`. */
+export function faultWords(
+  scenario: Pick<Scenario, "cluster" | "network" | "faultTargets">,
+): (effect: FaultEffect) => string {
+  const places = nodeSitesOf(scenario.cluster.nodes, scenario.network.sites);
+  const names = namesOf({ ...scenario, cluster: { places } });
+  return (effect) => effectInWords(effect, names).replace(/\s+/g, " ");
+}
+
+export function effectInWords(effect: FaultEffect, names: Names): string {
   const { nodes } = names;
   switch (effect.kind) {
     case "partition":

@@ -1,14 +1,13 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { FaultMeasurement, Measurements, MembershipMeasurement, RecoveryTimes } from "./measurements.ts";
+import type { FaultMeasurement, MembershipMeasurement, RecoveryTimes } from "./measurements.ts";
 import { type CompletedSpread, SpreadWatch } from "./spread-watch.ts";
 
 /** When faults began and ended; `inWords` names them. */
 export function faultsProbe(inWords: (effect: FaultEffect) => string): Probe & {
   /** To be called when a version has reached every node. */
   spread(time: Time, spread: CompletedSpread): void;
-  begins(): Time[];
   measurement(record: RecoveryRecord): FaultMeasurement[];
 } {
   const faults: { readonly from: Time; to: Time | null; readonly effect: FaultEffect }[] = [];
@@ -27,7 +26,6 @@ export function faultsProbe(inWords: (effect: FaultEffect) => string): Probe & {
       watch.faultEnded(time, index);
     },
     spread: (time, spread) => watch.spread(time, spread),
-    begins: () => faults.map(({ from }) => from),
     measurement: (record) =>
       faults.map(({ from, to, effect }, index) => ({
         from,
@@ -36,11 +34,6 @@ export function faultsProbe(inWords: (effect: FaultEffect) => string): Probe & {
         recovery: recoveryFrom(to, { ...record, spreadAgain: watch.recoveredAt(index) }),
       })),
   };
-}
-
-/** What is still cut, slow or down at the end of a run, in words; of several of a kind one. */
-export function openFaults({ faults }: Pick<Measurements, "faults">): string[] {
-  return [...new Set(faults.filter(({ to }) => to === null).map(({ words }) => words))];
 }
 
 /** A span in which no connection was opened, closed or refused. */

@@ -1,4 +1,5 @@
 import { invariantsProbe } from "../invariants/invariants-probe.ts";
+import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -13,8 +14,10 @@ import { measureExpectations } from "./expectations.ts";
 import { faultWords } from "./fault-words.ts";
 import { faultsProbe } from "./faults.ts";
 import { fingerprint } from "./fingerprint.ts";
+import { impactProbes } from "./impact/impact-probe.ts";
 import type { Measurements } from "./measurements.ts";
 import { detectionValues, spreadTimeValues } from "./metric-values.ts";
+import { nodesAtEndProbe } from "./nodes-at-end.ts";
 import { everything, measuredPart } from "./part.ts";
 import { processorsProbe } from "./processors.ts";
 import { reachProbe } from "./reach.ts";
@@ -53,7 +56,17 @@ export function measure(scenario: Scenario): {
   const settled = settledProbe({ settle });
   const faults = faultsProbe(faultWords(scenario));
   const bound = pathBound(scenario);
-  const dissemination = new DisseminationProbe({ clusters, bound, part: window, onSpread: faults.spread });
+  const impact = impactProbes(scenario, window);
+  const dissemination = new DisseminationProbe({
+    clusters,
+    bound,
+    part: window,
+    onSpread(time, spread) {
+      faults.spread(time, spread);
+      impact.spread(spread);
+    },
+  });
+  const nodesAtEnd = nodesAtEndProbe(scenario);
   const reach = reachProbe(scenario);
   const processors = processorsProbe({ nodes });
   const detection = detectionProbe();
@@ -86,6 +99,8 @@ export function measure(scenario: Scenario): {
       whole.stamps,
       reach,
       faults,
+      ...impact.probes,
+      nodesAtEnd,
       digest,
       rest,
       ...restricted(window, windowed),
@@ -108,10 +123,12 @@ export function measure(scenario: Scenario): {
       const phases = runPhases(scenario, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
       const firstFault = happened[0]?.from;
       const steadyBeforeFaults = firstFault === undefined ? null : steadyIn(phases, { from: 0, to: firstFault });
+      const impacts = impact.impacts(phases, (within) => steadyIn(phases, within));
       const spread = dissemination.samples(reach.reach());
       const measured = {
         endTime,
         nodes,
+        nodesAtEnd: nodesAtEnd.measurement(),
         membership: record.membership,
         settled: {
           time: settledAt(phases),
@@ -136,7 +153,7 @@ export function measure(scenario: Scenario): {
         connections: { ...connectivity.measurement(), ...windowed.connectivity.counts() },
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
-        faults: happened,
+        faults: happened.map((fault, index) => ({ ...fault, impact: present(impacts[index]) })),
         detection: detection.measurement(isSplit),
       };
       const ending = {

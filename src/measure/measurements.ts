@@ -1,5 +1,7 @@
 import type { BrokenInvariant } from "../invariants/invariants-probe.ts";
 import type { Duration, Time } from "../kernel/time.ts";
+import type { FaultImpact } from "./impact/fault-impact.ts";
+import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { Summary } from "./statistics.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
@@ -7,6 +9,8 @@ export interface Measurements {
   /** Virtual time at which the run ended. */
   readonly endTime: Time;
   readonly nodes: number;
+  /** Absent from reports of release 0.1.0. */
+  readonly nodesAtEnd?: NodesAtEnd;
   readonly membership: MembershipMeasurement;
   readonly settled: SettledMeasurement;
   /** Whether at the end some live nodes of a cluster have no path of working connections to the others. */
@@ -26,7 +30,11 @@ export interface Measurements {
     /** Duplicates among the infos received; null when none was received. */
     readonly redundancy: number | null;
     /** Publications that the publisher's own store refused, by prefix of their keys; the most frequent first. */
-    readonly refused: readonly { readonly key: string; readonly count: number }[];
+    readonly refused: readonly {
+      readonly key: string;
+      readonly count: number;
+      readonly first?: { readonly time: Time; readonly node: number; readonly key: string };
+    }[];
   };
   /** Callbacks that the nodes ran on changes of their stores. */
   readonly callbacks: number;
@@ -71,6 +79,8 @@ export interface FaultMeasurement {
   readonly words: string;
   /** Null for a fault that did not end. */
   readonly recovery: RecoveryTimes | null;
+  /** Absent from reports of release 0.1.0. */
+  readonly impact?: FaultImpact;
 }
 
 /** How long after the end of a fault something was as it had been before. Null: it never was again. */
@@ -257,7 +267,7 @@ export type MessageKind =
   | "response-forward";
 
 export interface ConnectionsMeasurement {
-  /** Streams that a server took in. */
+  /** Streams that a server served: it admitted the client, or the client had no id and was never turned away. */
   readonly opened: number;
   readonly refused: number;
   readonly forwarded: number;

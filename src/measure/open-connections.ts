@@ -3,7 +3,7 @@ import { addressOf } from "../simulation/address.ts";
 import type { Probe, TracedNode } from "../simulation/trace.ts";
 
 /** A stream that a server serves. It counts as open for as long as the server holds it, even if the client is gone. */
-export interface Connection {
+export interface OverlayEdge {
   readonly client: number;
   readonly server: number;
   readonly since: Time;
@@ -13,23 +13,23 @@ export interface Connection {
 export type End = "client" | "server";
 
 /** Why an end let go: its node went `down`, or the server turned away a client that it had served while that had no id. */
-export type Release = "closed" | "down" | "refused" | "duplicate";
+export type ReleaseReason = "closed" | "down" | "refused" | "duplicate";
 
 export interface ConnectionHooks {
-  readonly opened?: (time: Time, connection: Connection) => void;
+  readonly opened?: (time: Time, connection: OverlayEdge) => void;
   /** Called once for each end. */
-  readonly released?: (time: Time, connection: Connection, end: End, why: Release) => void;
+  readonly released?: (time: Time, connection: OverlayEdge, end: End, why: ReleaseReason) => void;
 }
 
 export interface OpenConnections
   extends Required<Pick<Probe, "borrowsMessages" | "nodeUp" | "nodeDown" | "messageReceived" | "connection">> {
   /** Those of which a node is an end, while either end holds them. */
-  of(node: number): Iterable<Connection>;
+  of(node: number): Iterable<OverlayEdge>;
   /** The open ones, by client and then by server. */
-  all(): Connection[];
+  all(): OverlayEdge[];
 }
 
-interface Tracked extends Connection {
+interface Tracked extends OverlayEdge {
   readonly heldBy: Record<End, boolean>;
   isAdmitted: boolean;
 }
@@ -62,7 +62,7 @@ export function openConnections({ opened, released }: ConnectionHooks = {}): Ope
     opened?.(time, connection);
     return connection;
   };
-  const release = (time: Time, connection: Tracked | undefined, end: End, why: Release) => {
+  const release = (time: Time, connection: Tracked | undefined, end: End, why: ReleaseReason) => {
     if (connection === undefined || !connection.heldBy[end]) return;
     const { heldBy, client, server } = connection;
     heldBy[end] = false;

@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
@@ -31,6 +32,8 @@ export interface Scenario {
   /** Groups whose hosts are larger or smaller than the others; undefined: none. */
   readonly groupHosts?: readonly GroupHost[];
   readonly faults: readonly Fault[];
+  /** The sites and regions that faults name, for reports; undefined: none. */
+  readonly faultTargets?: readonly NamedNodes[];
   readonly measure: {
     /** How long no connection may be opened, closed or refused for the network to count as settled. */
     readonly settle: Duration;

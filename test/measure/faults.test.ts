@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { openFaults, recoveryFrom } from "../../src/measure/faults.ts";
+import { recoveryFrom } from "../../src/measure/faults.ts";
 import { SpreadWatch } from "../../src/measure/spread-watch.ts";
 
 const changes = [
@@ -96,10 +96,4 @@ describe("dissemination is back to normal", () => {
   it("never, if there is no earlier version to compare with", () => {
     expect(recoveries([{ from: 5, to: 20 }], [[30, 5]])).toEqual([null]);
   });
-});
-
-it("each unrecovered fault is named once, however often it was repeated", () => {
-  const fault = (words: string, to: number | null) => ({ from: 0, to, words, recovery: null });
-  const faults = [fault("pause of node 2", null), fault("pause of node 2", null), fault("stop of node 1", 5)];
-  expect(openFaults({ faults })).toEqual(["pause of node 2"]);
 });

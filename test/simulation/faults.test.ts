@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import { openFaults } from "../../src/measure/faults.ts";
 import { measure } from "../../src/measure/measure.ts";
 import type { FaultEffect } from "../../src/simulation/faults/fault-effect.ts";
 import { run } from "../../src/simulation/run.ts";
@@ -350,7 +349,8 @@ test("faults that are still active at the end are in the measurements", () => {
   const given = scenario({ faults });
   const measured = measure(given);
   run(given, { seed: 1, probes: measured.probes });
-  expect(openFaults(measured.measurements())).toEqual([
+  const open = measured.measurements().faults.filter(({ to }) => to === null);
+  expect([...new Set(open.map(({ words }) => words))]).toEqual([
     "partition one way, node 1 to nodes 2–3",
     "pause of nodes 2–3",
     "stop of node 1",

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { openFaults } from "../../src/measure/faults.ts";
 import { measured } from "../measure/support.ts";
 import { parse } from "../scenario/support.ts";
 import { millisecond, record, type ScenarioParts, scenario, second } from "./support.ts";
@@ -117,13 +116,15 @@ describe("faults of links", () => {
         faults: ["{ at: 20 s, linkDown: { nodes: 2 } }", "{ at: 9 s, for: 9 s, linkDown: { nodes: 3 } }"],
       }),
     );
-    expect(openFaults(measurements)).toEqual(["link down of all links of node 2"]);
+    expect(measurements.faults.filter(({ to }) => to === null).map(({ words }) => words)).toEqual([
+      "link down of all links of node 2",
+    ]);
   });
 
   test("are reported with the names used in the scenario", () => {
     const stillOpen = (sites: string, fault: string) => {
       const text = `name: x\nduration: 5 s\ncluster: { nodes: 4 }\nnetwork: { sites: ${sites} }\nfaults: ["${fault}"]\n`;
-      return openFaults(measured(parse(text.replace(/"/g, ""))).measurements)[0];
+      return measured(parse(text.replace(/"/g, ""))).measurements.faults[0]?.words;
     };
     const ring = "{ generate: ring, count: 4, latency: 5 ms }";
     const [first, second] = parse(`name: x\nduration: 1 s\ncluster: { nodes: 4 }\nnetwork: { sites: ${ring} }\n`)

@@ -3,7 +3,7 @@ import { present } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
 import { NumberLog } from "../number-log.ts";
-import type { Connection, End, Release } from "../open-connections.ts";
+import type { End, OverlayEdge, ReleaseReason } from "../open-connections.ts";
 import { linkCauses, linkEnds } from "./recording.ts";
 
 type LinkEnd = (typeof linkEnds)[number];
@@ -44,7 +44,7 @@ export class LinkLog {
       this.#giveUp(time, node, this.#nodeAt(event.address), event.peerId === 0 ? "failed" : "closed");
   }
 
-  opened(time: Time, { client, server }: Connection): void {
+  opened(time: Time, { client, server }: OverlayEdge): void {
     const name = this.#nameOf(client, server);
     // The client may have given up before the server came to its request.
     if (!this.#dialling.has(name)) this.#dial(time, client, server, 0);
@@ -54,7 +54,7 @@ export class LinkLog {
     this.#opened.set(link, time - this.#dialled.at(link) + 1);
   }
 
-  released(time: Time, { client, server }: Connection, end: End, why: Release): void {
+  released(time: Time, { client, server }: OverlayEdge, end: End, why: ReleaseReason): void {
     if (why === "down") this.#noteEnd(client, server, "crashed");
     else if (end === "server") this.#noteEnd(client, server, why);
     if (end === "server") this.#finish(this.#open, this.#nameOf(client, server), time);

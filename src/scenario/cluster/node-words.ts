@@ -25,12 +25,21 @@ export function nodeSitesOf(nodes: readonly NodePlace[], sites: readonly string[
   return [...found.values()];
 }
 
+export interface NamedNodes {
+  readonly name: string;
+  /** Node ids. */
+  readonly members: readonly number[];
+}
+
 /** Describes a set of nodes, given by ids. */
 export type NodeWords = (ids: readonly number[]) => string;
 
-/** As a scenario's author names nodes: `eu and node 7`, `all nodes`. Nodes that are neither a whole group nor a whole site are named by their ids. */
-export function nodeWords(places: readonly NodeSite[]): NodeWords {
-  const sets = namedSets(places);
+/**
+ * As a scenario's author names nodes: `eu and node 7`, `all nodes`. Nodes that are neither a whole group nor a whole site are named by their ids.
+ * The `preferred` names are tried first. The result is one line, whatever the names contain.
+ */
+export function nodeWords(places: readonly NodeSite[], preferred: readonly NamedNodes[] = []): NodeWords {
+  const sets = [...preferred.toSorted(largestFirst), ...namedSets(places)];
   const count = places.reduce((sum, { nodes }) => sum + nodes.length, 0);
   return (ids) => {
     const left = new Set(ids);
@@ -38,7 +47,7 @@ export function nodeWords(places: readonly NodeSite[]): NodeWords {
     const words: string[] = [];
     for (const { name, members } of sets) {
       if (!members.every((id) => left.has(id))) continue;
-      words.push(members.length === 1 ? `${name} (node ${members[0]})` : name);
+      words.push((members.length === 1 ? `${name} (node ${members[0]})` : name).replace(/\s+/g, " "));
       for (const id of members) left.delete(id);
     }
     if (left.size > 0) words.push(`${left.size === 1 ? "node" : "nodes"} ${formatIds([...left])}`);
@@ -47,11 +56,15 @@ export function nodeWords(places: readonly NodeSite[]): NodeWords {
 }
 
 /** The largest first, and a group before a site with the same nodes, since the author named it. A single site is not mentioned. */
-function namedSets(places: readonly NodeSite[]): { readonly name: string; readonly members: readonly number[] }[] {
+function namedSets(places: readonly NodeSite[]): NamedNodes[] {
   const groups = setsBy(places, ({ group }) => group).filter(({ name }) => name !== "");
   const sites = setsBy(places, ({ site }) => site);
   const sets = sites.length > 1 ? [...groups, ...sites] : groups;
-  return sets.sort((a, b) => b.members.length - a.members.length);
+  return sets.sort(largestFirst);
+}
+
+function largestFirst(a: NamedNodes, b: NamedNodes): number {
+  return b.members.length - a.members.length;
 }
 
 function setsBy(places: readonly NodeSite[], nameOf: (place: NodeSite) => string) {

@@ -1,0 +1,51 @@
+import type { Duration } from "../../kernel/time.ts";
+
+/** What a fault did to the cluster. */
+export interface FaultImpact {
+  /** Index into the scenario's faults. One that recurs, or goes from node to node, is the source of several. */
+  readonly source: number;
+  /** The nodes that it hit; none for a fault of the network. */
+  readonly nodes: readonly number[];
+  readonly detection: FaultDetection;
+  /** Null: the live nodes stayed connected. */
+  readonly cutOff: CutOff | null;
+  /** Protobuf bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin fits. */
+  readonly traffic: BeforeAndAfter;
+  /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
+  readonly includesLater: boolean;
+  /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */
+  readonly spread: BeforeAndAfter & {
+    /** Null: there is nothing to compare. */
+    readonly recovered: boolean | null;
+  };
+}
+
+export interface BeforeAndAfter {
+  readonly before: number | null;
+  readonly after: number | null;
+}
+
+export interface FaultDetection {
+  /** Whether the fault makes connections useless, or only worse. */
+  readonly severs: boolean;
+  /** The open connections that it hit. */
+  readonly connections: number;
+  /** Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the fault lasted. */
+  readonly time: Duration | null;
+}
+
+/** Running nodes outside the largest component of the connections that work. */
+export interface CutOff {
+  /** The most at once. */
+  readonly nodes: number;
+  /** The longest time in one piece for which there were any. */
+  readonly longest: Duration;
+  /** Those that were still cut off at the end of the run; then `longest` is a lower bound. */
+  readonly atEnd: readonly number[];
+}
+
+/** Dissemination has recovered if it takes at most this factor longer; a new overlay alone may add a hop to two or three. */
+export const timeTolerance = 1.5;
+
+/** Traffic has recovered if it is within this factor, either way. */
+export const bytesTolerance = 1.25;

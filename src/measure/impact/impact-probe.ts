@@ -1,0 +1,99 @@
+import type { Time } from "../../kernel/time.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { SteadyTraffic } from "../measurements.ts";
+import type { CompletedSpread } from "../spread-watch.ts";
+import { type RunPhases, type Span, settledAt } from "../steady.ts";
+import type { FaultImpact } from "./fault-impact.ts";
+import { OverlayWatch } from "./overlay-watch.ts";
+import { SpreadLog } from "./spread-log.ts";
+import { type Strike, strikeOf } from "./strike.ts";
+
+/** The steady state in which a span ends. */
+type SteadyIn = (within: Span) => SteadyTraffic | null;
+
+export interface ImpactProbes {
+  /** None for a scenario without faults, which pays nothing. */
+  readonly probes: readonly Probe[];
+  /** To be called when a version that was published in the measured window has reached every node. */
+  spread(spread: CompletedSpread): void;
+  /** In the order in which the faults began. */
+  impacts(phases: RunPhases, steadyIn: SteadyIn): FaultImpact[];
+}
+
+/** Measures what each fault does to the cluster. */
+export function impactProbes(scenario: Scenario, window: Span): ImpactProbes {
+  if (scenario.faults.length === 0) return { probes: [], spread() {}, impacts: () => [] };
+  const overlay = new OverlayWatch(scenario);
+  const spreads = new SpreadLog();
+  const strikes: Strike[] = [];
+  const active = new Map<FaultEffect, Strike>();
+  const faults: Probe = {
+    fault(time, effect, isActive, source) {
+      const strike = active.get(effect) ?? strikeOf(time, effect, source, scenario);
+      if (isActive) {
+        strikes.push(strike);
+        active.set(effect, strike);
+        overlay.began(strike);
+      } else {
+        strike.to = time;
+        active.delete(effect);
+        overlay.ended(time, strike);
+      }
+    },
+  };
+  return {
+    probes: [overlay.probe, faults, publications(scenario, window, spreads)],
+    spread: (spread) => spreads.completed(spread),
+    impacts(phases, steadyIn) {
+      const around = steadyStates(strikes, phases, steadyIn);
+      const compared = new Map<string, FaultImpact["spread"]>();
+      return strikes.map((strike) => {
+        const { effect, source } = strike;
+        const { before, after } = around(strike);
+        const spans = `${before?.to} ${after?.to}`;
+        const spread = compared.get(spans) ?? spreads.compare(before, after);
+        compared.set(spans, spread);
+        const traffic = { before: before?.bytesPerSecond ?? null, after: after?.bytesPerSecond ?? null };
+        const nodes = "nodes" in effect ? effect.nodes : [];
+        const includesLater = strikes.some(
+          (other) => other.source !== source && other.from > strike.from && other.from < (after?.to ?? 0),
+        );
+        return { source, nodes, ...overlay.of(strike), traffic, includesLater, spread };
+      });
+    },
+  };
+}
+
+/**
+ * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one only if it settled; the first
+ * and the last are those of `recovery.bytes`.
+ */
+function steadyStates(strikes: readonly Strike[], phases: RunPhases, steadyIn: SteadyIn) {
+  const [first = 0, ...later] = new Set(strikes.map(({ from }) => from));
+  const ends = [first, ...later.filter((time) => settledAt(phases, time) !== null), phases.endTime];
+  const states = ends.map((end) => ({ end, steady: steadyIn({ from: 0, to: end }) }));
+  const began = new Map<number, Time>(strikes.toReversed().map(({ source, from }) => [source, from]));
+  return ({ source, from, to }: Strike) => ({
+    before: states.findLast(({ end, steady }) => steady !== null && end <= (began.get(source) ?? 0))?.steady ?? null,
+    after: states.find(({ end, steady }) => steady !== null && end > (to ?? from))?.steady ?? null,
+  });
+}
+
+/** Logs the versions that have somebody to reach. */
+function publications({ cluster: { nodes } }: Scenario, window: Span, log: SpreadLog): Probe {
+  const live = new Map<number | undefined, number>();
+  const count = (node: number, change: number) => {
+    const cluster = nodes[node - 1]?.cluster;
+    live.set(cluster, (live.get(cluster) ?? 0) + change);
+  };
+  return {
+    nodeUp: (_, node) => count(node, 1),
+    nodeDown: (_, node) => count(node, -1),
+    stored(time, node, info) {
+      if (info.peerId !== 0 || info.nodeId !== node || time < window.from || time >= window.to) return;
+      if ((live.get(nodes[node - 1]?.cluster) ?? 0) > 1) log.published(time);
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import type { Time } from "../kernel/time.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import type { Probe, TracedNode } from "../simulation/trace.ts";
+
+/** The state of the nodes when a run ends: the evidence for why it did not converge. */
+export interface NodesAtEnd {
+  readonly down: number;
+  /** Running, but not yet members of the cluster. */
+  readonly withoutId: number;
+  readonly allStarted: boolean;
+  /** To how many clusters the nodes belong. */
+  readonly clusters: number;
+  /** When the last sentinel expired, in a scenario with faults; null: it did not. Without it nodes take themselves for cut off. */
+  readonly sentinelExpired: Time | null;
+}
+
+export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe & { measurement(): NodesAtEnd } {
+  const live = new Map<number, TracedNode>();
+  let allStarted = false;
+  let withoutId = 0;
+  let sentinelExpiry: Time | null = null;
+  const sentinel: Probe = {
+    stored(_, __, info) {
+      if (info.peerId === 0 && info.key === "sentinel") sentinelExpiry = Number(info.ttlStamp);
+    },
+  };
+  return {
+    // Only a fault stops its publishers, and other runs are spared a call for each info.
+    ...(faults.length > 0 ? sentinel : {}),
+    nodeUp: (_, node, state) => void live.set(node, state),
+    nodeDown: (_, node) => void live.delete(node),
+    startsOver() {
+      allStarted = true;
+    },
+    ended(time) {
+      withoutId = [...live.values()].filter(({ nodeId }) => nodeId === 0).length;
+      if (sentinelExpiry !== null && !(sentinelExpiry <= time)) sentinelExpiry = null;
+    },
+    measurement: () => ({
+      down: nodes.length - live.size,
+      withoutId,
+      allStarted,
+      clusters: new Set(nodes.map(({ cluster }) => cluster)).size,
+      sentinelExpired: sentinelExpiry,
+    }),
+  };
+}

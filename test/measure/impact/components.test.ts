@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { Components } from "../../../src/measure/impact/components.ts";
+import fc from "../../property.ts";
+
+const nodes = [1, 2, 3, 4, 5, 6, 7];
+
+function sizesOf(edges: readonly (readonly [number, number])[]): number[] {
+  let parts = nodes.map((node) => [node]);
+  for (const edge of edges) {
+    const joined = parts.filter((part) => edge.some((node) => part.includes(node)));
+    parts = [...parts.filter((part) => !joined.includes(part)), joined.flat()];
+  }
+  return parts.map(({ length }) => length);
+}
+
+test("components follow any sequence of added and removed edges", () => {
+  const node = fc.constantFrom(...nodes);
+  const change = fc.oneof(
+    fc.tuple(node, node).filter(([a, b]) => a !== b),
+    fc.nat(),
+  );
+  fc.assert(
+    fc.property(fc.array(change, { minLength: 20, maxLength: 60 }), (changes) => {
+      const components = new Components();
+      const edges: [number, number][] = [];
+      for (const one of nodes) components.add(one);
+      for (const next of changes) {
+        if (typeof next !== "number") {
+          edges.push(next);
+          components.connect(...next);
+        } else for (const edge of edges.splice(next % (edges.length || 1), 1)) components.disconnect(...edge);
+        const sizes = sizesOf(edges);
+        expect([components.count, components.outside]).toEqual([sizes.length, nodes.length - Math.max(...sizes)]);
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
