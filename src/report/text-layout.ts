@@ -31,8 +31,8 @@ export function columns(rows: readonly (readonly string[])[]): string[] {
   });
 }
 
-/** Spaces, but for those after a number ("20 s", "2 min 5 s", "15 nodes") or before one ("> 55 s", "± 3 ms"). */
-const breaks = /(?<!\d(?= [\p{L}%×])|[>±](?= \d)|\d (?:min|h|d)(?= \d)) /u;
+/** Spaces, but for those after a number ("20 s", "2 min 5 s", "15 nodes") or before one ("> 55 s", "node 3"). */
+const breaks = /(?<!\d(?= [\p{L}%×])|(?:[>±]|\bnodes?|\bseed)(?= \d)|\d (?:min|h|d)(?= \d)) /u;
 
 /** Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's own line breaks become spaces. */
 export function wrap(text: string, room: number): string[] {

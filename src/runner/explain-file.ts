@@ -8,6 +8,8 @@ import type { Spread } from "../measure/explain/spread.ts";
 import { connectionText } from "../report/explain/connection-text.ts";
 import { spreadPicture } from "../report/explain/spread-picture.ts";
 import { arrivalText, exactTime, spreadText } from "../report/explain/spread-text.ts";
+import { undecidedText } from "../report/explain/undecided-text.ts";
+import { buildReport } from "../report/run/report.ts";
 import { visibleText } from "../report/safe-text.ts";
 import { nodeSitesOf, nodeWords } from "../scenario/cluster/node-words.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
@@ -83,7 +85,11 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   }
   const explained = await explainMetric(scenario, question.metric, ask);
   if (explained === null) {
-    print(`${question.metric} has no value in this run, or no single node decided it.\n`, null);
+    const job = { scenario, seed, wire: "counted" } as const;
+    const { run } = await simulator.simulate(job, () => {});
+    const text = undecidedText(buildReport(scenario, [run]), question.metric, io.textWidth());
+    print(text, null);
+    if (json && !request.quiet) io.err(visibleText(text));
     return exitCode.ok;
   }
   const { text, decided, spread, arrived, history } = explained;

@@ -2,12 +2,15 @@ import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { isMeant, metrics } from "../../metrics/catalog.ts";
 import { countOf, metricInWords } from "../format.ts";
+import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { meaningOf } from "../run/meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "../run/real-time.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
+import { refusalsOf } from "../run/rows.ts";
 import { settingsInWords } from "../run/settings.ts";
 import { membershipInWords, replicationInWords } from "../run/terminal.ts";
+import { codeSpans } from "../safe-text.ts";
 import { commandBlock } from "./command-block.ts";
 import { keyFigures } from "./key-figures.ts";
 import { html, type Markup } from "./markup.ts";
@@ -54,6 +57,8 @@ ${incomplete(report)}
 ${late === null ? null : html`<p class="warning" role="note"><strong>Does not count:</strong> ${late}.</p>`}
 ${keyFigures(report)}
 </header>
+${faultList(report)}
+${refusalsOf(report).map((refusal) => html`<p class="warning" role="note"><strong>Refused:</strong> ${refusal}.</p>`)}
 ${expectationList(report)}
 ${recording === null ? noRecording(report) : html`<h2 class="unseen">The run in motion</h2><div id="viewer"></div>`}
 ${picturesOf(pictures, recording !== null)}
@@ -93,7 +98,7 @@ function answer(report: Report, { measurements }: ReportedRun): Markup {
 
 /** Text in which backticks enclose code. */
 function codeInText(text: string): Markup {
-  return html`${text.split("`").map((part, index) => (index % 2 === 0 ? part : html`<code>${part}</code>`))}`;
+  return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? part : html`<code>${part}</code>`))}`;
 }
 
 function incomplete({ failed = [] }: Report): Markup | null {
@@ -120,6 +125,17 @@ export function picturesOf(pictures: readonly RenderedPicture[], isInteractive: 
   return html`<div class="pictures${isInteractive ? " still" : ""}">${figures}</div>`;
 }
 
+function faultList(report: Report): Markup | null {
+  const [lines, strikes] = [faultLines(report), strikeLines(report)];
+  if (lines.length === 0) return null;
+  const item = ({ what, effects, isLasting }: FaultLine) =>
+    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${effect}</span> `)}</li>\n`;
+  const seed = report.runs.length > 1 ? `, seed ${report.runs[0]?.seed}` : "";
+  return html`<section class="faults" aria-label="faults"><ul>${lines.map(item)}</ul>
+${strikes.length === 0 ? null : html`<details><summary>Each time that a fault struck${seed}</summary><ul>${strikes.map(item)}</ul></details>`}
+</section>`;
+}
+
 /** Violated ones in sight, the others behind a click. */
 function expectationList({ verdicts }: Report): Markup | null {
   if (verdicts.length === 0) return null;
@@ -141,7 +157,8 @@ function metricTable(report: Report): Markup {
     .sort((a, b) => Number(isKeyMetric(b.name, scenario)) - Number(isKeyMetric(a.name, scenario)));
   const many = runs.length > 1;
   const cells = (name: string, unit: (typeof rows)[number]["unit"]): readonly string[] => {
-    if (!many) return [metricInWords({ name, unit }, runs[0]?.metrics[name] ?? null)];
+    if (!many)
+      return [metricInWords({ name, unit }, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
     const replication = replications.find((candidate) => candidate.name === name);
     return replication === undefined ? [] : replicationInWords(replication);
   };

@@ -1,41 +1,63 @@
 import { present } from "../../kernel/assert.ts";
-import { formatCount } from "../../kernel/units.ts";
-import { openFaults } from "../../measure/faults.ts";
-import { countOf } from "../format.ts";
+import { formatDuration, formatPercent } from "../../kernel/units.ts";
+import { shortfallInWords } from "../delivery.ts";
+import { absentMetric, countOf } from "../format.ts";
 import { typicalInWords } from "./key-metrics.ts";
 import { lagInWords } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import type { Row } from "./rows.ts";
+import { faultRows, type Row, refusalRows } from "./rows.ts";
 import { membershipInWords } from "./terminal.ts";
 
 /** The results that every reader wants: convergence, traffic and faults. Of several seeds, medians. */
 export function answersOf(report: Report): Row[] {
-  const first = present(report.runs[0]);
-  const lag = lagInWords(first);
+  const lag = lagInWords(present(report.runs[0]));
   return [
     ...(report.scenario.cluster.descriptors ? [["membership", membership(report)] as const] : []),
     ["dissemination", dissemination(report)],
     ["traffic", traffic(report)],
-    ...openFaults(first.measurements).map((fault): Row => ["still open", fault]),
+    ...faultRows(report),
+    ...refusalRows(report),
     ...(lag === null ? [] : [["real time", lag] as const]),
   ];
 }
 
 function membership(report: Report): string {
-  if (report.runs.length === 1) return membershipInWords(present(report.runs[0]).measurements);
-  return `complete at ${typicalInWords(report, "membership.time")}`;
+  const { runs } = report;
+  if (runs.length === 1) return membershipInWords(present(runs[0]).measurements);
+  const all = runs.map(({ seed, metrics, measurements }) => ({ seed, metrics, ...measurements.membership }));
+  const never = all.filter(({ time }) => time === null).length;
+  const lost = all.filter(({ time, complete }) => time !== null && !complete).length;
+  const least = formatPercent(Math.min(...all.map(({ metrics }) => metrics["membership.share"] ?? 0)));
+  if (never === runs.length) return `never complete in any seed; ${least} known at the end of the worst`;
+  const slowest = all.reduce((a, b) => ((b.time ?? 0) > (a.time ?? 0) ? b : a));
+  const worst =
+    never > 0
+      ? `never in ${countOf(never, "seed")}`
+      : `${formatDuration(slowest.time ?? 0)} at worst (seed ${slowest.seed})`;
+  const median = typicalInWords(report, "membership.time");
+  const end = lost === 0 ? "" : `; not complete at the end in ${countOf(lost, "seed")}`;
+  return `${median === "never" ? "complete in few seeds" : `complete at ${median} (median seed)`}, ${worst}${end}`;
 }
 
 function dissemination(report: Report): string {
-  const sum = (name: string) => report.runs.reduce((total, { metrics }) => total + (metrics[name] ?? 0), 0);
+  if (report.runs.every(({ measurements }) => measurements.dissemination.published === 0)) return "nothing published";
   const [median, tail] = ["dissemination.t99.p50", "dissemination.t99.p99"].map((name) => typicalInWords(report, name));
-  const reached = `${formatCount(sum("dissemination.complete"))} of ${countOf(sum("dissemination.published"), "version")}`;
-  return `99 % of nodes in ${median} (median), ${tail} (p99); ${reached} reached every node`;
+  const times =
+    median === absentMetric("")
+      ? "no version reached 99 % of the nodes"
+      : `99 % of nodes reached in ${median} (median version), ${tail} (p99)`;
+  const shortfall = shortfallInWords(report.runs);
+  return shortfall === null ? times : `${times}; ${shortfall}`;
 }
 
 function traffic(report: Report): string {
   const [all, each, total] = ["steady.bytesPerSecond", "steady.bytesPerSecondPerNode", "bytes.total"].map((name) =>
     typicalInWords(report, name),
   );
-  return `${all} in steady state, ${each} per node; ${total} in all`;
+  const whole = `${total} in all${report.runs.length > 1 ? " (median seed)" : ""}`;
+  if (all === absentMetric("")) return `${whole}; the run ended too early for a steady rate`;
+  const runs = report.runs.map(({ measurements }) => measurements);
+  const isSettled = runs.every(({ settled }) => settled.time !== null);
+  const steady = runs.some(({ faults }) => faults.length > 0) ? "steady after the faults" : "steady";
+  return `${all} ${isSettled ? steady : "at the end, unsettled"}, ${each} per node; ${whole}`;
 }

@@ -2,7 +2,7 @@ import { aligned, hanging, wrap } from "../text-layout.ts";
 import { answersOf } from "./answers.ts";
 import { causesOf } from "./causes.ts";
 import type { Report } from "./report.ts";
-import { headline, type Row, warningRows } from "./rows.ts";
+import { type Row, runHeading, warningRows } from "./rows.ts";
 
 /**
  * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read on. If something never
@@ -12,9 +12,11 @@ export function briefSummary(report: Report, width: number, where: readonly Row[
   const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>
     hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
   );
-  const causes = causesOf(report).map((cause): Row => ["cause", cause]);
+  const causes = causesOf(report)
+    .slice(-1)
+    .map((cause): Row => ["cause", cause]);
   const lines = [
-    ...wrap(headline(report), width),
+    ...wrap(runHeading(report), width),
     ...aligned([...warningRows(report), ...answersOf(report)], width),
     ...verdicts,
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),

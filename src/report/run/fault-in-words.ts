@@ -1,16 +1,9 @@
 import { present } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../../kernel/units.ts";
-import type { NodeWords } from "../../scenario/cluster/node-words.ts";
+import type { Names } from "../../measure/fault-words.ts";
 import type { Affected, Fault, LinkReach } from "../../scenario/faults/settings.ts";
 import { countOf } from "../format.ts";
 import { quantityInWords } from "../quantity-in-words.ts";
-
-/** The names of nodes, sites and links. */
-export interface Names {
-  readonly nodes: NodeWords;
-  /** By index. */
-  readonly sites: readonly string[];
-}
 
 /** What goes wrong, and when, in a clause: `at 10 s a crash of node 3, back 8 s later`. */
 export function faultInWords(fault: Fault, names: Names): string {

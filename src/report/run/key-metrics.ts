@@ -21,6 +21,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "dissemination.t99.p50",
   "dissemination.t99.p99",
   "dissemination.t100.p50",
+  "dissemination.incomplete",
   "redundancy",
   "hops.max",
   "connections.opened",
@@ -31,6 +32,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "recovery.membership",
   "recovery.connections",
   "recovery.dissemination",
+  "recovery.bytes",
   "bound.stretch.p50",
   "bound.overhead",
 ]);
@@ -55,6 +57,8 @@ export function diameterInWords({ nodes, connections }: Measurements): string | 
 /** A metric of the only run, or its median over the seeds. */
 export function typicalInWords({ runs, replications }: Report, name: string): string {
   const metric = { name, unit: metricByName.get(name)?.unit ?? "count" };
-  if (runs.length === 1) return metricInWords(metric, runs[0]?.metrics[name] ?? null);
-  return metricInWords(metric, replications.find((candidate) => candidate.name === name)?.over?.median ?? null);
+  if (runs.length === 1)
+    return metricInWords(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name));
+  const over = replications.find((candidate) => candidate.name === name)?.over;
+  return metricInWords(metric, over?.median ?? null, over?.censored?.includes("median"));
 }

@@ -1,15 +1,16 @@
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
+import { shortfallInWords } from "../delivery.ts";
 import { countOf, formatMetric } from "../format.ts";
-import { causesOf } from "./causes.ts";
+import { causesOf, whyUnconverged } from "./causes.ts";
 import { measurementsOf } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 
 /** What the metrics of a run say, in a few sentences; the last one says why the cluster did not converge, if it did not. */
 export function meaningOf(report: Report): string[] {
   const runs = measurementsOf(report);
-  return [...bytesInWords(report), ...spreadInWords(runs), ...recoveryInWords(runs), ...causesOf(report)];
+  return [...bytesInWords(report), ...spreadInWords(report), ...recoveryInWords(runs), ...causesOf(report)];
 }
 
 const components = {
@@ -41,7 +42,11 @@ function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
 }
 
 /** How fast infos spread; where most did not, the times of the few that did would mislead. */
-function spreadInWords(runs: readonly Measurements[]): string[] {
+function spreadInWords(report: Report): string[] {
+  const shortfall = shortfallInWords(report.runs);
+  // The cause of the shortfall states it, unless membership was incomplete as well.
+  if (shortfall !== null) return whyUnconverged(report)?.startsWith(shortfall) ? [] : [`${shortfall}.`];
+  const runs = measurementsOf(report);
   const published = runs.reduce((sum, { dissemination }) => sum + dissemination.published, 0);
   const complete = runs.reduce((sum, { dissemination }) => sum + dissemination.complete, 0);
   if (complete < published / 2)
@@ -67,7 +72,7 @@ function recoveryInWords(runs: readonly Measurements[]): string[] {
   if (first === undefined) return [];
   const cost = ({ connections }: typeof first) => connections ?? Number.POSITIVE_INFINITY;
   const worst = ended.reduce((a, b) => (cost(b) > cost(a) ? b : a));
-  if (worst.connections === null) return [`Connections kept changing after the ${worst.words}.`];
+  if (worst.connections === null) return [];
   if (worst.connections === 0) return ["No fault left connections unsettled after its end."];
   return [
     `Connections settled ${formatDuration(worst.connections)} after the end of the ${worst.words}${ended.length > 1 ? ", the longest of all faults" : ""}.`,

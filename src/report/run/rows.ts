@@ -1,12 +1,13 @@
 import { formatDuration } from "../../kernel/units.ts";
 import { countOf } from "../format.ts";
+import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { clockInWords, lateRunsInWords } from "./real-time.ts";
 import { countSeeds, type Report } from "./report.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
 
-export function headline(report: Report): string {
+export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
   return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${clockInWords(report)}`;
 }
@@ -27,4 +28,29 @@ export function warningRows(report: Report): Row[] {
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
     ...report.scenario.remarks.map((remark): Row => ["remark", remark]),
   ];
+}
+
+export function faultRows(report: Report): Row[] {
+  return faultLines(report).map((line): Row => ["fault", sentenceOf(line)]);
+}
+
+export function refusalRows(report: Report): Row[] {
+  return refusalsOf(report).map((refusal): Row => ["refused", refusal]);
+}
+
+/** Keys with a line of their own. */
+const maxRefusals = 3;
+
+/** Values that a node's own store refused, in the first run that has any. */
+export function refusalsOf({ runs }: Report): string[] {
+  const run = runs.find(({ measurements }) => measurements.infos.refused.length > 0);
+  const refused = run?.measurements.infos.refused ?? [];
+  const seed = runs.length > 1 ? ` (seed ${run?.seed})` : "";
+  const lines = refused.slice(0, maxRefusals).map(({ key, count, first }) => {
+    const who = first === undefined ? "a node" : `node ${first.node}`;
+    const when = first === undefined ? "" : ` at ${formatDuration(first.time)}`;
+    const more = count > 1 ? `; ${countOf(count, "refusal")} of such keys in all` : "";
+    return `${who} could not publish "${first?.key ?? key}"${when}${seed}: it held a value with a later time stamp${more}`;
+  });
+  return refused.length > maxRefusals ? [...lines, `and ${countOf(refused.length - maxRefusals, "other key")}`] : lines;
 }

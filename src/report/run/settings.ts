@@ -1,6 +1,7 @@
 import type { Duration } from "../../kernel/time.ts";
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
-import { formatIds, nodeWords } from "../../scenario/cluster/node-words.ts";
+import { namesOf } from "../../measure/fault-words.ts";
+import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
 import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
@@ -26,9 +27,9 @@ export function settingsInWords(scenario: ReportedScenario): { readonly topic: s
   return lines;
 }
 
-function faultsInWords({ faults, cluster, network }: ReportedScenario): string[] {
-  const names = { nodes: nodeWords(cluster.places), sites: network.sites };
-  return faults.map((fault) => faultInWords(fault, names));
+function faultsInWords(scenario: ReportedScenario): string[] {
+  const names = namesOf(scenario);
+  return scenario.faults.map((fault) => faultInWords(fault, names));
 }
 
 function cluster({ cluster, network, duration, stop }: ReportedScenario): string {

@@ -1,16 +1,17 @@
 import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
-import { openFaults } from "../../measure/faults.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
-import { countOf, formatMetric, metricInWords, shareOf } from "../format.ts";
+import { countOf, formatMetric, metricInWords, shareOf, statisticInWords } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
-import { code, plain } from "../safe-text.ts";
+import { code, codeBlock, plain, prose } from "../safe-text.ts";
+import { type FaultLine, faultLines, sentenceOf, strikeLines } from "./fault-lines.ts";
 import { diameterInWords, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
+import { refusalsOf } from "./rows.ts";
 import { settingsInWords } from "./settings.ts";
 import { membershipInWords, noMembership, replicationInWords } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
@@ -34,17 +35,18 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     incomplete(report),
     late === null ? "" : `**Does not count:** ${late}.`,
     settingsInWords(scenario)
-      .map(({ topic, text }) => `- **${topic}:** ${text}.`)
+      .map(({ topic, text }) => `- **${topic}:** ${prose(text)}.`)
       .join("\n"),
     ...expectations(report.verdicts),
+    ...faults(report),
     "## Result",
-    meaningOf(report).join(" "),
+    prose(meaningOf(report).join(" ")),
+    ...refusalsOf(report).map((refusal) => `**Refused:** ${plain(refusal)}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, scenario)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),
     many ? `The tables below show seed ${first.seed}.` : "",
     ...details(first.measurements),
-    "## Faults still active at the end",
-    openFaultsOf(runs),
+    ...strikes(report),
     "## Reproduce",
     reproduce(runs, command),
   ];
@@ -53,7 +55,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
 
 function incomplete({ runs, failed = [] }: Report): string {
   if (failed.length === 0) return "";
-  const lines = failed.map(({ seed, reason }) => `- seed ${seed}: ${reason}`);
+  const lines = failed.map(({ seed, reason }) => `- seed ${seed}: ${plain(reason)}`);
   const others = runs.map(({ seed }) => seed).join(", ");
   return `**Incomplete: ${countOf(failed.length, "run")} failed.** All metrics are over the other seeds (${others}).\n\n${lines.join("\n")}`;
 }
@@ -63,17 +65,17 @@ function expectations(verdicts: readonly Verdict[]): string[] {
   const rows = verdicts.map(({ subject, label, met, finding }) => [
     met ? "met" : "**VIOLATED**",
     label,
-    finding,
-    `\`${subject}\``,
+    plain(finding),
+    code(subject),
   ]);
   return ["## Expectations", markdownTable("llll", ["", "metric", "found", "name"], rows)];
 }
 
 function resultOfOne(run: ReportedRun, scenario: ReportedScenario): string[] {
-  const { seed, metrics, measurements } = run;
+  const { seed, metrics, censored, measurements } = run;
   const rows = keyMetricsOf(scenario).map(({ name, label, unit }) => [
     label,
-    metricInWords({ name, unit }, present(metrics[name])),
+    metricInWords({ name, unit }, metrics[name] ?? null, censored?.includes(name)),
     `\`${name}\``,
   ]);
   const end = formatDuration(measurements.endTime);
@@ -206,11 +208,17 @@ function byKey({ byComponent, infosByKey }: BytesMeasurement): string {
   return sumTable(["key", "infos"], rows, byComponent.infos);
 }
 
-function disseminationTable({ published, complete, overtaken, byKey }: Measurements["dissemination"]): string {
+function disseminationTable({
+  published,
+  complete,
+  incomplete,
+  overtaken,
+  byKey,
+}: Measurements["dissemination"]): string {
   if (published === 0) return "Nothing was published.";
-  const counts = `${countOf(published, "info version")} published: ${formatCount(complete)} reached every node, ${formatCount(overtaken)} were overtaken on the way to some.`;
-  const cells = ({ p50, p99 }: Summary<number>) =>
-    [p50, p99].map((time) => (time === null ? "–" : formatDuration(time)));
+  const counts = `${countOf(published, "info version")} published: ${formatCount(complete)} reached every node, ${incomplete > 0 ? `${formatCount(incomplete)} never did, ` : ""}${formatCount(overtaken)} were overtaken on the way to some.`;
+  const cells = (times: Summary<number>) =>
+    (["p50", "p99"] as const).map((name) => statisticInWords(times, name, "ns") ?? "–");
   const rows = byKey
     .slice(0, maxKeys)
     .map((entry) => [code(entry.key), formatCount(entry.published), ...cells(entry.t50), ...cells(entry.t99)]);
@@ -238,19 +246,30 @@ function boundTable(bound: Measurements["bound"], { total }: BytesMeasurement): 
     "lrrr",
     ["", "bound", "this run", "ratio"],
     [
-      ["time to every node, median version", time === null ? "–" : formatDuration(time), "", ratio(stretch.p50)],
-      ["the same, p99 of versions", "", "", ratio(stretch.p99)],
+      [
+        "time to every node, median version",
+        time === null ? "–" : formatDuration(time),
+        "",
+        statisticInWords(stretch, "p50", "ratio") ?? "–",
+      ],
+      ["the same, p99 of versions", "", "", statisticInWords(stretch, "p99", "ratio") ?? "–"],
       ["protobuf bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
     ],
   );
 }
 
-function openFaultsOf(runs: readonly ReportedRun[]): string {
-  const many = runs.length > 1;
-  const lines = runs.flatMap(({ seed, measurements }) =>
-    openFaults(measurements).map((fault) => `- ${fault}${many ? ` (seed ${seed})` : ""}`),
-  );
-  return lines.length === 0 ? "Nothing." : lines.join("\n");
+function faults(report: Report): string[] {
+  const lines = faultLines(report);
+  return lines.length === 0 ? [] : ["## Faults", faultList(lines)];
+}
+
+function strikes(report: Report): string[] {
+  const lines = strikeLines(report);
+  return lines.length === 0 ? [] : ["## Each time that a fault struck", faultList(lines)];
+}
+
+function faultList(lines: readonly FaultLine[]): string {
+  return lines.map((line) => `- ${plain(sentenceOf(line))}.`).join("\n");
 }
 
 function reproduce(runs: readonly ReportedRun[], command: string): string {
@@ -260,8 +279,8 @@ function reproduce(runs: readonly ReportedRun[], command: string): string {
     return lag === null ? [] : [`- Seed ${run.seed}: ${lag}.`];
   });
   if (lags.length > 0)
-    return `\`\`\`sh\n${command}\n\`\`\`\n\nIn real time no run is like another:\n\n${lags.join("\n")}`;
+    return `${codeBlock([command], "sh")}\n\nIn real time no run is like another:\n\n${lags.join("\n")}`;
   const result = `It ends with the fingerprint \`${first.fingerprint}\`.`;
   const others = runs.length > 1 ? " The other seeds are in the table above." : "";
-  return `\`\`\`sh\n${command}\n\`\`\`\n\n${result}${others}`;
+  return `${codeBlock([command], "sh")}\n\n${result}${others}`;
 }

@@ -1,25 +1,24 @@
 import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
-import { openFaults } from "../../measure/faults.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
-import { absentMetric, countOf, formatMean, formatMetric, shareOf } from "../format.ts";
+import { absentMetric, countOf, formatMean, formatMetric, shareOf, statisticInWords } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
+import { sentenceOf, strikeLines } from "./fault-lines.ts";
 import { diameterInWords, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { lagInWords } from "./real-time.ts";
-import type { Replication, Report, ReportedRun } from "./report.ts";
-import type { ReportedScenario } from "./reported-scenario.ts";
-import { headline, warningRows } from "./rows.ts";
+import type { Replication, Report } from "./report.ts";
+import { faultRows, type Row, refusalRows, runHeading, warningRows } from "./rows.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
 export function terminalSummary(report: Report, width: number): string {
-  const { runs, scenario, verdicts } = report;
-  const body = runs.length > 1 ? replicationLines(report, width) : runLines(present(runs[0]), scenario, width);
+  const { runs, verdicts } = report;
+  const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
   const meaning = hanging("  ", meaningOf(report).join(" "), width);
   const rows = aligned([...warningRows(report), ...expectationRows(verdicts)], width);
-  return `${[...wrap(headline(report), width), ...rows, ...body, "", ...meaning].join("\n")}\n`;
+  return `${[...wrap(runHeading(report), width), ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 
 /** Rows of violated expectations, and met ones named; the others are counted. */
@@ -65,14 +64,28 @@ export function membershipInWords({ membership, ...rest }: Measurements): string
 /** Where nodes publish no descriptors. */
 export const noMembership = "is not known: nodes publish no descriptors";
 
-function runLines(run: ReportedRun, { cluster }: ReportedScenario, width: number): string[] {
+/** The faults, the first times that recurring ones struck, and refused values. */
+function eventRows(report: Report): Row[] {
+  const strikes = report.runs.length > 1 ? [] : strikeLines(report);
+  const shown = strikes
+    .slice(0, maxStrikes)
+    .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
+  const more: Row[] = strikes.length > maxStrikes ? [["", `and ${strikes.length - maxStrikes} more`]] : [];
+  return [...faultRows(report), ...shown, ...more, ...refusalRows(report)];
+}
+
+const maxStrikes = 20;
+
+function runLines(report: Report, width: number): string[] {
+  const run = present(report.runs[0]);
+  const { cluster } = report.scenario;
   const { measurements: m, fingerprint } = run;
   const lag = lagInWords(run);
-  const rows: [string, string][] = [
+  const rows: Row[] = [
     ["membership", cluster.descriptors ? membershipInWords(m) : noMembership],
-    ["settled", m.settled.time === null ? "never" : `at ${formatDuration(m.settled.time)}`],
+    ["settled", settledInWords(m)],
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
-    ["settled second", steady(m)],
+    ["steady state", steady(m)],
     ["whole run", wholeRun(m)],
     ["components", components(m)],
     ["per node", perNode(m)],
@@ -80,10 +93,16 @@ function runLines(run: ReportedRun, { cluster }: ReportedScenario, width: number
     ["redundancy", redundancy(m)],
     ["connections", connections(m)],
     ["against bounds", bounds(m)],
-    ...openFaults(m).map((fault): [string, string] => ["still open", fault]),
+    ...eventRows(report),
     lag === null ? ["fingerprint", fingerprint] : ["real time", lag],
   ];
   return aligned(rows, width);
+}
+
+function settledInWords({ settled: { time, beforeFaults }, faults }: Measurements): string {
+  const when = time === null ? "never" : `at ${formatDuration(time)}`;
+  if (faults.length === 0) return when;
+  return `${when} after the faults${beforeFaults == null ? "" : `; before them at ${formatDuration(beforeFaults)}`}`;
 }
 
 function coldStart({ bytes: { coldStart } }: Measurements): string {
@@ -124,13 +143,13 @@ function perNode({ bytes: { perNode } }: Measurements): string {
 
 function dissemination({ dissemination: d }: Measurements): string {
   if (d.published === 0) return "nothing published";
-  const parts = (["t50", "t99", "t100"] as const).map((name) => {
-    const { p50 } = d[name];
-    return `${name} ${p50 === null ? "never" : formatDuration(p50)}`;
-  });
-  const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${formatDuration(d.t99.p99)}`;
+  const parts = (["t50", "t99", "t100"] as const).map(
+    (name) => `${name} ${statisticInWords(d[name], "p50", "ns") ?? "never"}`,
+  );
+  const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${statisticInWords(d.t99, "p99", "ns")}`;
+  const incomplete = d.incomplete > 0 ? `, ${formatCount(d.incomplete)} never did` : "";
   const reached = `${formatCount(d.complete)} of ${countOf(d.published, "version")} reached every node`;
-  return `${parts.join(", ")} (median version)${slowest}; ${reached}`;
+  return `${parts.join(", ")} (median version)${slowest}; ${reached}${incomplete}`;
 }
 
 function redundancy(m: Measurements): string {
@@ -156,7 +175,7 @@ function bounds({ bound }: Measurements): string {
   const time =
     stretch.p50 === null
       ? "no version reached every node"
-      : `time ${formatMetric(stretch.p50, "ratio")} (median version)`;
+      : `time ${statisticInWords(stretch, "p50", "ratio")} (median version)`;
   const bytes = overhead === null ? "no bytes due" : `bytes ${formatMetric(overhead, "ratio")}`;
   return `${time}, ${bytes} the lower bound`;
 }
@@ -166,45 +185,36 @@ function replicationLines(report: Report, width: number): string[] {
   const rows = shown.map((replication) => {
     const [median, mean, , worst] = replicationInWords(replication);
     const { over, unit, label } = replication;
-    const half = over === null || over.interval === null ? 0 : over.interval[1] - over.mean;
+    const half =
+      over === null || over.interval === null || over.censored?.includes("mean") ? 0 : over.interval[1] - over.mean;
     return [label, median, half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`, worst];
   });
   const hasIntervals = shown.some(({ over }) => over !== null && over.interval !== null);
   const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
-  const seedsOf = new Map<string, number[]>();
-  for (const { seed, measurements } of report.runs)
-    for (const fault of openFaults(measurements)) seedsOf.set(fault, [...(seedsOf.get(fault) ?? []), seed]);
-  const faults = [...seedsOf].map(([fault, seeds]): [string, string] => {
-    const shown =
-      seeds.length > 4 ? `${seeds.length} seeds` : `seed${seeds.length === 1 ? "" : "s"} ${seeds.join(", ")}`;
-    return ["still open", `${fault} (${seeds.length === report.runs.length ? "all seeds" : shown})`];
-  });
+  const events = eventRows(report);
   const lags = report.runs.flatMap((run): [string, string][] => {
     const lag = lagInWords(run);
     return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];
   });
-  if (lags.length > 0) return [...table, ...aligned([...faults, ...lags], width)];
+  if (lags.length > 0) return [...table, ...aligned([...events, ...lags], width)];
   const listed = report.runs.slice(0, 4).map(({ seed, fingerprint }) => `${fingerprint} (seed ${seed})`);
   const more = report.runs.length > 4 ? ` and ${report.runs.length - 4} more` : "";
-  const few =
-    faults.length > 4
-      ? [...faults.slice(0, 4), ["still open", `and ${faults.length - 4} more`] as [string, string]]
-      : faults;
-  return [...table, ...aligned([...few, ["fingerprints", listed.join(", ") + more]], width)];
+  return [...table, ...aligned([...events, ["fingerprints", listed.join(", ") + more]], width)];
 }
 
 /** Median, mean, 95 % confidence interval of the mean, and worst value with its seed. */
 export function replicationInWords({ name, unit, over, missing }: Replication): [string, string, string, string] {
   const seeds = missing.length === 0 ? "" : seedList(missing);
   if (over === null) return [absentMetric(name), "", "", seeds === "" ? "" : `all ${missing.length} seeds`];
-  const metric = (value: number) => formatMetric(value, unit);
-  const [low, high] = over.interval === null ? ["", ""] : over.interval.map(metric);
+  const metric = (value: number, statistic: "mean" | "median" | "worst") =>
+    formatMetric(value, unit, over.censored?.includes(statistic));
+  const [low, high] = over.interval === null ? ["", ""] : over.interval.map((value) => formatMetric(value, unit));
   const interval = low === high ? present(low) : `${low} … ${high}`;
-  const worst = `${metric(over.worst.value)} (${over.worst.seed})`;
+  const worst = `${metric(over.worst.value, "worst")} (${over.worst.seed})`;
   return [
-    over.median === null ? absentMetric(name) : metric(over.median),
-    metric(over.mean),
-    interval,
+    over.median === null ? absentMetric(name) : metric(over.median, "median"),
+    metric(over.mean, "mean"),
+    over.censored?.includes("mean") ? "" : interval,
     seeds === "" ? worst : `${absentMetric(name)} (${seeds})`,
   ];
 }

@@ -1,0 +1,39 @@
+import { present } from "../../kernel/assert.ts";
+import { isCensored } from "../../measure/metric-values.ts";
+import type { MetricName } from "../../metrics/catalog.ts";
+import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
+import { faultLines, sentenceOf } from "../run/fault-lines.ts";
+import { typicalInWords } from "../run/key-metrics.ts";
+import type { Report } from "../run/report.ts";
+import { wrap } from "../text-layout.ts";
+
+/** Why no single arrival or connection decided a metric in the only run of a report: as a rule, because something never happened. */
+export function undecidedText(report: Report, metric: MetricName, width: number): string {
+  const run = present(report.runs[0]);
+  const value = typicalInWords(report, metric);
+  const sentences = isCensored(run, metric)
+    ? [`${metric} is ${value}: it had not happened when the run ended.`, ...causesFor(report, metric)]
+    : run.metrics[metric] === null
+      ? [`${metric} has no value in this run.`, ...causesFor(report, metric)]
+      : [`${metric} is ${value}, and no single arrival or connection decided it.`];
+  return `${sentences.flatMap((sentence) => wrap(sentence, width)).join("\n")}\n`;
+}
+
+function causesFor(report: Report, metric: MetricName): string[] {
+  const { scenario } = report;
+  const { faults, dissemination } = present(report.runs[0]).measurements;
+  if (metric.includes("membership") && !scenario.cluster.descriptors)
+    return ["Nodes publish no descriptors, so there is no membership (`cluster.descriptors`)."];
+  if (metric.startsWith("dissemination.") && dissemination.published === 0)
+    return ["Nothing was published (`workload`)."];
+  const unconverged = whyUnconverged(report);
+  const isOfConnections = metric === "settled.time" || metric === "recovery.connections";
+  const causes = [isOfConnections ? whyUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
+  if (!/^(?:recovery|detection)\./.test(metric))
+    return causes.length > 0 ? causes : ["The run ended first; try a longer `duration`."];
+  if (faults.length === 0) return ["No fault struck (`faults`)."];
+  const needs = metric.startsWith("recovery.")
+    ? "It counts from the end of a fault (`for`, `restart`) to a recovery within `duration`."
+    : "It counts nodes that go down (`crash`, `stop`, `powerOff`) or come back (`restart`), once all peers have noticed.";
+  return [needs, ...faultLines(report).map((line) => `Fault ${sentenceOf(line)}.`), ...causes];
+}

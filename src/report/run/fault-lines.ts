@@ -1,0 +1,78 @@
+import { present } from "../../kernel/assert.ts";
+import { formatDuration } from "../../kernel/units.ts";
+import { effectInWords, namesOf } from "../../measure/fault-words.ts";
+import type { FaultMeasurement } from "../../measure/measurements.ts";
+import { faultInWords } from "./fault-in-words.ts";
+import { type ImpactInWords, impactInWords } from "./impact-words.ts";
+import type { Report, ReportedRun } from "./report.ts";
+import type { ReportedScenario } from "./reported-scenario.ts";
+
+/** A fault and what it did, for every summary. */
+export interface FaultLine extends ImpactInWords {
+  /** When it struck, whom, and for how long. */
+  readonly what: string;
+}
+
+export function sentenceOf({ what, effects }: FaultLine): string {
+  return effects.length === 0 ? what : `${what}: ${effects.join("; ")}`;
+}
+
+/** A line for each fault of the scenario. Of a fault that struck several times, or in several seeds, the worst case. */
+export function faultLines({ scenario, runs }: Pick<Report, "scenario" | "runs">): FaultLine[] {
+  const first = present(runs[0]);
+  if (first.measurements.faults.some(({ impact }) => impact === undefined)) return linesOfEach(first);
+  return scenario.faults.flatMap((fault, source): FaultLine | [] => {
+    if (fault.kind === "heal") return [];
+    const bySeed = runs.map(({ measurements }) =>
+      measurements.faults.filter(({ impact }) => impact?.source === source),
+    );
+    const shown = bySeed.findIndex((struck) => struck.length > 0);
+    if (shown < 0)
+      return { what: `${faultInWords(fault, namesOf(scenario))}: never struck`, effects: [], isLasting: false };
+    const what = bySeed.map((struck) => (struck.length === 0 ? "" : strikesInWords(struck, scenario, source)));
+    const seed = what.every((text) => text === what[0]) ? "" : ` (seed ${present(runs[shown]).seed})`;
+    const worst = runs.length === 1 ? "" : `; worst of ${runs.length} seeds`;
+    return { what: `${what[shown]}${seed}${worst}`, ...impactInWords(bySeed) };
+  });
+}
+
+/** A line for each time that a fault struck in the first run; none where `faultLines` has said it all. */
+export function strikeLines({ runs }: Pick<Report, "runs">): FaultLine[] {
+  const first = present(runs[0]);
+  const sources = first.measurements.faults.flatMap(({ impact }) => impact?.source ?? []);
+  return new Set(sources).size === sources.length ? [] : linesOfEach(first);
+}
+
+function linesOfEach({ measurements }: ReportedRun): FaultLine[] {
+  return measurements.faults.map((fault) => ({ what: strikeInWords(fault), ...impactInWords([[fault]]) }));
+}
+
+function strikeInWords({ from, to, words }: FaultMeasurement): string {
+  return `at ${formatDuration(from)}, ${words}, ${to === null ? "until the end" : `for ${formatDuration(to - from)}`}`;
+}
+
+function strikesInWords(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string {
+  const [first, last] = [present(struck[0]), present(struck.at(-1))];
+  if (struck.length === 1) return strikeInWords(first);
+  const lengths = struck.flatMap(({ from, to }) => (to === null ? [] : to - from));
+  const longest = lengths.reduce((a, b) => Math.max(a, b), 0);
+  const open = struck.length - lengths.length;
+  const lasting = [
+    ...(lengths.length === 0
+      ? []
+      : [`for ${lengths.every((one) => one === longest) ? "" : "up to "}${formatDuration(longest)}`]),
+    ...(open === 0 ? [] : [lengths.length === 0 ? "until the end" : `${open} until the end`]),
+  ];
+  const when = `${struck.length} times from ${formatDuration(first.from)} to ${formatDuration(last.from)}`;
+  return [when, allHitInWords(struck, scenario, source) ?? first.words, ...lasting].join(", ");
+}
+
+/** The fault with all nodes that it ever hit; null for a fault of the network. */
+function allHitInWords(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string | null {
+  const fault = present(scenario.faults[source]);
+  if (!("nodes" in fault)) return null;
+  const nodes = [...new Set(struck.flatMap(({ impact }) => impact?.nodes ?? []))];
+  const effect = fault.kind === "churn" ? { kind: fault.by, memory: "lost" as const, nodes } : { ...fault, nodes };
+  const inTurn = struck.some(({ impact }) => impact?.nodes.length !== nodes.length) ? " in turn" : "";
+  return effectInWords(effect, namesOf(scenario)) + inTurn;
+}

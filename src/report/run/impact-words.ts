@@ -1,0 +1,99 @@
+import { formatDuration } from "../../kernel/units.ts";
+import { bytesTolerance, type FaultImpact } from "../../measure/impact/fault-impact.ts";
+import type { FaultMeasurement } from "../../measure/measurements.ts";
+import { countOf, formatMetric } from "../format.ts";
+
+export interface ImpactInWords {
+  /** Detection, nodes cut off, traffic and recovery, as far as they were measured. */
+  readonly effects: readonly string[];
+  /** Whether the cluster ended worse off than it was before. */
+  readonly isLasting: boolean;
+}
+
+type Struck = FaultMeasurement & { readonly impact: FaultImpact };
+
+/** The worst case of one fault. For each seed: the times that it struck, of which the last decides the outcome. */
+export function impactInWords(bySeed: readonly (readonly FaultMeasurement[])[]): ImpactInWords {
+  const isMeasured = (fault: FaultMeasurement | undefined): fault is Struck => fault?.impact !== undefined;
+  const all = bySeed.flat().filter(isMeasured);
+  if (all.length === 0) return { effects: [], isLasting: false };
+  const last = bySeed.map((struck) => struck.at(-1)).filter(isMeasured);
+  const isSplit = all.some(({ impact }) => (impact.cutOff?.atEnd.length ?? 0) > 0);
+  const traffic = worstBy(last, ({ impact }) => ratioOf(impact) ?? -1).impact;
+  const [time, bytes] = [timeOutcome(last, isSplit), bytesOutcome(traffic)];
+  const outcomes = [time, bytes].filter((outcome) => outcome !== null);
+  const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
+  return {
+    effects: [detectionInWords(all), cutOffInWords(all), trafficInWords(traffic), ...recovery],
+    isLasting: outcomes.some(({ isWorse }) => isWorse),
+  };
+}
+
+function detectionInWords(all: readonly Struck[]): string {
+  const hit = all.filter(({ impact }) => impact.detection.connections > 0);
+  if (hit.length === 0) return "it hit no open connection";
+  const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
+  const missed = hit.length - times.length;
+  if (times.length === 0) {
+    if (!hit.some(({ impact }) => impact.detection.severs)) return "not noticed (no connection broke)";
+    return `not noticed by all peers ${hit.every(({ to }) => to === null) ? "before the run ended" : "while it lasted"}`;
+  }
+  const longest = formatDuration(times.reduce((a, b) => Math.max(a, b)));
+  const unnoticed = missed === 0 ? "" : ` (${missed} of ${hit.length} times not by all peers)`;
+  return `noticed ${times.length > 1 ? "within" : "after"} ${longest}${unnoticed}`;
+}
+
+function cutOffInWords(all: readonly Struck[]): string {
+  const cuts = all.flatMap(({ impact }) => impact.cutOff ?? []);
+  if (cuts.length === 0) return "no live node cut off";
+  const lasting = cuts.filter(({ atEnd }) => atEnd.length > 0);
+  if (lasting.length > 0) {
+    const { longest, atEnd } = worstBy(lasting, (cut) => cut.longest);
+    return `${countOf(atEnd.length, "live node")} cut off for ${formatMetric(longest, "ns", true)}`;
+  }
+  const { nodes } = worstBy(cuts, (cut) => cut.nodes);
+  const { longest } = worstBy(cuts, (cut) => cut.longest);
+  return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;
+}
+
+function trafficInWords({ traffic: { before, after }, includesLater }: FaultImpact): string {
+  const when = includesLater ? "after it and later faults" : "after";
+  const rate = (bytes: number) => formatMetric(bytes, "B/s");
+  if (before !== null && after !== null) return `traffic ${rate(before)} before, ${rate(after)} ${when}`;
+  if (after !== null) return `traffic ${rate(after)} ${when} (no steady state before)`;
+  return before === null ? "no steady state before or after" : `traffic ${rate(before)} before (no steady state after)`;
+}
+
+interface Outcome {
+  readonly words: string;
+  readonly isWorse: boolean;
+}
+
+function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null {
+  if (isSplit) return { words: "time did not recover", isWorse: true };
+  const spreads = last.map(({ impact }) => impact.spread).filter(({ recovered }) => recovered !== null);
+  if (spreads.length === 0) return null;
+  const slower = spreads.filter(({ recovered }) => !recovered);
+  if (slower.length === 0) return { words: "time recovered", isWorse: false };
+  const { before, after } = worstBy(slower, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
+  const how =
+    after === null ? "versions are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
+  return { words: `time did not recover (${how})`, isWorse: true };
+}
+
+function bytesOutcome(impact: FaultImpact): Outcome | null {
+  const ratio = ratioOf(impact);
+  if (ratio === null) return null;
+  const factor = Number.isFinite(ratio) ? ` (${formatMetric(ratio, "ratio")})` : "";
+  if (ratio > bytesTolerance) return { words: `bytes did not recover${factor}`, isWorse: true };
+  return { words: ratio < 1 / bytesTolerance ? `bytes stayed lower${factor}` : "bytes recovered", isWorse: false };
+}
+
+function ratioOf({ traffic: { before, after } }: FaultImpact): number | null {
+  if (before === null || after === null) return null;
+  return before === after ? 1 : after / before;
+}
+
+function worstBy<Item>(items: readonly Item[], badness: (item: Item) => number): Item {
+  return items.reduce((a, b) => (badness(b) > badness(a) ? b : a));
+}

@@ -1,0 +1,184 @@
+import { second } from "../../kernel/time.ts";
+import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { namesOf } from "../../measure/fault-words.ts";
+import { Components } from "../../measure/impact/components.ts";
+import type { FaultMeasurement, Measurements } from "../../measure/measurements.ts";
+import { strandedMembers } from "../../scenario/cluster/founder.ts";
+import { formatIds } from "../../scenario/cluster/node-words.ts";
+import { countOf } from "../format.ts";
+import type { ReportedScenario } from "./reported-scenario.ts";
+
+/** A cause that the run gives evidence for, with the setting behind it; null without evidence. */
+type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null;
+
+/** What kept infos from reaching every node. Causes that no longer run would mend are tried first. */
+export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
+  const obstacles: readonly Obstacle[] = [
+    noPath,
+    lastingCut,
+    slowPaths,
+    lossyPaths,
+    noSentinel,
+    lateStart,
+    overload,
+    strandedByFault,
+    slowJoining,
+    lastingFault,
+    splitOverlay,
+  ];
+  for (const obstacle of obstacles) {
+    const found = obstacle(run, scenario);
+    if (found !== null) return found;
+  }
+  return `all live nodes were connected when the run ended at ${formatDuration(run.endTime)}; ${longerRun(run, scenario)}`;
+}
+
+export function longerRun({ endTime }: Measurements, { duration, stop }: ReportedScenario): string {
+  return `try a longer \`${stop !== null && endTime < duration ? "stop.settle" : "duration"}\``;
+}
+
+export function lacksSentinel({ dissemination }: Measurements, { cluster, workload }: ReportedScenario): boolean {
+  if (cluster.overlay !== undefined || workload.some((item) => "use" in item)) return false;
+  return !dissemination.byKey.some(({ key }) => key === "sentinel");
+}
+
+function noPath({ nodes, nodesAtEnd }: Measurements, { cluster: { overlay, join, start } }: ReportedScenario) {
+  if ((nodesAtEnd?.clusters ?? 1) > 1) return "the nodes belong to different clusters (`cluster` in `cluster.groups`)";
+  if (overlay !== undefined) {
+    const parts = partsOf(overlay.connections, nodes);
+    return parts > 1 ? `\`cluster.overlay\` has ${parts} parts with no connection between them` : null;
+  }
+  if (join.kind === "nodes" && join.nodes.length === 0) return "`cluster.join` gives no node an address to dial";
+  if (join.kind !== "lists") return null;
+  const known = join.lists.flatMap((list, index) => list.map((id) => [index + 1, id] as const));
+  const parts = partsOf(known, nodes);
+  if (parts > 1) return `the join lists make ${parts} groups of nodes that do not know each other (\`cluster.join\`)`;
+  if (start.ids === "at-start") return null;
+  const stranded = strandedMembers(idsUpTo(nodes), join.lists);
+  return stranded.length === 0
+    ? null
+    : `the join lists of nodes ${formatIds(stranded, 3)} do not lead to the cluster (\`cluster.join\`)`;
+}
+
+/** A partition, a link that is down, or a pause. */
+function lastingCut({ faults }: Measurements, scenario: ReportedScenario) {
+  const cut = faults.find((fault) => {
+    const source = scenario.faults[fault.impact?.source ?? -1];
+    if (fault.to !== null) return false;
+    if (source === undefined) return true;
+    const isFrozen = source.kind === "pause" || ("memory" in source && source.memory === "kept");
+    return isFrozen || (!("nodes" in source) && fault.impact?.detection.severs && fault.impact.cutOff?.atEnd.length);
+  });
+  return cut === undefined ? null : lasted(cut, scenario);
+}
+
+/** One that slows nodes or links, or sets a clock wrong. */
+function lastingFault({ faults }: Measurements, scenario: ReportedScenario) {
+  const open = faults.find(({ to, impact }) => to === null && impact?.detection.severs === false);
+  return open === undefined ? null : lasted(open, scenario);
+}
+
+function lasted({ words, impact }: FaultMeasurement, scenario: ReportedScenario): string {
+  const source = scenario.faults[impact?.source ?? -1];
+  if (source === undefined) return `the ${words} lasted until the end`;
+  const place = `faults.${impact?.source}`;
+  const isEndless = "for" in source && source.for === Number.POSITIVE_INFINITY;
+  const setting = isEndless ? `\`${place}.for\` would end it` : `\`${place}\` outlasts \`duration\``;
+  return `the ${words} lasted until the end; ${setting}`;
+}
+
+function slowPaths({ connections }: Measurements, { network }: ReportedScenario) {
+  const { latency, connectTimeout, keepalive } = network;
+  const latencies = latency.kind === "rows" ? latency.rows.flat() : [latency.values.max ?? 0];
+  const roundTrip = 2 * latencies.reduce((a, b) => Math.max(a, b), 0);
+  const trips = `round trips of up to ${formatDuration(roundTrip)}`;
+  if (connections.failed > 0 && roundTrip >= connectTimeout)
+    return `${trips} exceed \`network.connectTimeout\` (${formatDuration(connectTimeout)})`;
+  return connections.closed > 0 && roundTrip + keepalive.heartbeat > keepalive.silence
+    ? `${trips} make healthy connections exceed \`network.keepalive.silence\` (${formatDuration(keepalive.silence)})`
+    : null;
+}
+
+function lossyPaths(_: Measurements, { network: { loss, limits } }: ReportedScenario) {
+  if (loss >= 0.2) return `${formatPercent(loss)} of all packets are lost (\`network.loss\`)`;
+  const worst = limits.reduce((most, limit) => Math.max(most, limit.loss ?? 0), 0);
+  return worst >= 0.2
+    ? `a link loses ${formatPercent(worst)} of its packets (\`network.links\` or \`network.sites\`)`
+    : null;
+}
+
+function noSentinel(run: Measurements, scenario: ReportedScenario) {
+  return lacksSentinel(run, scenario) && run.nodesAtEnd?.withoutId !== 0 && run.nodesAtEnd?.allStarted !== false
+    ? "no node publishes the sentinel, by which nodes know that they are connected; a `workload` with `use` publishes it"
+    : null;
+}
+
+function lateStart(run: Measurements, scenario: ReportedScenario) {
+  return run.nodesAtEnd?.allStarted === false
+    ? `some nodes had not started by the end (\`cluster.start.within\`, \`startDelay\`); ${longerRun(run, scenario)}`
+    : null;
+}
+
+/** Nodes redial within seconds of noticing; one that is still cut off after this long has nobody to dial. */
+const patience = 20 * second;
+
+function strandedByFault(run: Measurements, scenario: ReportedScenario) {
+  const fault = run.faults.findLast(({ impact }) => impact?.cutOff?.atEnd.length);
+  if (fault === undefined || (fault.to === null && fault.impact?.detection.severs === false)) return null;
+  const who = namesOf(scenario).nodes(fault.impact?.cutOff?.atEnd ?? []);
+  const what = `${who} stayed cut off after the ${fault.words}`;
+  const since = run.endTime - (fault.to ?? fault.from);
+  if (fault.to === null && scenario.cluster.overlay !== undefined)
+    return `${what}, and \`cluster.overlay\` has no other path`;
+  if (fault.to === null && (since >= patience || run.nodesAtEnd?.withoutId))
+    return `${what}, with no live address to dial; name more nodes in \`cluster.join\``;
+  return `${what}, and the run ended ${formatDuration(since)} later; ${longerRun(run, scenario)}`;
+}
+
+const startTogether = "`cluster.start: { listen: early, ids: at-start }`";
+
+function slowJoining(run: Measurements, scenario: ReportedScenario) {
+  const { join, overlay } = scenario.cluster;
+  const waiting = run.nodesAtEnd?.withoutId ?? 0;
+  if (waiting === 0) return null;
+  const chain = overlay !== undefined ? "`cluster.overlay`" : `\`cluster.join: ${join.kind}\``;
+  const why =
+    overlay === undefined && join.kind === "nodes"
+      ? ""
+      : `, since a node gets one only through a peer that has joined, and ${chain} makes them wait for each other`;
+  const count = `${formatCount(waiting)} of ${countOf(run.nodes, "node")} had no id yet`;
+  return `${count}${why}; set ${startTogether}, or ${longerRun(run, scenario)}`;
+}
+
+function overload({ processors, bytes, endTime }: Measurements, { network }: ReportedScenario) {
+  const busiest = processors.busy.max ?? 0;
+  if (busiest >= 0.9) return `a node's processor was busy ${formatPercent(busiest)} of the time (\`host.processing\`)`;
+  const seconds = endTime / second;
+  const isFull = (sent: number | null, bitsPerSecond: number) => 8 * (sent ?? 0) >= 0.5 * bitsPerSecond * seconds;
+  if (isFull(bytes.perNode.max, network.host.up) || isFull(bytes.perNodeDown.max, network.host.down))
+    return "a node's link was saturated (`network.host`)";
+  return null;
+}
+
+function splitOverlay(run: Measurements, scenario: ReportedScenario) {
+  const { connections, nodes, nodesAtEnd } = run;
+  const parts = partsOf(connections.overlay.edges, nodes) - (nodesAtEnd?.down ?? 0);
+  if (parts <= 1) return null;
+  const what = `at the end the connections form ${parts} separate parts, after ${countOf(connections.failed, "failed dial")}`;
+  const { join, start, overlay } = scenario.cluster;
+  if (connections.failed > 0 && start.listen === "at-start")
+    return `${what}; nodes dial peers that have not started, unless ${startTogether} is set`;
+  const mayBeApart = overlay === undefined && join.kind === "random";
+  return `${what}; ${mayBeApart ? "name more nodes in `cluster.join`, or " : ""}${longerRun(run, scenario)}`;
+}
+
+function partsOf(connections: readonly (readonly [number, number])[], nodes: number): number {
+  const components = new Components();
+  for (const node of idsUpTo(nodes)) components.add(node);
+  for (const [a, b] of connections) components.connect(a, b);
+  return components.count;
+}
+
+function idsUpTo(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index + 1);
+}
