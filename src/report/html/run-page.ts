@@ -7,7 +7,7 @@ import { isKeyMetric } from "../run/key-metrics.ts";
 import { meaningOf } from "../run/meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "../run/real-time.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { refusalsOf } from "../run/rows.ts";
+import { refusalsOf, windowInWords } from "../run/rows.ts";
 import { settingsInWords } from "../run/settings.ts";
 import { membershipInWords, replicationInWords } from "../run/terminal.ts";
 import { codeSpans } from "../safe-text.ts";
@@ -84,7 +84,8 @@ ${lag === null ? html`<p>Fingerprint <code>${first.fingerprint}</code>: the same
 function conditions({ runs, scenario }: Report, { seed, measurements }: ReportedRun): string {
   const nodes = countOf(scenario.cluster.nodes, "node");
   const seeds = runs.length === 1 ? `seed ${seed}` : `medians of ${runs.length} seeds, in motion seed ${seed}`;
-  return `${nodes}, ${formatDuration(measurements.endTime)} of ${clockInWords({ runs })}, ${seeds}`;
+  const window = windowInWords(scenario);
+  return `${nodes}, ${formatDuration(measurements.endTime)} of ${clockInWords({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
 }
 
 /** The interpretation of the metrics, in sentences. */

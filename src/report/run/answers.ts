@@ -5,7 +5,7 @@ import { absentMetric, countOf } from "../format.ts";
 import { typicalInWords } from "./key-metrics.ts";
 import { lagInWords } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import { faultRows, type Row, refusalRows } from "./rows.ts";
+import { faultRows, type Row, refusalRows, windowInWords } from "./rows.ts";
 import { membershipInWords } from "./terminal.ts";
 
 /** The results that every reader wants: convergence, traffic and faults. Of several seeds, medians. */
@@ -54,9 +54,10 @@ function traffic(report: Report): string {
   const [all, each, total] = ["steady.bytesPerSecond", "steady.bytesPerSecondPerNode", "bytes.total"].map((name) =>
     typicalInWords(report, name),
   );
-  const whole = `${total} in all${report.runs.length > 1 ? " (median seed)" : ""}`;
+  const whole = `${total} ${windowInWords(report.scenario) ?? "in all"}${report.runs.length > 1 ? " (median seed)" : ""}`;
   if (all === absentMetric("")) return `${whole}; the run ended too early for a steady rate`;
   const runs = report.runs.map(({ measurements }) => measurements);
+  if (report.scenario.measure.to !== undefined) return `${all} at the window's end, ${each} per node; ${whole}`;
   const isSettled = runs.every(({ settled }) => settled.time !== null);
   const steady = runs.some(({ faults }) => faults.length > 0) ? "steady after the faults" : "steady";
   return `${all} ${isSettled ? steady : "at the end, unsettled"}, ${each} per node; ${whole}`;

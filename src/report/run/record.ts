@@ -77,8 +77,8 @@ export function settingsOf(scenario: Scenario): string {
   return settingsDigest(reportedScenario(scenario));
 }
 
-/** Name, description, expectations, invariants and tolerances do not influence a run. */
+/** Names, description, expectations, invariants and tolerances do not influence a run. */
 function settingsDigest(scenario: ReportedScenario): string {
-  const { name, description, seeds, expect, invariants, tolerances, ...settings } = scenario;
+  const { name, description, seeds, expect, invariants, tolerances, faultTargets, ...settings } = scenario;
   return fnv1a(writeJson(settings));
 }

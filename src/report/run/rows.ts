@@ -9,7 +9,14 @@ export type Row = readonly [label: string, text: string];
 
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
-  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${clockInWords(report)}`;
+  const window = windowInWords(report.scenario);
+  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${clockInWords(report)}${window === null ? "" : `, measured ${window}`}`;
+}
+
+/** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */
+export function windowInWords({ measure: { from, to } }: Report["scenario"]): string | null {
+  if (from === undefined && to === undefined) return null;
+  return `from ${formatDuration(from ?? 0)} to ${to === undefined ? "the end" : formatDuration(to)}`;
 }
 
 /** "1 min", or "4 s to 9 s" where runs stopped at different times. */

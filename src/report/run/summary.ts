@@ -11,7 +11,7 @@ import { meaningOf } from "./meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
-import { refusalsOf } from "./rows.ts";
+import { refusalsOf, windowInWords } from "./rows.ts";
 import { settingsInWords } from "./settings.ts";
 import { membershipInWords, noMembership, replicationInWords } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
@@ -28,6 +28,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   const { scenario, runs } = report;
   const first = present(runs[0]);
   const many = runs.length > 1;
+  const window = windowInWords(scenario);
   const late = lateRunsInWords(report);
   const parts = [
     `# ${scenario.name}`,
@@ -40,6 +41,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     ...expectations(report.verdicts),
     ...faults(report),
     "## Result",
+    window === null ? "" : `Measured ${window}; the charts show the whole run.`,
     prose(meaningOf(report).join(" ")),
     ...refusalsOf(report).map((refusal) => `**Refused:** ${plain(refusal)}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, scenario)),

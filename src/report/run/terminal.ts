@@ -9,7 +9,7 @@ import { diameterInWords, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { lagInWords } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
-import { faultRows, type Row, refusalRows, runHeading, warningRows } from "./rows.ts";
+import { faultRows, type Row, refusalRows, runHeading, warningRows, windowInWords } from "./rows.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
@@ -86,7 +86,7 @@ function runLines(report: Report, width: number): string[] {
     ["settled", settledInWords(m)],
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
     ["steady state", steady(m)],
-    ["whole run", wholeRun(m)],
+    [windowInWords(report.scenario) === null ? "whole run" : "window", wholeRun(m)],
     ["components", components(m)],
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
