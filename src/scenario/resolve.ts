@@ -2,6 +2,7 @@ import { type Duration, millisecond } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
 import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
+import { resolveLocalities } from "./cluster/locality.ts";
 import { resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
@@ -62,16 +63,14 @@ export function resolve(
   const sites = known ?? unknownSites;
   const declared = known === null ? withoutSites(written) : written;
   const nodes = resolveNodes(declared.cluster, sites.names, problems);
-  const names = resolveNodeNames(nodes, known?.names ?? null, problems);
-  const join = problems.attempt(
-    () => resolveJoin(declared.cluster.join, nodes.length, names, readFileAt, problems),
-    nobody,
-  );
+  const localities = resolveLocalities(declared.cluster, nodes, problems);
+  const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
+  const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
   const overlay = problems.attempt(
     () => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, problems),
     undefined,
   );
-  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay }, problems);
+  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay, localities }, problems);
   const network = resolveNetwork(declared.network, {
     sites,
     readFileAt,
@@ -121,7 +120,7 @@ export function resolve(
     scenario: { ...scenario, remarks: [...(sites.warnings ?? []), ...remarksOn(scenario)], expect, invariants },
     sweep,
     exploration,
-    readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings],
+    readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],
   };
 }
 

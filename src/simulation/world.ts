@@ -14,7 +14,7 @@ import { second, type Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/fabric/endpoint.ts";
 import type { Network, NetworkOptions } from "../network/fabric/network.ts";
 import { founderOf } from "../scenario/cluster/founder.ts";
-import { filledIn } from "../scenario/cluster/placeholders.ts";
+import { filledIn, tiersOfGroups } from "../scenario/cluster/placeholders.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -65,6 +65,7 @@ export class World implements Publishers, MachineOwner {
   readonly machines: readonly Machine[];
   readonly descriptors: boolean;
   readonly #scenario: Scenario;
+  #tiersOf: ReturnType<typeof tiersOfGroups> | undefined;
   readonly #byAddress: ReadonlyMap<string, Endpoint>;
   /** By node id - 1: whose addresses the node is given at its start. */
   readonly #joinLists: readonly (readonly number[])[];
@@ -367,7 +368,8 @@ export class World implements Publishers, MachineOwner {
   }
 
   #plainDescriptor(nodeId: number): NodeDescriptor {
-    const { locality } = this.#scenario.cluster;
+    this.#tiersOf ??= tiersOfGroups(this.#scenario.cluster);
+    const locality = this.#tiersOf(this.machine(nodeId).place.group);
     return {
       nodeId,
       address: addressOf(nodeId),

@@ -42,7 +42,7 @@ describe("placement", () => {
     ["{ nodes: nine }", 'scenarios/x.yaml:3:19: cluster.nodes: expected a whole number from 1 to 200000, found "nine"'],
     ["{}", 'scenarios/x.yaml:3:10: cluster: expected either "nodes" or "groups"'],
     [
-      "{ nodes: 3, groups: [{ name: g, nodes: 2, site: a }] }",
+      "{ nodes: 1, groups: [{ name: g, nodes: 2, site: a }] }",
       'scenarios/x.yaml:3:30: cluster.groups: expected either "nodes" or "groups", found both',
     ],
     [

@@ -79,7 +79,7 @@ expect: { hops.mean: { max: 0.5 } }
 expect: { membership.time: { min: 2 min } }
 cluster: { nodes: 3, descriptors: false }; expect: { membership.time: { max: 1 s } }
 baseline: { tolerance: { "disemination.*": 1 % } }
-cluster: { nodes: 3, groups: [{ name: a, nodes: 1, site: even }] }
+cluster: { nodes: 3, groups: [{ name: a, nodes: 4, site: even }] }
 cluster: { join: first }
 cluster: { nodes: 3, placement: dalas }
 cluster: { groups: [{ name: a, nodes: 1, site: dalas }] }

@@ -7,15 +7,20 @@ import { checkName } from "../sites/site-names.ts";
 import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { maxNodes } from "./node-fields.ts";
-import { placeholders, unknownPlaceholders } from "./placeholders.ts";
+import { zonesOf } from "./regions.ts";
+import { grown } from "./scale.ts";
 import type { DeclaredCluster } from "./schema.ts";
-import type { Cluster, Join, NodePlace } from "./settings.ts";
+import type { Cluster, Join, Localities, NodePlace } from "./settings.ts";
 
 /** Descriptors and start times of nodes. */
 export function resolveCluster(
   declared: DeclaredCluster,
   nodes: readonly NodePlace[],
-  { join, overlay }: { readonly join: Join; readonly overlay: FixedOverlay | undefined },
+  {
+    join,
+    overlay,
+    localities,
+  }: { readonly join: Join; readonly overlay: FixedOverlay | undefined; readonly localities: Localities },
   problems: Problems,
 ): Cluster {
   const { start } = declared;
@@ -30,7 +35,7 @@ export function resolveCluster(
     ...(overlay === undefined ? {} : { overlay }),
     start: { as, dialSelf, within, listen, order, ids: as === "restart" ? "at-start" : (start.ids ?? usual.ids) },
     descriptors: declared.descriptors,
-    locality: resolveLocality(declared.locality, nodes, problems),
+    ...localities,
   };
 }
 
@@ -41,12 +46,21 @@ export function startDefaults(isFixed: boolean): Pick<Cluster["start"], "ids" | 
 
 /** Places every node. */
 export function resolveNodes(declared: DeclaredCluster, sites: readonly string[], problems: Problems): NodePlace[] {
+  const written = writtenNodes(declared, sites, problems);
+  const { nodes: total = written.length, scale = 1 } = declared;
+  // Groups can grow to a number of nodes, but none of their nodes can go: ids refer to them.
+  if (total < written.length) problems.addBoth(["cluster"], "nodes", "groups");
+  const count = Math.round(total * scale);
+  if (count > maxNodes) problems.add(["cluster", "scale"], `expected at most ${maxNodes} nodes, found ${count}`);
+  return count > written.length && count <= maxNodes ? grown(written, count) : written;
+}
+
+function writtenNodes(declared: DeclaredCluster, sites: readonly string[], problems: Problems): NodePlace[] {
   const { nodes: count, groups, placement = "even" } = declared;
   if (groups === undefined) {
     if (count === undefined) problems.add(["cluster"], 'expected either "nodes" or "groups"');
     return placeNodes("", count ?? 1, placement, ["cluster", "placement"], sites, problems);
   }
-  if (count !== undefined) problems.addBoth(["cluster"], "nodes", "groups");
   if (declared.placement !== undefined) {
     problems.add(["cluster", "placement"], 'goes with "nodes"; a group has its own "site"');
   }
@@ -91,11 +105,13 @@ function placeNodes(
 ): NodePlace[] {
   const site = indexOfName(sites, placement);
   const shared = ["even", "round-robin"];
-  if (site < 0 && !shared.includes(placement)) {
+  const zones = site >= 0 || shared.includes(placement) ? [] : zonesOf(placement, sites);
+  if (site < 0 && zones.length === 0 && !shared.includes(placement)) {
     problems.add(path, `no site is called ${show(placement)}${suggestion(placement, [...shared, ...sites])}`);
   }
   const siteOf = (index: number) => {
     if (site >= 0) return site;
+    if (zones.length > 0) return present(zones[index % zones.length]);
     // Equal blocks of consecutive nodes, or one node to each site in turn: the numbers of nodes differ by one at most.
     return placement === "even" ? Math.floor((index * sites.length) / count) : index % sites.length;
   };
@@ -105,25 +121,4 @@ function placeNodes(
     cluster: 0,
     startDelay: 0,
   }));
-}
-
-function resolveLocality(
-  locality: string | undefined,
-  nodes: Cluster["nodes"],
-  problems: Problems,
-): Cluster["locality"] {
-  if (locality === undefined) return [];
-  const path = ["cluster", "locality"];
-  const tiers = locality.split(",").map((tier) => {
-    const [, key, value] = /^\s*([^={}\s]+)=([^=\s]+)\s*$/.exec(tier) ?? [];
-    if (key === undefined || value === undefined) {
-      problems.add(path, `expected tiers such as "region={site},zone={group}", found ${show(tier)}`);
-      return { key: "", value: "" };
-    }
-    for (const problem of unknownPlaceholders(value, placeholders(nodes))) problems.add(path, problem);
-    return { key, value };
-  });
-  const repeated = tiers.find(({ key }, index) => key !== "" && tiers.findIndex((tier) => tier.key === key) < index);
-  if (repeated !== undefined) problems.add(path, `duplicate tier ${show(repeated.key)}`);
-  return tiers;
 }

@@ -1,23 +1,24 @@
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
-import { nameFinder } from "../spelling.ts";
+import { indexOfName, nameFinder } from "../spelling.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { failAt, type TableRow } from "../table/rows.ts";
 import { show } from "../written.ts";
 import { type NodeNames, nodeIdIn } from "./node-names.ts";
 import type { DeclaredCluster } from "./schema.ts";
-import type { Join } from "./settings.ts";
+import type { Join, NodePlace } from "./settings.ts";
 
 const path = ["cluster", "join"];
 
-/** The nodes that each of `count` nodes knows at its start. */
+/** The nodes that each node knows at its start. */
 export function resolveJoin(
   join: DeclaredCluster["join"],
-  count: number,
+  nodes: readonly NodePlace[],
   names: NodeNames,
   readFileAt: ReadFileAt,
   problems: Problems,
 ): Join {
+  const count = nodes.length;
   if (join === "first") return { kind: "nodes", nodes: [1] };
   if (join === "ring" || join === "line") return { kind: join };
   if ("first" in join) {
@@ -34,7 +35,10 @@ export function resolveJoin(
   if ("nodes" in join) return knownToAll(join.nodes, count, problems);
   const lists = "lists" in join ? writtenLists(join.lists, names, problems) : listsInFile(readFileAt, names);
   problems.throwIfAny();
-  return { kind: "lists", lists: listsOfNodes(lists, count, "lists" in join ? "lists" : "file", problems) };
+  const known = listsOfNodes(lists, nodes, names);
+  problems.throwIfAny();
+  checkNobodyIsAlone(known, "lists" in join ? "lists" : "file", problems);
+  return { kind: "lists", lists: known };
 }
 
 function knownToAll(nodes: readonly number[], count: number, problems: Problems): Join {
@@ -113,27 +117,32 @@ function asName(text: string): string | number {
   return /^\d{1,9}$/.test(text) ? Number(text) : text;
 }
 
-/** The most specific list for each node. */
-function listsOfNodes(lists: readonly List[], count: number, key: string, problems: Problems): (readonly number[])[] {
-  const own: (List | undefined)[] = new Array(count).fill(undefined);
+/** The most specific list for each node. A copy of a node has its original's, or else knows the original. */
+function listsOfNodes(lists: readonly List[], nodes: readonly NodePlace[], names: NodeNames): (readonly number[])[] {
+  const own: (List | undefined)[] = new Array(nodes.length).fill(undefined);
+  const ranks = new Map(lists.map((list) => [list, precedence(list.name, names)]));
+  const rankOf = (list: List | undefined) => (list === undefined ? -1 : (ranks.get(list) ?? -1));
   for (const list of lists) {
     for (const id of list.who) {
       const other = own[id - 1];
-      if (other === undefined || precedence(list) > precedence(other)) own[id - 1] = list;
-      else if (precedence(list) === precedence(other)) {
-        list.fail(`node ${id} has a list already, that of ${show(other.name)}`);
+      if (rankOf(list) > rankOf(other)) own[id - 1] = list;
+      else if (rankOf(list) === rankOf(other)) {
+        list.fail(`node ${id} has a list already, that of ${show(other?.name)}`);
         break;
       }
     }
   }
-  problems.throwIfAny();
-  const known = own.map((list) => list?.knows ?? []);
-  checkNobodyIsAlone(known, key, problems);
-  return known;
+  return nodes.map(({ copyOf }, index) => {
+    const list = own[index];
+    if (copyOf === undefined || list?.name === index + 1) return list?.knows ?? [];
+    const { knows = [] } = own[copyOf - 1] ?? {};
+    return knows.length === 0 ? [copyOf] : knows;
+  });
 }
 
-function precedence({ name }: List): number {
-  return typeof name === "number" ? 2 : name === "all" ? 0 : 1;
+/** A node before its group or site, these before its region, and that before all. */
+function precedence(name: string | number, { known }: NodeNames): number {
+  return typeof name === "number" ? 3 : name === "all" ? 0 : indexOfName(known, name) >= 0 ? 2 : 1;
 }
 
 /** A node that lists itself is meant to start a cluster; a node that no other one lists was probably forgotten. */

@@ -11,7 +11,7 @@ export const nodeName = once(() =>
       : typeof value === "string"
         ? "name"
         : { expected: "a node id, the name of a group or site, or all" },
-  ).describe("A node id, or the name of a group or else of a site, meaning all its nodes, or `all`."),
+  ).describe("A node id, or the name of a group, a site or a region, meaning all its nodes, or `all`."),
 );
 
 export const nodeNames = once(() =>

@@ -1,9 +1,12 @@
-import { suggestion } from "../nearest-name.ts";
+import { nearestName, suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
-import { indexOfName } from "../spelling.ts";
+import { indexOfName, tidyName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { show } from "../written.ts";
-import type { NodePlace } from "./settings.ts";
+import { formatIds } from "./node-words.ts";
+import { nodesByTier, regionsAmong, zonesOf } from "./regions.ts";
+import type { Localities, NodePlace } from "./settings.ts";
+
 /** Resolves names of nodes in workloads and faults. */
 export interface NodeNames {
   /** Ids in ascending order; empty after a problem, which is then on record. */
@@ -12,8 +15,10 @@ export interface NodeNames {
   findAll(names: string | number | readonly (string | number)[], path: FieldPath): readonly number[];
   /** The ids, or in words what is wrong with the name. */
   seek(name: string | number): readonly number[] | string;
-  /** All names, `all` among them. */
+  /** The names of groups and sites, and `all`. Any other name is that of a region. */
   readonly known: readonly string[];
+  /** What the names of regions were taken for so far, in words. */
+  regions(): string[];
 }
 
 /** The id in a cell of a table: `3`, `n3`, or `3.0` as data frames write it. */
@@ -26,6 +31,7 @@ export function nodeIdIn(text: string): number | undefined {
 export function resolveNodeNames(
   nodes: readonly NodePlace[],
   knownSites: readonly string[] | null,
+  localities: Localities,
   problems: Problems,
 ): NodeNames {
   const sites = knownSites ?? [];
@@ -43,15 +49,17 @@ export function resolveNodeNames(
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);
   const known = [...new Set(["all", ...groups.keys(), ...sites])];
+  const regions = new Regions(nodes, sites, localities);
 
   const seek = (name: string | number): readonly number[] | string => {
     if (typeof name === "number") {
       return name >= 1 && name <= ids.length ? [name] : `there is no node ${name}; ids are 1 to ${ids.length}`;
     }
-    const members = named.get(name) ?? named.get(known[indexOfName(known, name)] ?? "");
+    const members = named.get(name) ?? named.get(known[indexOfName(known, name)] ?? "") ?? regions.members(name);
     if (members === undefined) {
       if (knownSites === null) return [];
-      return `no group or site is called ${show(name)}${suggestion(name, known)}`;
+      const nearest = nearestName(name, [...known, ...regions.names()]);
+      return `no group or site is called ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
     }
     return members.length === 0 ? `the site ${show(name)} has no nodes` : members;
   };
@@ -66,5 +74,48 @@ export function resolveNodeNames(
     const found = new Set(names.flatMap((name, index) => [...find(name, [...path, index])]));
     return [...found].sort((a, b) => a - b);
   };
-  return { find, findAll, seek, known };
+  return { find, findAll, seek, known, regions: () => regions.inWords() };
+}
+
+/** A region is the value of a tier of localities, or else what the names of its zones begin with. */
+class Regions {
+  readonly #nodes: readonly NodePlace[];
+  readonly #sites: readonly string[];
+  readonly #localities: Localities;
+  readonly #used = new Map<string, readonly number[]>();
+  #byTier: ReadonlyMap<string, readonly number[]> | undefined;
+
+  constructor(nodes: readonly NodePlace[], sites: readonly string[], localities: Localities) {
+    this.#nodes = nodes;
+    this.#sites = sites;
+    this.#localities = localities;
+  }
+
+  members(name: string): readonly number[] | undefined {
+    const members = this.#used.get(name) ?? this.#tiers().get(tidyName(name)) ?? this.#inZones(name);
+    if (members !== undefined) this.#used.set(name, members);
+    return members;
+  }
+
+  names(): string[] {
+    return [...this.#tiers().keys(), ...regionsAmong(this.#sites)];
+  }
+
+  inWords(): string[] {
+    return [...this.#used].map(([name, ids]) => {
+      const sites = [...new Set(ids.map((id) => this.#sites[this.#nodes[id - 1]?.site ?? 0]))];
+      const some = `${sites.slice(0, 5).map(show).join(", ")}${sites.length > 5 ? ", …" : ""}`;
+      return `${show(name)} as a region: ${ids.length === 1 ? "node" : "nodes"} ${formatIds(ids)} at ${some}`;
+    });
+  }
+
+  #tiers(): ReadonlyMap<string, readonly number[]> {
+    this.#byTier ??= nodesByTier(this.#nodes, this.#sites, this.#localities);
+    return this.#byTier;
+  }
+
+  #inZones(name: string): readonly number[] | undefined {
+    const zones = new Set(zonesOf(name, this.#sites));
+    return zones.size === 0 ? undefined : this.#nodes.flatMap(({ site }, index) => (zones.has(site) ? index + 1 : []));
+  }
 }

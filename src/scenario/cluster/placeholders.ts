@@ -1,6 +1,6 @@
 import { suggestion } from "../nearest-name.ts";
 import { show } from "../written.ts";
-import type { Cluster, NodePlace } from "./settings.ts";
+import type { Cluster, Localities, NodePlace, Tiers } from "./settings.ts";
 
 /** Placeholders in a text that differs between nodes: the node's id, its site and, where there are groups, its group. */
 export function placeholders(nodes: Cluster["nodes"]): string[] {
@@ -15,6 +15,12 @@ export function filledIn(text: string, node: number, place: NodePlace, sites: re
     .replaceAll("{site}", sites[place.site] ?? "")
     .replaceAll("{group}", place.group)
     .replaceAll("{node}", String(node));
+}
+
+/** Returns a function that gives the tiers of a group's nodes, with their placeholders. */
+export function tiersOfGroups({ locality, groupLocalities = [] }: Localities): (group: string) => Tiers {
+  const own = new Map(groupLocalities.map((each) => [each.group, each.locality]));
+  return (group) => own.get(group) ?? locality;
 }
 
 /** A message for each invalid `{…}` in `text`. */

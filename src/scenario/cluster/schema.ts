@@ -10,6 +10,7 @@ import {
   listOf,
   mapping,
   oneOf,
+  real,
   text,
   whole,
 } from "../fields.ts";
@@ -62,8 +63,11 @@ const groupSchema = mapping({
   site: text("the name of a site")
     .exactOptional()
     .describe(
-      "The site of its nodes, or `even` or `round-robin` for all sites alike; may be left out when there is only one site.",
+      "The site of its nodes, a region for its zones in turn, or `even` or `round-robin` for all sites alike; may be left out when there is only one site.",
     ),
+  locality: text('tiers such as "region=eu-west,zone=a"')
+    .exactOptional()
+    .describe("Locality tiers of its nodes, instead of the cluster's `locality`."),
   startDelay: duration()
     .exactOptional()
     .describe(
@@ -90,7 +94,14 @@ const groupSchema = mapping({
 });
 
 export const clusterSchema = mapping({
-  nodes: whole(1, maxNodes).exactOptional().describe("How many nodes; either this or `groups`."),
+  nodes: whole(1, maxNodes)
+    .exactOptional()
+    .describe("How many nodes. Beside `groups`, it grows them in proportion to this total, as `scale` does."),
+  scale: real(1, maxNodes)
+    .exactOptional()
+    .describe(
+      "Multiplies the nodes of every group and site. The written nodes keep their ids; their copies follow, each with the join list of its original, or else knowing the original.",
+    ),
   placement: text("even, round-robin or the name of a site")
     .exactOptional()
     .describe(
@@ -98,7 +109,7 @@ export const clusterSchema = mapping({
     ),
   groups: listOf(groupSchema, "a list of groups", 1)
     .exactOptional()
-    .describe("Named groups of nodes, numbered one after the other; either this or `nodes`."),
+    .describe("Named groups of nodes, numbered one after the other."),
   overlay: overlaySchema
     .prefault(defaults.overlay)
     .describe(
@@ -145,7 +156,7 @@ export const clusterSchema = mapping({
   locality: text('tiers such as "region={site},zone={group}"')
     .exactOptional()
     .describe(
-      'Locality tiers that a node states in its descriptor, such as "region={site},zone={group}"; `{site}`, `{group}` and `{node}` stand for its own.',
+      'Locality tiers that a node states in its descriptor, such as "region={site},zone={group}"; `{site}`, `{group}` and `{node}` stand for its own. The value of a tier selects its nodes, as the name of a site does.',
     ),
 });
 

@@ -1,7 +1,17 @@
 import type { Duration } from "../../kernel/time.ts";
 import type { FixedOverlay } from "../overlay/settings.ts";
 
-export interface Cluster {
+/** From the widest to the narrowest; `{site}`, `{group}` and `{node}` are filled in per node. */
+export type Tiers = readonly { readonly key: string; readonly value: string }[];
+
+export interface Localities {
+  /** Locality tiers of a node's descriptor; empty for none. */
+  readonly locality: Tiers;
+  /** Of the groups that have their own; absent where none has. */
+  readonly groupLocalities?: readonly { readonly group: string; readonly locality: Tiers }[];
+}
+
+export interface Cluster extends Localities {
   /** One entry a node; node ids are 1 … nodes.length in this order. */
   readonly nodes: readonly NodePlace[];
   /** Whose addresses each node knows at its start. */
@@ -27,8 +37,6 @@ export interface Cluster {
   };
   /** Whether nodes publish their descriptors (their `node:` infos). */
   readonly descriptors: boolean;
-  /** Locality tiers of a node's descriptor, `{site}` and `{group}` filled in per node; empty for none. */
-  readonly locality: readonly { readonly key: string; readonly value: string }[];
 }
 
 /**
@@ -52,4 +60,6 @@ export interface NodePlace {
   readonly cluster: number;
   /** Its start is so much later than that of the others. */
   readonly startDelay: Duration;
+  /** In a cluster that was scaled: the id of the written node that this one is a copy of. */
+  readonly copyOf?: number;
 }
