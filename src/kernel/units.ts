@@ -5,16 +5,20 @@ export class QuantityError extends Error {
   override readonly name = "QuantityError";
 }
 
-/** `"1.5 s"` → whole nanoseconds, rounded to the nearest. Throws `QuantityError`. */
+/** `"1.5 s"`, `"1 min 30 s"` or Go's `"1m30s"` → whole nanoseconds, rounded to the nearest. Throws `QuantityError`. */
 export function parseDuration(text: string): Duration {
-  const nanoseconds = Math.round(parseQuantity(text, durations));
+  const nanoseconds = Math.round(durationInParts(text) ?? parseQuantity(text, durations));
   if (nanoseconds > Number.MAX_SAFE_INTEGER) throw new QuantityError(`${quoted(text)} is too long: at most 104 d`);
   return nanoseconds;
 }
 
 /** `"-250 ms"` → whole nanoseconds, which may be negative. Throws `QuantityError`. */
 export function parseOffset(text: string): Duration {
-  const nanoseconds = Math.round(parseQuantity(text, { ...durations, isSigned: true, expected: offsetExpected }));
+  const parts = durationInParts(text.replace(/^\s*[+-]/, ""));
+  const signed = parts !== undefined && /^\s*-/.test(text) ? -parts : parts;
+  const nanoseconds = Math.round(
+    signed ?? parseQuantity(text, { ...durations, isSigned: true, expected: offsetExpected }),
+  );
   if (!Number.isSafeInteger(nanoseconds)) throw new QuantityError(`${quoted(text)} is too long: at most 104 d`);
   return nanoseconds;
 }
@@ -166,6 +170,22 @@ const durations: Units = {
   ]),
   likely: ["ms", "s"],
 };
+
+/** One part of a duration, as a regular expression. `m` is a minute only right behind its number, as in Go: `5 m` is more likely a slip for `5 ms`. */
+export const durationPart = "(\\d+(?:\\.\\d+)?)(?:\\s*(ns|us|µs|μs|ms|s|min|h|d)|m)";
+
+/** The sum of parts whose units get smaller and smaller; undefined for other text. */
+function durationInParts(text: string): Duration | undefined {
+  const part = new RegExp(`\\s*${durationPart}(?![a-z])\\s*`, "y");
+  let [sum, larger] = [0, Number.POSITIVE_INFINITY];
+  do {
+    const [, digits, unit = "min"] = part.exec(text) ?? [];
+    const size = durations.factors.get(unit) ?? minute;
+    if (digits === undefined || size >= larger) return undefined;
+    [sum, larger] = [sum + Number(digits) * size, size];
+  } while (part.lastIndex < text.length);
+  return sum;
+}
 
 const offsetExpected = 'a duration with its unit such as "-250 ms"';
 

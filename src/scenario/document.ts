@@ -12,6 +12,7 @@ import {
   type YAMLError,
 } from "yaml";
 import { formatCount } from "../kernel/units.ts";
+import { misplacedSpace } from "./misplaced-space.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written } from "./written.ts";
 
@@ -37,7 +38,12 @@ export function readDocument(
   // Duplicate keys are found below, where the key and both its places are at hand.
   const options = { lineCounter: lines, prettyErrors: false, uniqueKeys: false } as const;
   const document = parseDocument(text, options);
+  const space = misplacedSpace(text, document);
   const [problem] = [...document.errors, ...document.warnings].sort((a, b) => a.pos[0] - b.pos[0]);
+  // A mistake far above is another one, and is reported first.
+  if (space !== null && (problem === undefined || at(space.offset).line <= at(problem.pos[1]).line + 2)) {
+    throw new ScenarioError(at(space.offset), space.problem);
+  }
   if (problem !== undefined) {
     const { offset, problem: words } = yamlProblem(problem, text);
     throw new ScenarioError(at(offset), words);

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { present } from "../kernel/assert.ts";
 import {
+  durationPart,
   exactDuration,
   exactPercent,
   exactRate,
@@ -426,7 +427,8 @@ function noted<Field extends z.ZodType>(
 ): Field {
   const { name, unlimited: word } = notation;
   const number = "\\+?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+)?";
-  const quantity = `\\s*${number}\\s*(${unitNames(kind).join("|")})\\s*`;
+  const single = `\\s*${number}\\s*(${unitNames(kind).join("|")})\\s*`;
+  const quantity = kind === "duration" ? `(${single}|\\s*(${durationPart}\\s*)+)` : single;
   const looks =
     word === undefined
       ? { title: name, pattern: `^${quantity}$` }

@@ -1,4 +1,5 @@
 import { type Mistake, ScenarioError, type SourcePosition, throwMistakes } from "./scenario-error.ts";
+import { oddSpaceIn } from "./spelling.ts";
 import { type FieldPath, placeOf, show, type Written, writtenAt } from "./written.ts";
 
 /** Collects the mistakes in a scenario, to report them together. */
@@ -15,7 +16,10 @@ export class Problems {
     const name = path.join(".");
     // A `--set` names the path already, and is its own place.
     const said = name === "" || (place.line === 0 && place.file.startsWith(`--set ${name}`));
-    this.#found.push({ place, problem: said ? problem : `${name}: ${problem}` });
+    // What is quoted may look right, and differ in what cannot be seen.
+    const odd = oddSpaceIn(problem);
+    const words = odd === null ? problem : `${problem}; it has ${odd} in it`;
+    this.#found.push({ place, problem: said ? words : `${name}: ${words}` });
   }
 
   /** Of two keys of one mapping only one may be given. */

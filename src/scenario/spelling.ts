@@ -34,3 +34,19 @@ export function nameFinder(known: readonly string[]): (name: string) => number {
   }
   return (name) => exact.get(name) ?? plain.get(plainName(name)) ?? -1;
 }
+
+/** Characters that look like a space, or like nothing, and that YAML takes for neither. */
+export const oddSpace = "\\u00a0\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000";
+
+/** "a no-break space (U+00A0)", of the first such character in a text; null where it has none. */
+export function oddSpaceIn(text: string): string | null {
+  const [found] = new RegExp(`[${oddSpace}]`).exec(text) ?? [];
+  if (found === undefined) return null;
+  const code = `U+${found.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")}`;
+  const name = /[\u00a0\u2007\u202f]/.test(found)
+    ? "no-break"
+    : /[\u200b\u2060]/.test(found)
+      ? "zero-width"
+      : "typographic";
+  return `a ${name} space (${code})`;
+}

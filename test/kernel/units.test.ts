@@ -168,7 +168,7 @@ describe("parsing", () => {
     [parseDuration, "x".repeat(41), `expected a duration with its unit such as "60 s", found "${"x".repeat(40)}…"`],
     [parseDuration, "60 sec", 'there is no unit "sec"; did you mean "60 s"?'],
     [parseDuration, "1 MS", 'there is no unit "MS"; did you mean "1 ms"?'],
-    [parseDuration, "5m", 'there is no unit "m"; did you mean "5 min"?'],
+    [parseDuration, "5 m", 'there is no unit "m"; did you mean "5 min"?'],
     [parseDuration, "10 msec", 'there is no unit "msec"; did you mean "10 ms"?'],
     [parseDuration, "2 hours", 'there is no unit "hours"; did you mean "2 h"?'],
     [parseDuration, "-1 s", 'expected a duration with its unit such as "60 s", found the negative "-1 s"'],

@@ -29,7 +29,9 @@ export const maxTimes = 10_000;
 export function faultFields() {
   const each = positiveDuration()
     .exactOptional()
-    .describe("Time between two nodes, in the order of their ids; without it, all at once.");
+    .describe(
+      "Time between two nodes, in the order in which they are listed, and within a name by id; without it, all at once.",
+    );
   const memory = enumOf("lost", "kept")
     .exactOptional()
     .describe(
@@ -104,7 +106,9 @@ export function faultFields() {
       upgrade: mapping({
         nodes: affected()
           .exactOptional()
-          .describe("Which nodes, in the order of their ids, as for `crash`; without it, all."),
+          .describe(
+            "Which nodes, in the order in which they are listed, and within a name by id, as for `crash`; without it, all.",
+          ),
         to: version().describe("The release that they run afterwards: a newer one, or an older one for a rollback."),
       }).describe(
         "Restarts nodes as another release, such as `{ to: cockroach-25.4 }`. Options that the scenario sets itself stay as they are.",
@@ -112,7 +116,9 @@ export function faultFields() {
       ...timeFields(),
       each: positiveDuration()
         .prefault(defaults.upgrade.each)
-        .describe("Time between the upgrades of two nodes, in the order of their ids."),
+        .describe(
+          "Time between the upgrades of two nodes, in the order in which they are listed, and within a name by id.",
+        ),
       drain: duration()
         .prefault(defaults.upgrade.drain)
         .describe("How long a node keeps running after it has announced its shutdown."),

@@ -89,16 +89,16 @@ class Resolver {
     }
     if ("upgrade" in declared) {
       const { upgrade, each, drain, restart } = declared;
-      const nodes = this.#affected(upgrade.nodes ?? "all", [...path, "upgrade", "nodes"]);
+      const nodes = this.#affected(upgrade.nodes ?? "all", [...path, "upgrade", "nodes"], each);
       return { kind: "upgrade", ...times, nodes, to: upgrade.to, each, drain, restart };
     }
     const { each = 0 } = declared;
     if ("pause" in declared) {
-      const nodes = this.#affected(declared.pause, [...path, "pause"]);
+      const nodes = this.#affected(declared.pause, [...path, "pause"], each);
       return { kind: "pause", ...times, nodes, each, for: declared.for ?? never };
     }
     if ("powerOff" in declared) {
-      const nodes = this.#affected(declared.powerOff, [...path, "powerOff"]);
+      const nodes = this.#affected(declared.powerOff, [...path, "powerOff"], each);
       return { kind: "powerOff", ...times, nodes, each, restart: declared.restart ?? null };
     }
     const { restart = null, memory } = declared;
@@ -110,11 +110,11 @@ class Resolver {
     }
     const back = { each, restart, memory: memory ?? ("lost" as const) };
     return "crash" in declared
-      ? { kind: "crash", ...times, nodes: this.#affected(declared.crash, [...path, "crash"]), ...back }
+      ? { kind: "crash", ...times, nodes: this.#affected(declared.crash, [...path, "crash"], each), ...back }
       : {
           kind: "stop",
           ...times,
-          nodes: this.#affected(declared.stop, [...path, "stop"]),
+          nodes: this.#affected(declared.stop, [...path, "stop"], each),
           drain: declared.drain,
           ...back,
         };
@@ -240,7 +240,11 @@ class Resolver {
     return [];
   }
 
-  #affected(declared: DeclaredAffected, path: FieldPath): Affected {
+  /** With a time between two nodes, `each`, they take their turns as they are listed. */
+  #affected(declared: DeclaredAffected, path: FieldPath, each: Duration = 0): Affected {
+    if (Array.isArray(declared) && each > 0) {
+      return [...new Set(declared.flatMap((name, index) => this.#names.find(name, [...path, index])))];
+    }
     if (typeof declared !== "object" || Array.isArray(declared)) return this.#names.findAll(declared, path);
     if ("group" in declared) return this.#names.find(declared.group, [...path, "group"]);
     const { random } = declared;
