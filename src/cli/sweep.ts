@@ -39,7 +39,7 @@ export const sweep: Command = {
     "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
     pages: {
       type: "string",
-      describe: `Points of which to write the run as an interactive page, those that no other beats first (default ${defaultPages}); each runs once more`,
+      describe: `Points of which to write the run as an interactive page, the best and the Pareto-optimal ones first (default ${defaultPages}); each runs once more`,
     },
     shard: {
       type: "string",

@@ -5,7 +5,7 @@ import { readTextFile, sizeLimit } from "../files/read-file.ts";
 import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
 import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
-import { deliveredLessInWords } from "../report/compare/shortfall.ts";
+import { deliveredLessInWords } from "../report/compare/delivery-gap.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
 

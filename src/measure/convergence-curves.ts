@@ -1,5 +1,4 @@
 import type { Measurements } from "./measurements.ts";
-import type { MetricValues } from "./metric-values.ts";
 
 /** A time in nanoseconds, and the value from then on. */
 export type CurvePoint = readonly [time: number, value: number];
@@ -17,14 +16,12 @@ export interface ConvergenceCurves {
 /** Of each curve. */
 export const maxCurvePoints = 80;
 
-export function convergenceCurves(measurements: Measurements, metrics: MetricValues): ConvergenceCurves {
+export function convergenceCurves(measurements: Measurements): ConvergenceCurves {
   const { membership, dissemination } = measurements;
-  const delivered = metrics["dissemination.delivered"] ?? 1;
-  const scale = delivered / (dissemination.cdf.at(-1)?.share || 1);
-  const arrivals = dissemination.cdf.map(({ time, share }): CurvePoint => [time, share * scale]);
+  const arrivals = dissemination.cdf.map(({ time, share }): CurvePoint => [time, share]);
   return {
     membership: thinned(membership.series.map(({ time, share }) => [time, share])),
-    dissemination: arrivals.length === 0 && delivered < 1 ? [[0, 0]] : thinned(arrivals),
+    dissemination: arrivals.length === 0 && dissemination.undelivered > 0 ? [[0, 0]] : thinned(arrivals),
     bytes: bytesSoFar(measurements),
   };
 }

@@ -1,4 +1,5 @@
 import { constants, deflateSync } from "node:zlib";
+import { convergenceCurves } from "../measure/convergence-curves.ts";
 import { measure } from "../measure/measure.ts";
 import { runMetrics } from "../measure/metric-values.ts";
 import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
@@ -7,6 +8,7 @@ import { type RunOptions, run } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import type { OnProgress, RunSummary, SimulationJob, SimulationResult } from "./simulator.ts";
+import { expectedById } from "./sweep/run-expectations.ts";
 
 /** What writes files while a run goes on. */
 export interface Writers {
@@ -61,12 +63,20 @@ function compressed(bytes: Uint8Array): Uint8Array {
   return deflateSync(bytes, { strategy: constants.Z_RLE });
 }
 
-/** The same, but keeps only the metrics. */
+/** The same, but keeps only what a sweep needs. */
 export function summarizeRun(job: SimulationJob, onProgress: OnProgress): RunSummary {
   const { run, events, milliseconds } = simulateSeed(job, onProgress);
   const measured = runMetrics(run.measurements);
   const metrics = Object.entries(measured.metrics).map(([name, value]) => [name, finite(value)]);
-  return { fingerprint: run.fingerprint, ...measured, metrics: Object.fromEntries(metrics), events, milliseconds };
+  return {
+    fingerprint: run.fingerprint,
+    ...measured,
+    metrics: Object.fromEntries(metrics),
+    curves: convergenceCurves(run.measurements),
+    expected: expectedById(job.scenario, run.measurements),
+    events,
+    milliseconds,
+  };
 }
 
 /** An infinite value is a ratio to zero, which statistics cannot use. */

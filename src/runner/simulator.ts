@@ -1,5 +1,7 @@
 import type { Duration } from "../kernel/time.ts";
+import type { ConvergenceCurves } from "../measure/convergence-curves.ts";
 import type { ReplayedWindow, ReplayJob } from "../measure/event-window.ts";
+import type { ExpectedValue } from "../measure/measurements.ts";
 import type { MetricValues, RunMetrics } from "../measure/metric-values.ts";
 import type { Run } from "../report/run/report.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -59,6 +61,10 @@ export interface SimulationResult {
 
 /** A run without its series and tables. */
 export interface RunSummary extends RunMetrics {
+  /** Absent from runs of older versions, as is `expected`. */
+  readonly curves?: ConvergenceCurves;
+  /** The values of the scenario's expectations, by `expectationId`. */
+  readonly expected?: Readonly<Record<string, ExpectedValue>>;
   /** Digest of everything that happened. */
   readonly fingerprint: string;
   /** Every metric, by name; null also for an infinite value. */

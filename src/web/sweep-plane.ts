@@ -20,7 +20,7 @@ interface Shown {
   readonly point: SweepPoint;
 }
 
-/** The points of a sweep in a plane of two of its metrics, with what none of them beats. */
+/** The points of a sweep in a plane of two of its metrics, with their Pareto front. */
 export function startPlane(root: HTMLElement, data: SweepData): void {
   const canvas = make("canvas", { role: "img", "aria-label": "points of the sweep by two of their metrics" });
   const details = make("div", { class: "inspector" }, make("p", { class: "note" }, howToOpen(data)));
@@ -68,9 +68,10 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
             items.findIndex((other) => (other.raw as Shown).index === (raw as Shown).index) === place,
           callbacks: {
             label: ({ raw }) => {
-              const { point, x, y } = raw as Shown;
+              const { point } = raw as Shown;
               const { x: across, y: up } = controls.choice();
-              return [...settingsOf(data, point), ...[wordsOf(data, across, x), wordsOf(data, up, y)]];
+              const marks = point.warnings.map((warning) => warning.replace(/:.*/s, ""));
+              return [...settingsOf(data, point), wordsOf(data, point, across), wordsOf(data, point, up), ...marks];
             },
             footer: ([item]) => {
               const { point } = (item?.raw ?? {}) as Partial<Shown>;
@@ -136,7 +137,7 @@ function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
   });
 }
 
-/** A cloud for each level that a colour stands for, the fronts, and a ring around the selected point. */
+/** A cloud for each level that a colour stands for, the fronts, crosses on points with a warning, and a ring around the selected point. */
 function datasetsOf(
   data: SweepData,
   choice: PlaneChoice,
@@ -161,13 +162,13 @@ function datasetsOf(
       pointStyle: shapes[level % shapes.length] ?? "circle",
     };
   });
-  const fronts = choice.hasFront ? frontsOf(data, shown) : [];
+  const fronts = choice.hasFront ? frontsOf(data, shown, choice) : [];
   const lines = fronts.map(
     (front, index): ChartDataset<"scatter"> => ({
       // One entry in the legend stands for all.
-      label: index === 0 ? "not beaten by any other" : "",
+      label: index === 0 ? "Pareto front" : "",
       data: front,
-      showLine: true,
+      showLine: data.axes.some(({ isTask, isNamed, levels }) => !isTask && !isNamed && levels.length > 1),
       // A front may be a single point.
       pointStyle: "circle",
       pointRadius: 9,
@@ -191,13 +192,23 @@ function datasetsOf(
     borderWidth: 2,
     backgroundColor: "transparent",
   };
-  return [...clouds, ...lines, ring];
+  const crosses: ChartDataset<"scatter"> = {
+    ...ring,
+    label: data.points.some(({ meets }) => meets !== null) ? "violates expect or delivered less" : "delivered less",
+    data: shown.filter(({ point }) => point.warnings.length > 0),
+    pointStyle: "crossRot",
+    borderColor: theme().refused,
+    borderWidth: 1.5,
+  };
+  return [...clouds, ...lines, ...(crosses.data.length > 0 ? [crosses] : []), ring];
 }
 
 /** One for each task: of those there is no choice. */
-function frontsOf({ axes }: SweepData, shown: readonly Shown[]): Shown[][] {
+function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneChoice): Shown[][] {
   const groups = new Map<string, Shown[]>();
   for (const each of shown) {
+    const { mayBeOptimal, censored } = each.point;
+    if (!mayBeOptimal || censored.includes(x) || censored.includes(y)) continue;
     const task = each.point.levels.filter((_, axis) => axes[axis]?.isTask).join();
     groups.set(task, [...(groups.get(task) ?? []), each]);
   }
@@ -229,9 +240,13 @@ function settingsOf({ axes }: SweepData, { levels }: SweepPoint): string[] {
 
 const nameOf = (data: SweepData, point: SweepPoint) => settingsOf(data, point).join(" · ");
 
-function wordsOf({ metrics }: SweepData, index: number, value: number): string {
-  const { label = "", unit = "count" } = metrics[index] ?? {};
-  return `${label}: ${formatMetric(value, unit)}`;
+function wordsOf(data: SweepData, point: SweepPoint, metric: number): string {
+  return `${data.metrics[metric]?.label}: ${valueInWords(data, point, metric)}`;
+}
+
+function valueInWords({ metrics }: SweepData, { values, censored }: SweepPoint, metric: number): string {
+  const value = values[metric];
+  return value == null ? "–" : formatMetric(value, metrics[metric]?.unit ?? "count", censored.includes(metric));
 }
 
 function howToOpen({ points }: SweepData): string {
@@ -250,13 +265,11 @@ function detailsOf(data: SweepData, point: SweepPoint): Node[] {
   const rows = (pairs: readonly (readonly [string, string])[], look = "") =>
     make("dl", { class: look }, ...pairs.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
   const settings = data.axes.map(({ name, levels }, axis) => [name, levels[point.levels[axis] ?? 0] ?? ""] as const);
-  const values = data.metrics.map(({ label, unit }, index) => {
-    const value = point.values[index];
-    return [label, value == null ? "–" : formatMetric(value, unit)] as const;
-  });
+  const values = data.metrics.map(({ label }, index) => [label, valueInWords(data, point, index)] as const);
   return [
     make("h3", {}, "Point"),
     rows(settings),
+    ...point.warnings.map((warning) => make("p", { class: "warning" }, warning)),
     ...runOf(point),
     make("h4", {}, `Means over ${point.seeds} ${point.seeds === 1 ? "seed" : "seeds"}`),
     rows(values, "values"),

@@ -3,13 +3,15 @@ import type { Curve, Picture } from "../../src/charts/picture.ts";
 import { renderPng } from "../../src/charts/render.ts";
 import { looksOf } from "../../src/charts/style.ts";
 import type { MetricName } from "../../src/metrics/catalog.ts";
-import { sweepPictures } from "../../src/report/sweep/charts.ts";
+import { analyseSweep } from "../../src/report/sweep/analysis.ts";
+import { sweepPictures as picturesOf } from "../../src/report/sweep/charts.ts";
 import { sweepStatistics } from "../../src/report/sweep/statistics.ts";
 import type { SweepResult } from "../../src/report/sweep/sweep.ts";
 import { outlineOf } from "../charts/outline.ts";
 import { madeSweeps } from "./made-sweeps.ts";
 import { makeSweep, names, noise, numbers } from "./support.ts";
 
+const sweepPictures = (sweep: SweepResult) => picturesOf(analyseSweep(sweep));
 const second = 1e9;
 const nodes = numbers("cluster.nodes", [10, 30, 100, 300, 1000], { scale: "log" });
 const version = names("version", ["v2.0", "v2.1", "v2.1, delta"]);

@@ -45,7 +45,7 @@ export function gridOf(axes: readonly Axis[]): PointLevels[] {
   );
 }
 
-/** A run: what of its metrics is not 0; "failed" or "missing" for one that did not finish. */
+/** A run: what of its metrics is not 0, or not whole for what was delivered; "failed" or "missing" for one that did not finish. */
 export type MadeRun = Partial<Record<MetricName, number | null>> | "failed" | "missing";
 
 /**
@@ -75,11 +75,16 @@ export function makeSweep(
       seeds.flatMap((seed) => {
         const result = run(points[point]!, seed, point);
         if (typeof result === "string") return [];
-        const values = Object.fromEntries(metrics.map(({ name }) => [name, name in result ? result[name]! : 0]));
+        const values = Object.fromEntries(
+          metrics.map(({ name }) => [name, name in result ? result[name]! : Number(whole.includes(name))]),
+        );
         return [{ seed, fingerprint: fingerprintOf(point, seed), metrics: values }];
       }),
   };
 }
+
+/** Shares that are 1 in a healthy run. */
+const whole: readonly string[] = ["membership.share", "dissemination.delivered"];
 
 function fingerprintOf(point: number, seed: number): string {
   return (point * 1000 + seed).toString(16).padStart(8, "0");

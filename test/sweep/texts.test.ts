@@ -10,6 +10,7 @@ import { madeSweeps } from "./made-sweeps.ts";
 
 const cases = Object.entries(madeSweeps).map(([name, make]) => ({ name, make }));
 const options = {
+  setLine: (settings: readonly string[]) => settings.join(" "),
   charts: [{ file: "bytes.total.png", title: "bytes.total against cluster.nodes" }],
   command: "npx gossipsim sweep scenarios/made-up.yaml",
   commandOf: (point: number, seed: number) =>
@@ -31,7 +32,7 @@ it("has readable JSON", async () => {
 
 describe.each(cases)("$name", ({ name, make }) => {
   it("is readable on the terminal", async () => {
-    const text = sweepTerminal(analyseSweep(make()), 100);
+    const text = sweepTerminal(analyseSweep(make()), 100, options.setLine);
     expect(text).not.toMatch(/NaN|undefined|null|Infinity/);
     const lines = text.split("\n");
     expect(lines.filter((line) => line.length > 100)).toEqual([]);

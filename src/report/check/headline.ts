@@ -3,7 +3,7 @@ import { attribute } from "../compare/attribution.ts";
 import { differenceInWords, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
 import { mostTelling, uncomparedFingerprints } from "../compare/comparison-text.ts";
-import { deliveredLessInWords } from "../compare/shortfall.ts";
+import { deliveredLessInWords } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";

@@ -1,8 +1,8 @@
 import { formatBytes } from "../../kernel/units.ts";
 import { changeSize, relativeInWords } from "../compare/change-words.ts";
 import type { Change, Comparison } from "../compare/comparison.ts";
-import { type Figure, figureOf } from "../compare/figure.ts";
-import { lossInWords } from "../compare/shortfall.ts";
+import { lossInWords } from "../compare/delivery-gap.ts";
+import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
 import { type CheckedScenario, outcomeOf, type Recording, type State, stateOf } from "./checked.ts";
@@ -26,9 +26,9 @@ export interface OverviewRow {
 
 export interface OverviewCell {
   /** Null without a baseline. */
-  readonly before: Figure | null;
+  readonly before: MeanValue | null;
   /** Null where the metric has no meaning, or a run failed. */
-  readonly after: Figure | null;
+  readonly after: MeanValue | null;
   /** `+1.24 %`; empty where nothing changed. */
   readonly change: string;
   readonly direction: Change["direction"];
@@ -73,7 +73,7 @@ function changeOf(comparison: Comparison | null, name: string): Change | undefin
 function cellOf({ current, comparison, failed }: CheckedScenario, name: string): OverviewCell {
   if (current === null || failed.length > 0) return { before: null, after: null, change: "", direction: "neither" };
   const change = changeOf(comparison, name);
-  const figure = ({ runs }: Recorded) => figureOf(runs, metricNamed(name));
+  const figure = ({ runs }: Recorded) => meanValueOf(runs, metricNamed(name));
   // Nodes without descriptors have no membership, which is not the same as never completing it.
   const isMeant =
     name !== "membership.time" || current.runs.some(({ metrics }) => metrics["membership.share"] !== null);

@@ -5,15 +5,15 @@ import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
 import { convergencePicture } from "./chart-convergence.ts";
 import { type ComparedReports, comparisonName, seedsInWords } from "./comparison-report.ts";
-import { figureOf } from "./figure.ts";
+import { meanValueOf } from "./mean-value.ts";
 
 /** The convergence curves of all sides in one picture. */
 export function sidesPicture(compared: ComparedReports): Picture | null {
   const { sides } = compared.table;
   const series = sides.map(({ name, runs, loss }) => ({
     label: visibleLine(name, 48),
-    runs: runs.map(({ measurements, metrics }) => convergenceCurves(measurements, metrics)),
-    bound: figureOf(runs, metricNamed("bound.time")).value,
+    runs: runs.map(({ measurements }) => convergenceCurves(measurements)),
+    bound: meanValueOf(runs, metricNamed("bound.time")).value,
     deliveredLess: loss !== null,
   }));
   const sizes = [...new Set(sides.map(({ report }) => report.scenario.cluster.nodes))];

@@ -4,7 +4,7 @@ import { minSeedsForInterval, replicate } from "../../measure/statistics.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { metricNamed, type Recorded, type RecordedMetric, type RecordedRun } from "../run/record.ts";
-import { isDeliveryMetric, type Shortfall, shortfallOf } from "./shortfall.ts";
+import { type DeliveryGap, deliveryGapOf, isDeliveryMetric } from "./delivery-gap.ts";
 
 /** How the runs of one record differ from those of another, seed by seed. */
 export interface Comparison {
@@ -23,7 +23,7 @@ export interface Comparison {
   /** Seeds whose events differ, and where the difference begins. */
   readonly divergences: readonly { readonly seed: number; readonly divergence: Divergence | null }[];
   /** How `after` delivered less than `before`; null if it did not. */
-  readonly shortfall: Shortfall | null;
+  readonly shortfall: DeliveryGap | null;
   /** `tolerated`: what differs is within the tolerances that were given. */
   readonly verdict: "same" | "tolerated" | "changed";
 }
@@ -84,7 +84,7 @@ export function compareRecords(before: Recorded, after: Recorded, tolerances: Sc
   const paired = pairRuns(before, after);
   const names = [...new Set([...namesIn(after), ...namesIn(before)])];
   const unpaired = names.filter((name) => !isOfKeys(name) && !paired.every((pair) => isIn(name, pair)));
-  const shortfall = shortfallOf(
+  const shortfall = deliveryGapOf(
     paired.map(([, run]) => run),
     paired.map(([run]) => run),
   );

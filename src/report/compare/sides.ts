@@ -3,8 +3,8 @@ import { isMeant } from "../../metrics/catalog.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { type Figure, figureOf } from "./figure.ts";
-import { deliveredLessInWords, lossInWords, type Shortfall, shortfallOf } from "./shortfall.ts";
+import { type DeliveryGap, deliveredLessInWords, deliveryGapOf, lossInWords } from "./delivery-gap.ts";
+import { type MeanValue, meanValueOf } from "./mean-value.ts";
 
 /** One of the scenarios or reports that are compared. */
 export interface NamedReport {
@@ -28,9 +28,9 @@ export interface SideColumn {
 export interface SideFigures extends NamedReport {
   readonly runs: readonly ReportedRun[];
   /** In the order of the columns. */
-  readonly figures: readonly Figure[];
+  readonly figures: readonly MeanValue[];
   /** What it lost and another side did not; null for nothing. */
-  readonly loss: Shortfall | null;
+  readonly loss: DeliveryGap | null;
 }
 
 const sideColumns: readonly SideColumn[] = [
@@ -56,9 +56,9 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
   const sides = all.map((side) => ({
     ...side,
     figures: columns.map(({ metric }) =>
-      figureOf(isMeant(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
+      meanValueOf(isMeant(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
     ),
-    loss: all.map(({ runs }) => shortfallOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
+    loss: all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
   }));
   return { seeds, columns, sides };
 }
@@ -100,7 +100,7 @@ export function rankingInWords(table: SideBySide): string[] {
     const behind = others
       .toSorted((a, b) => costOf(a) - costOf(b))
       .map((side) => `${side.name} ${leadInWords(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
-    const less = others.map(({ runs }) => shortfallOf(first.runs, runs)).find((shortfall) => shortfall !== null);
+    const less = others.map(({ runs }) => deliveryGapOf(first.runs, runs)).find((shortfall) => shortfall !== null);
     const against = behind.length === 0 || best.value === 0 ? "" : ` (${behind.join(", ")})`;
     const names = winners.map(({ name }) => name).join(" and ");
     return [`${title}: ${names}, ${best.words}${against}${less ? `, but it ${deliveredLessInWords(less)}` : ""}`];

@@ -9,7 +9,7 @@ import {
   overviewOf,
   statesInWords,
 } from "../check/overview.ts";
-import type { Figure } from "../compare/figure.ts";
+import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
@@ -60,7 +60,7 @@ function tagsOf({ checked, state }: OverviewRow): string[] {
 /** Both on one scale from zero. */
 function bars(title: string, { before, after, change, direction }: OverviewCell): Markup {
   const most = Math.max(before?.value ?? 0, after?.value ?? 0);
-  const bar = (figure: Figure | null, look: string) => {
+  const bar = (figure: MeanValue | null, look: string) => {
     if (figure === null) return null;
     const width = most === 0 ? 0 : (100 * (figure.value ?? 0)) / most;
     return html`<span class="track"><span class="bar ${look}" style="width: ${width.toFixed(1)}%"></span></span><span class="amount"><span class="unseen">${look === "before" ? "before" : "now"} </span>${figure.words}</span>`;

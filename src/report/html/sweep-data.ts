@@ -1,7 +1,9 @@
 import type { MetricUnit } from "../../metrics/catalog.ts";
 import type { SweepAnalysis } from "../sweep/analysis.ts";
-import { isEnvironment, planeOf } from "../sweep/pareto.ts";
-import { meanOfAll } from "../sweep/statistics.ts";
+import { type SetLine, violationsInWords } from "../sweep/best.ts";
+import { choicesIn, isEnvironment, withoutLosers } from "../sweep/choices.ts";
+import { planeOf } from "../sweep/pareto.ts";
+import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "../sweep/statistics.ts";
 import type { RenderedPicture } from "./run-page.ts";
 
 export interface SweepPageOptions {
@@ -10,6 +12,7 @@ export interface SweepPageOptions {
   readonly command: string;
   /** Repeats one of its runs. */
   readonly commandOf: (point: number, seed: number) => string;
+  readonly setLine: SetLine;
   /** File with the page of a point's run, beside this one; null: there is none. */
   readonly pageOf: (point: number) => string | null;
 }
@@ -21,6 +24,8 @@ export interface SweepData {
     readonly levels: readonly string[];
     /** Describes the environment of the cluster: its levels are different tasks, not alternatives. */
     readonly isTask: boolean;
+    /** Its levels are names, with nothing between them. */
+    readonly isNamed: boolean;
   }[];
   readonly metrics: readonly SweepMetric[];
   /** Indices into `metrics`: what is drawn at first. */
@@ -41,6 +46,14 @@ export interface SweepPoint {
   readonly levels: readonly number[];
   /** Means over the seeds, in the order of `metrics`; null where a run has no value. */
   readonly values: readonly (number | null)[];
+  /** Indices of the values that are only lower bounds. */
+  readonly censored: readonly number[];
+  /** Whether it meets `expect`; null without any. */
+  readonly meets: boolean | null;
+  /** What it violates, and what it did not deliver. */
+  readonly warnings: readonly string[];
+  /** False where it has no alternative, or delivered less than one. */
+  readonly mayBeOptimal: boolean;
   readonly seeds: number;
   /** Repeats its first run, with an interactive report. */
   readonly command: string;
@@ -53,6 +66,7 @@ export function sweepData(
   { commandOf, pageOf }: Pick<SweepPageOptions, "commandOf" | "pageOf">,
 ): SweepData {
   const plane = planeOf(sweep.metrics);
+  const candidates = new Set(choicesIn(sweep.axes, points).flatMap(({ points }) => withoutLosers(points)));
   const place = (name: string | undefined, otherwise: number) => {
     const found = metrics.findIndex((metric) => metric.name === name);
     return found < 0 ? Math.min(otherwise, metrics.length - 1) : found;
@@ -62,19 +76,29 @@ export function sweepData(
       name: axis.name,
       levels: axis.levels.map(({ label }) => label),
       isTask: isEnvironment(axis),
+      isNamed: axis.scale === "names",
     })),
     metrics: metrics.map(({ name, label, unit, worse }) => ({ name, label, unit, isBetterLow: worse === "higher" })),
     x: place(plane?.time, 0),
     y: place(plane?.bytes, 1),
-    points: points.map(({ point, levels, seeds, metrics: statistics }) => ({
-      levels,
-      seeds: seeds.length,
-      values: metrics.map(({ name }) => {
-        const found = statistics.get(name);
-        return found === undefined ? null : meanOfAll(found);
-      }),
-      command: commandOf(point, seeds[0] ?? sweep.seeds[0] ?? 1),
-      page: pageOf(point),
-    })),
+    points: points.map((statistics) => {
+      const { point, levels, seeds, loss } = statistics;
+      const all = metrics.map(({ name }) => metricAt(statistics, name));
+      const meets = meetsExpect(statistics);
+      return {
+        levels,
+        seeds: seeds.length,
+        values: all.map(meanOfAll),
+        censored: all.flatMap((found, index) => (isCensoredAt(found) ? index : [])),
+        meets,
+        warnings: [
+          ...(meets === false ? [`violates ${violationsInWords(statistics)}`] : []),
+          ...(loss === null ? [] : [`delivered less: ${loss}`]),
+        ],
+        mayBeOptimal: candidates.has(statistics),
+        command: commandOf(point, seeds[0] ?? sweep.seeds[0] ?? 1),
+        page: pageOf(point),
+      };
+    }),
   };
 }

@@ -1,8 +1,20 @@
 import { countOf } from "../format.ts";
 import type { SweepAnalysis } from "../sweep/analysis.ts";
-import { findings } from "../sweep/findings.ts";
-import { incompleteInWords, levelsInWords, meanInWords, pointInWords, sizeInWords } from "../sweep/words.ts";
+import { bestInWords, type SetLine } from "../sweep/best.ts";
+import { pointsPicture } from "../sweep/chart-convergence.ts";
+import { findings, lossFindings } from "../sweep/findings.ts";
+import { meetsExpect, metricAt } from "../sweep/statistics.ts";
+import { shownMetrics } from "../sweep/sweep.ts";
+import {
+  incompleteInWords,
+  levelsInWords,
+  marksInWords,
+  meanInWords,
+  pointInWords,
+  sizeInWords,
+} from "../sweep/words.ts";
 import { commandBlock } from "./command-block.ts";
+import { convergenceBlock } from "./convergence-block.ts";
 import { html, type Markup } from "./markup.ts";
 import { type Page, packData } from "./page.ts";
 import { picturesOf } from "./run-page.ts";
@@ -13,18 +25,22 @@ import { dataTable } from "./tables.ts";
 export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
   const { sweep } = analysis;
   const incomplete = incompleteInWords(analysis);
+  const curves = convergenceBlock(pointsPicture(analysis));
   return {
     title: `${sweep.name}: sweep`,
     kind: "sweep",
-    data: new Map([["sweep", packData(sweepData(analysis, options), {})]]),
+    data: new Map([["sweep", packData(sweepData(analysis, options), {})], ...curves.data]),
     body: html`
 <header class="intro">
 <h1>${sweep.name}: sweep</h1>
 <p class="question">${sweep.description.trim()}</p>
 <p class="answer">${sizeInWords(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
+${verdict(analysis, options.setLine)}
+${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
 </header>
 <div id="plane"></div>
+${curves.markup}
 ${picturesOf(options.pictures, true)}
 <section><h2>Findings</h2>
 <ul class="findings">${findings(analysis).map((finding) => html`<li>${finding}</li>`)}</ul>
@@ -36,18 +52,27 @@ ${pointTable(analysis)}
   };
 }
 
+function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
+  const { best } = analysis;
+  if (best === null) return null;
+  const lines = bestInWords(analysis, best).map(
+    ({ words, settings }) => html`<p>${words}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
+  );
+  return html`<div class="verdict is-${best.meeting.length > 0 ? "better" : "worse"}">${lines}</div>`;
+}
+
 /** Rows of a page that people read; all points are in sweep.csv. */
 const maxRows = 500;
 
 function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
-  const drawn = metrics.filter(({ name }) => sweep.metrics.includes(name));
-  const rows = points.slice(0, maxRows).map(({ levels, metrics: statistics }) => [
-    pointInWords(sweep, levels),
-    ...drawn.map(({ name }) => {
-      const found = statistics.get(name);
-      return found === undefined ? "" : meanInWords(found);
-    }),
-  ]);
+  const drawn = metrics.filter(({ name }) => shownMetrics(sweep).includes(name));
+  const rows = points.slice(0, maxRows).map((point) => {
+    const tone = meetsExpect(point) !== false && point.loss === null ? "better" : "worse";
+    return [
+      html`<span class="${tone}">${marksInWords(point)}</span> ${pointInWords(sweep, point.levels)}`,
+      ...drawn.map(({ name }) => meanInWords(metricAt(point, name))),
+    ];
+  });
   const more = points.length - rows.length;
   return html`<section><h2 id="points-title">Points</h2>${dataTable({
     titleId: "points-title",

@@ -1,22 +1,19 @@
+import { type Best, bestOf } from "./best.ts";
 import { type LevelDifference, levelDifferences } from "./differences.ts";
 import { type Growth, growths } from "./growth.ts";
 import { type Front, sweepFront } from "./pareto.ts";
 import { type SweepStatistics, sweepStatistics } from "./statistics.ts";
-import type { SweepResult } from "./sweep.ts";
+import type { RunCounts, SweepResult } from "./sweep.ts";
 
 /** The contents of a sweep's report. */
 export interface SweepAnalysis extends SweepStatistics {
   readonly differences: readonly LevelDifference[];
   readonly growths: readonly Growth[];
-  /** Null where the sweep draws no time or no size. */
+  /** Null where the sweep draws no time, or neither a size nor a rate. */
   readonly front: Front | null;
-  /** How many there are to be, and what came of them. */
-  readonly runs: {
-    readonly total: number;
-    readonly finished: number;
-    readonly failed: number;
-    readonly missing: number;
-  };
+  /** Null where the scenario expects nothing. */
+  readonly best: Best | null;
+  readonly runs: RunCounts;
   /** Runs that neither finished nor failed, by point: the sweep was interrupted. Points without any are left out. */
   readonly missing: readonly { readonly point: number; readonly seeds: readonly number[] }[];
 }
@@ -29,13 +26,14 @@ export function analyseSweep(sweep: SweepResult): SweepAnalysis {
     differences: levelDifferences(statistics),
     growths: growths(statistics),
     front: sweepFront(statistics),
+    best: bestOf(statistics),
     runs: runCounts(statistics),
     missing: missingRuns(statistics),
   };
 }
 
 /** The number of runs by result. */
-export function runCounts({ sweep, points }: SweepStatistics): SweepAnalysis["runs"] {
+export function runCounts({ sweep, points }: SweepStatistics): RunCounts {
   const total = sweep.points.length * sweep.seeds.length;
   const finished = points.reduce((sum, { seeds }) => sum + seeds.length, 0);
   const failed = sweep.failed.length;

@@ -12,20 +12,18 @@ export function boundOf(name: MetricName): Metric | null {
   return name === "bytes.total" ? (metricByName.get("bound.bytes") ?? null) : null;
 }
 
-/** Charts need the statistics of these too. */
-export const boundMetrics: readonly MetricName[] = ["bound.time", "bound.bytes"];
-
 /** Mean over the seeds of a point; null where nothing was measured. */
 export function meanAt({ metrics }: PointStatistics, name: string): number | null {
   return metrics.get(name as MetricName)?.over?.mean ?? null;
 }
 
-/** "fewest possible bytes: 11.8 MiB"; null for a metric without a bound. */
+/** "fewest possible bytes: 11.8 MiB", or a range where the points have different ones; null for a metric without a bound. */
 export function boundInWords(points: readonly PointStatistics[], name: MetricName): string | null {
   const bound = boundOf(name);
-  const lowest = Math.min(...points.flatMap((point) => (bound === null ? [] : (meanAt(point, bound.name) ?? []))));
-  if (bound === null || !Number.isFinite(lowest) || lowest === 0) return null;
-  return `${bound.label}: ${formatMetric(lowest, bound.unit)}`;
+  const all = points.flatMap((point) => (bound === null ? [] : meanAt(point, bound.name) || []));
+  if (bound === null || all.length === 0) return null;
+  const ends = [Math.min(...all), Math.max(...all)].map((value) => formatMetric(value, bound.unit));
+  return `${bound.label}: ${[...new Set(ends)].join(" to ")}`;
 }
 
 /** What spans more than a decade and a half needs a logarithmic axis. */

@@ -35,11 +35,11 @@ export function levelAxis(axis: Axis, columns: number): ChartAxis {
   return { ...shared, from: min - margin, to: max + margin };
 }
 
-/** In at most three lines of at most `room` letters, broken between words. */
+/** In at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that is too long. */
 function wrapped(label: string, room: number): string[] {
   const lines: string[] = [];
-  for (const word of label.split(" ")) {
-    const joined = `${lines.at(-1) ?? ""} ${word}`;
+  for (const word of label.split(" ").flatMap((word) => (word.length > room ? word.split(/(?<=-)/) : word))) {
+    const joined = `${lines.at(-1) ?? ""}${/\w-$/.test(lines.at(-1) ?? "") ? "" : " "}${word}`;
     if (lines.length > 0 && (joined.length <= room || lines.length === 3)) lines.splice(-1, 1, joined);
     else lines.push(word);
   }

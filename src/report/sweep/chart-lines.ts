@@ -4,7 +4,9 @@ import { type Metric, type MetricName, metricByName } from "../../metrics/catalo
 import type { Axis } from "../../scenario/sweep/sweep.ts";
 import { boundInWords, boundOf, meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
+import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { absentInWords, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { evenlyPicked } from "./grid.ts";
 import type { PointStatistics, SweepStatistics } from "./statistics.ts";
 
 /**
@@ -16,7 +18,7 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
   const layout = layoutOf(statistics.sweep.axes);
   if (metric === undefined || layout === null) return null;
   const allPanels = groupsBy(statistics.points, layout.panels);
-  const panels = spread(allPanels, maxPanels);
+  const panels = evenlyPicked(allPanels, maxPanels);
   const columns = columnsFor(panels.length);
   const shown = panels.flat();
   const means = shown.flatMap((point) => meanAt(point, name) ?? []);
@@ -24,23 +26,25 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
   const bound = boundOf(name);
   const lowest = Math.min(...shown.flatMap((point) => (bound === null ? [] : (meanAt(point, bound.name) ?? []))));
   // One far below the data would squeeze them against the far edge: it is a remark instead of a line.
-  const isNear = lowest > 0 && Math.min(...means) <= 10 * lowest;
+  const isNear =
+    lowest > 0 && Number.isFinite(lowest) && (isNamed(layout.along.axis) || Math.min(...means) <= 10 * lowest);
   const logarithmic = isLogarithmic(layout.along.axis);
-  const y = valueAxis(shown, metric, { logarithmic, atMost: isNear ? lowest : Number.POSITIVE_INFINITY });
+  const limits = limitsOn(statistics.sweep, name);
+  const y = reachingLimits(
+    valueAxis(shown, metric, { logarithmic, atMost: isNear ? lowest : Number.POSITIVE_INFINITY }),
+    limits,
+  );
   const lines = layout.lines === null ? 1 : layout.lines.axis.levels.length;
+  const x = levelAxis(layout.along.axis, columns);
   const drawn = panels.map((points): Panel => {
-    const groups = spread(groupsBy(points, layout.lines === null ? [] : [layout.lines]), maxLines);
-    const looks = looksOf(groups.length);
-    const curves = groups.map((group, index) => {
-      const look = looks[index] ?? { colour: colours.first };
-      return curveOf(group, name, { layout, look, shift: shiftOf(layout.along.axis, index, groups.length) });
-    });
+    const { curves, bounds, labels } = seriesOf(points, name, layout, isNear ? bound : null);
     return {
       title: titleOf(points, layout.panels),
-      x: levelAxis(layout.along.axis, columns),
+      x,
       y,
-      curves: [...(isNear && bound !== null ? [boundCurve(points, bound, layout.along)] : []), ...curves],
+      curves: [...bounds, ...limitCurves(limits, { x, y }, "y"), ...curves],
       marks: marksOf(points, name, layout.along),
+      labels,
     };
   });
   const title = `${metric.label} against ${layout.along.axis.name}`;
@@ -54,6 +58,7 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
       hasIntervals
         ? `${isNamed(layout.along.axis) ? "upright lines" : "shaded"}: 95 % confidence interval of the mean`
         : null,
+      caveatsNote(shown),
       layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),
       missing === undefined
         ? null
@@ -138,14 +143,6 @@ function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[])
   return axes.map(({ axis, index }) => `${axis.name} ${axis.levels[point?.levels[index] ?? 0]?.label}`).join(" · ");
 }
 
-/** At most `max` of them, spread evenly from the first to the last. */
-function spread<Item>(items: readonly Item[], max: number): readonly Item[] {
-  if (items.length <= max) return items;
-  return Array.from({ length: max }, (_, index) => Math.round((index * (items.length - 1)) / (max - 1))).flatMap(
-    (index) => items.slice(index, index + 1),
-  );
-}
-
 /**
  * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a decade. A share that is nearly whole is not
  * measured from 0 either: what matters of it is what is missing.
@@ -171,48 +168,72 @@ function shiftOf(along: Axis, index: number, count: number): number {
   return isNamed(along) ? Math.min(0.08, 0.6 / count) * (index - (count - 1) / 2) : 0;
 }
 
-function curveOf(
-  points: readonly PointStatistics[],
-  name: MetricName,
-  options: { readonly layout: Layout; readonly look: Curve["look"]; readonly shift: number },
-): Curve {
-  const { layout, look, shift } = options;
+/** A curve for each level of the lines of a panel, their bounds, and the caveats of their points. */
+function seriesOf(points: readonly PointStatistics[], name: MetricName, layout: Layout, bound: Metric | null) {
   const { along, lines } = layout;
-  const named = isNamed(along.axis);
-  const isSmall = layout.panels.length > 0;
-  const label = lines === null ? "" : (lines.axis.levels[points[0]?.levels[lines.index] ?? 0]?.label ?? "");
-  const ordered = points.toSorted((a, b) => (a.levels[along.index] ?? 0) - (b.levels[along.index] ?? 0));
-  return {
-    label: shortened(label, 40),
-    points: ordered.map((point) => ({
+  const groups = evenlyPicked(groupsBy(points, lines === null ? [] : [lines]), maxLines);
+  const looks = looksOf(groups.length);
+  const placed = groups.map((group, index) => {
+    const shift = shiftOf(along.axis, index, groups.length);
+    const ordered = group.toSorted((a, b) => (a.levels[along.index] ?? 0) - (b.levels[along.index] ?? 0));
+    const places = ordered.map((point) => ({
+      point,
       x: levelPosition(along.axis, point.levels[along.index] ?? 0) + shift,
-      y: meanAt(point, name) ?? Number.NaN,
-    })),
-    kind: "line",
-    look,
-    width: named ? 1 : isSmall ? 2 : 2.5,
-    radius: isSmall ? 4 : 5.5,
-    intervals: ordered.map(({ metrics }) => ({ y: metrics.get(name)?.over?.interval ?? null })),
-    ...(named ? {} : { shaded: paler(look.colour) }),
+    }));
+    return { places, look: looks[index] ?? { colour: colours.first } };
+  });
+  const labels = placed.flatMap(({ places }) =>
+    places.flatMap(({ point, x }) => {
+      const [text, y] = [caveatOf(point, [name]), meanAt(point, name)];
+      return text === "" || y === null ? [] : [{ x, y, text, radius: 6, isMain: true }];
+    }),
+  );
+  return {
+    curves: placed.map((series) => curveOf(series, name, layout)),
+    bounds: bound === null ? [] : boundCurves(placed, bound, along.axis),
+    labels,
   };
 }
 
-/** At each level the lowest over all lines: they are the same for all, as a rule. */
-function boundCurve(points: readonly PointStatistics[], bound: Metric, along: Numbered): Curve {
-  const lowest = along.axis.levels.map((_, level) => {
-    const here = points.filter(({ levels }) => levels[along.index] === level);
-    return {
-      x: levelPosition(along.axis, level),
-      y: Math.min(...here.flatMap((point) => meanAt(point, bound.name) ?? [])),
-    };
-  });
+/** The points of one curve from left to right, each with its place. */
+interface Placed {
+  readonly places: readonly { readonly point: PointStatistics; readonly x: number }[];
+  readonly look: Curve["look"];
+}
+
+function curveOf({ places, look }: Placed, name: MetricName, { along, lines, panels }: Layout): Curve {
+  const isSmall = panels.length > 0;
+  const label = lines === null ? "" : (lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {
-    label: bound.label,
-    points: lowest,
-    kind: "line",
-    look: { colour: colours.guide, dash: [2, 4] },
-    width: 1.5,
+    label: shortened(label, 40),
+    points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN })),
+    look,
+    width: isSmall ? 2 : 2.5,
+    radius: (isSmall ? 4 : 5.5) + (isNamed(along.axis) ? 1.5 : 0),
+    intervals: places.map(({ point }) => ({ y: point.metrics.get(name)?.over?.interval ?? null })),
+    ...(isNamed(along.axis) ? { kind: "dots" } : { kind: "line", shaded: paler(look.colour) }),
   };
+}
+
+/** A dash below each point of a category. Along numbers, a line for each curve, or one for all where they have the same bound. */
+function boundCurves(all: readonly Placed[], bound: Metric, along: Axis): Curve[] {
+  const half = all.length > 1 ? Math.min(0.04, 0.3 / all.length) : 0.25;
+  const curves = all.map(({ places, look }): Curve => {
+    const points = places.map(({ point, x }) => ({ x, y: meanAt(point, bound.name) ?? Number.NaN }));
+    const dashes = points.flatMap(({ x, y }) => [
+      { x: x - half, y },
+      { x: x + half, y },
+      { x: x + half, y: Number.NaN },
+    ]);
+    return isNamed(along)
+      ? { label: bound.label, points: dashes, kind: "line", look: { colour: colours.guide }, width: 2 }
+      : { label: bound.label, points, kind: "line", look: { colour: look.colour, dash: [2, 4] }, width: 1.5 };
+  });
+  const [first] = curves;
+  const isLikeFirst = ({ points }: Curve) =>
+    points.every(({ y }, index) => Math.abs(y / (first?.points[index]?.y ?? 0) - 1) < 0.02);
+  if (first === undefined || isNamed(along) || !curves.every(isLikeFirst)) return curves;
+  return [{ ...first, look: { ...first.look, colour: colours.guide } }];
 }
 
 /** A cross where seeds have no value, with their number over all lines. */

@@ -1,4 +1,4 @@
-import type { ChartAxis, Mark, Panel, Picture } from "../../charts/picture.ts";
+import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../charts/picture.ts";
 import { colours } from "../../charts/style.ts";
 import { type MetricName, metricByName } from "../../metrics/catalog.ts";
 import type { Axis } from "../../scenario/sweep/sweep.ts";
@@ -6,6 +6,7 @@ import { countOf } from "../format.ts";
 import { isWide, meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { columnsFor, maxPanels } from "./chart-lines.ts";
+import { caveatOf, caveatsNote } from "./chart-marks.ts";
 import { absentInWords, sweepHeading, sweepNotes } from "./chart-words.ts";
 import type { SweepStatistics } from "./statistics.ts";
 
@@ -19,6 +20,7 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
   const shown = varied.slice(0, maxPanels);
   const columns = columnsFor(shown.length);
   const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
+  const doubtful = points.filter((point) => caveatOf(point, [name]) !== "");
   const y: ChartAxis = { title: metric.label, quantity: metric.unit, logarithmic: isWide(means) };
   const title = `${metric.label} of random points`;
   return {
@@ -27,22 +29,31 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
     heading: sweepHeading(statistics, title),
     notes: sweepNotes(statistics, [
       countOf(points.length, "point"),
+      caveatsNote(points),
+      doubtful.length === 0 ? null : "triangles: censored, or delivered less",
       absent.length === 0 ? null : `×: ${absentInWords(name)} with some seed of ${countOf(absent.length, "point")}`,
       shown.length < varied.length ? `${shown.length} of ${varied.length} axes are drawn` : null,
     ]),
     panels: shown.map(({ axis, index }): Panel => {
       const at = (levels: readonly number[]) => levelPosition(axis, levels[index] ?? 0);
+      const dots = (some: typeof points, look: Curve["look"]): Curve => ({
+        label: "",
+        points: some.map((point) => ({ x: at(point.levels), y: meanAt(point, name) ?? Number.NaN })),
+        kind: "dots",
+        look,
+        radius: 5,
+      });
       return {
         x: xAxis(axis, columns),
         y,
         curves: [
-          {
-            label: "",
-            points: points.map((point) => ({ x: at(point.levels), y: meanAt(point, name) ?? Number.NaN })),
-            kind: "dots",
-            look: { colour: "rgba(23, 63, 95, 0.5)" },
-            radius: 5,
-          },
+          dots(
+            points.filter((point) => !doubtful.includes(point)),
+            { colour: "rgba(23, 63, 95, 0.5)" },
+          ),
+          ...(doubtful.length === 0
+            ? []
+            : [dots(doubtful, { colour: colours.limit, shape: { style: "triangle", turn: 0 } })]),
         ],
         marks: marksAt(absent.map(({ levels }) => at(levels))),
       };

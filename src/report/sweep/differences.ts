@@ -1,8 +1,15 @@
 import { present } from "../../kernel/assert.ts";
 import { replicate } from "../../measure/statistics.ts";
 import { type MetricName, metricByName } from "../../metrics/catalog.ts";
+import { type DeliveryGap, deliveryGapOf } from "../compare/delivery-gap.ts";
 import { linesAlong } from "./grid.ts";
-import { type MetricStatistics, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import {
+  type MetricStatistics,
+  metricAt,
+  type PointStatistics,
+  type SeedValue,
+  type SweepStatistics,
+} from "./statistics.ts";
 
 /**
  * What another level of one axis does to a metric while all other axes stay, seed by seed: two runs with one seed draw the same wherever the
@@ -18,15 +25,17 @@ export interface LevelDifference {
   /** Seeds for which both have a value: the mean is over them. */
   readonly count: number;
   readonly mean: number | null;
-  /** Of the mean, 95 % (Student); null for fewer than two seeds. */
+  /** Of the mean, 95 % (Student); null for fewer than two seeds, and where a value is censored. */
   readonly interval: readonly [number, number] | null;
   /** The mean over that of the reference over the same seeds; null where that is 0. */
   readonly relative: number | null;
   /**
-   * How many of the seeds that finished at both points are better, worse, or as they were. A value where there was none is
+   * How many of the seeds that finished at both points are better, worse, or as they were. A value where there was none, or a censored one, is
    * better, and none any more is worse. Null of a metric that merely describes.
    */
   readonly seeds: { readonly better: number; readonly worse: number; readonly equal: number } | null;
+  /** How `point` delivered less than `reference`, which any gain has to be read with; null if it did not. */
+  readonly deliveredLess: DeliveryGap | null;
 }
 
 /** By axis, point and metric, of those that are drawn. None of a random sample, and none between points that no seed has in common. */
@@ -64,11 +73,16 @@ export function pairedDifference(name: MetricName, before: PointStatistics, afte
   const [old, now] = [valuesBySeed(metricAt(before, name)), valuesBySeed(metricAt(after, name))];
   const seeds = commonSeeds(after, before);
   const pairs = seeds.filter((seed) => old.has(seed) && now.has(seed));
-  const over = replicate(pairs.map((seed) => ({ seed, value: (now.get(seed) ?? 0) - (old.get(seed) ?? 0) })));
-  const base = pairs.reduce((sum, seed) => sum + present(old.get(seed)), 0) / pairs.length;
-  // What never happens is worse than any value.
-  const cost = (value: number | undefined) =>
-    value === undefined ? Number.POSITIVE_INFINITY : worse === "lower" ? -value : value;
+  const over = replicate(
+    pairs.map((seed) => {
+      const [a, b] = [present(old.get(seed)), present(now.get(seed))];
+      return { seed, value: b.value - a.value, censored: a.censored || b.censored };
+    }),
+  );
+  const base = pairs.reduce((sum, seed) => sum + present(old.get(seed)).value, 0) / pairs.length;
+  // What never happens, or had not yet, is worse than any value.
+  const cost = (found: SeedValue | undefined) =>
+    found === undefined || found.censored ? Number.POSITIVE_INFINITY : worse === "lower" ? -found.value : found.value;
   const count = (fits: (before: number, after: number) => boolean) =>
     seeds.filter((seed) => fits(cost(old.get(seed)), cost(now.get(seed)))).length;
   return {
@@ -84,9 +98,10 @@ export function pairedDifference(name: MetricName, before: PointStatistics, afte
             worse: count((before, after) => after > before),
             equal: count((before, after) => after === before),
           },
+    deliveredLess: deliveryGapOf(after.delivery, before.delivery),
   };
 }
 
-function valuesBySeed({ values }: MetricStatistics): Map<number, number> {
-  return new Map(values.map(({ seed, value }) => [seed, value]));
+function valuesBySeed({ values }: MetricStatistics): Map<number, SeedValue> {
+  return new Map(values.map((found) => [found.seed, found]));
 }

@@ -2,28 +2,54 @@ import { present } from "../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import { type MetricName, metricByName } from "../../metrics/catalog.ts";
 import { relativeInWords, signed } from "../compare/change-words.ts";
+import { deliveredLessInWords, deliveryGapOf, lossInWords } from "../compare/delivery-gap.ts";
 import { countOf, formatMetric } from "../format.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { isClear, type LevelDifference } from "./differences.ts";
 import type { Growth } from "./growth.ts";
 import type { FrontGroup } from "./pareto.ts";
 import type { PowerLaw } from "./power-law.ts";
-import { meanOfAll, metricAt } from "./statistics.ts";
+import { exactMean, isCensoredAt, metricAt } from "./statistics.ts";
 import { pointInWords, someLevelsInWords } from "./words.ts";
 
 /** Findings about the metrics that are drawn, the most important first. Plain text without a full stop. */
 export function findings(analysis: SweepAnalysis): string[] {
   const { axes, metrics } = analysis.sweep;
+  const effects = axes.map((_, axis) => effectsOf(analysis, axis));
   return [
-    ...metrics.flatMap((name) => absence(analysis, name)),
+    ...lossFindings(analysis),
+    ...metrics.flatMap((name) => [...absence(analysis, name), ...censoring(analysis, name)]),
     ...axes.flatMap((_, axis) => metrics.flatMap((name) => growthAlong(analysis, axis, name))),
-    ...axes.flatMap((_, axis) => effectsOf(analysis, axis)),
+    ...effects.flatMap(({ clear }) => clear),
     ...front(analysis),
+    ...effects.flatMap(({ unclear }) => unclear),
     ...metrics.flatMap((name) => range(analysis, name)),
   ];
 }
 
-/** Missing values come first, since they are the most important finding. */
+/** First of all, since it puts every other finding in doubt: a cluster that is split is fast and cheap. */
+export function lossFindings({ sweep, points }: SweepAnalysis): string[] {
+  const less = points.filter(({ loss }) => loss !== null);
+  const [first] = less;
+  if (first === undefined) {
+    const lost = lossInWords(points.flatMap(({ delivery }) => delivery));
+    return lost === null ? [] : [`over all points, ${lost}`];
+  }
+  const name = pointInWords(sweep, first.levels);
+  const who =
+    less.length === 1
+      ? `${name} delivered less`
+      : `${less.length} of ${points.length} points delivered less, such as ${name}`;
+  return [`${who}: ${first.loss}`];
+}
+
+function censoring({ points }: SweepAnalysis, name: MetricName): string[] {
+  const count = points.filter((point) => isCensoredAt(metricAt(point, name))).length;
+  return count === 0
+    ? []
+    : [`${name} is only a lower bound (>) at ${count} of ${countOf(points.length, "point")}: the runs ended first`];
+}
+
 function absence({ sweep, points, runs }: SweepAnalysis, name: MetricName): string[] {
   const absent = points.map((point) => ({ ...point, missing: metricAt(point, name).missing.length }));
   const count = absent.reduce((sum, { missing }) => sum + missing, 0);
@@ -72,10 +98,22 @@ function lawInWords(variable: string, law: PowerLaw): string {
 }
 
 /** The largest relative effect on each metric; then the metrics without a clear effect. */
-function effectsOf({ sweep, differences }: SweepAnalysis, axis: number): string[] {
-  if (sweep.seeds.length < 2) return [];
+function effectsOf(
+  { sweep, points, differences }: SweepAnalysis,
+  axis: number,
+): { clear: string[]; unclear: string[] } {
+  if (sweep.seeds.length < 2) return { clear: [], unclear: [] };
   const { name: variable, levels } = present(sweep.axes[axis]);
   const label = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.label ?? "";
+  /** Of the one of the two that looks better. */
+  const caveat = ({ point, reference, seeds }: LevelDifference) => {
+    const [ahead, behind] = seeds !== null && seeds.better < seeds.worse ? [reference, point] : [point, reference];
+    const shortfall = deliveryGapOf(points[ahead]?.delivery ?? [], points[behind]?.delivery ?? []);
+    // Nobody is misled where the finding says "worse", unless the reference is broken.
+    return shortfall === null || (ahead === reference && !shortfall.isLoss)
+      ? ""
+      : `, but ${label(ahead)} ${deliveredLessInWords(shortfall)}`;
+  };
   const clear: string[] = [];
   const unclear: MetricName[] = [];
   for (const name of sweep.metrics) {
@@ -84,10 +122,13 @@ function effectsOf({ sweep, differences }: SweepAnalysis, axis: number): string[
     if (largest !== null) {
       const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
       const where = pointInWords(sweep, present(sweep.points[largest.point]), axis);
-      clear.push(`${change} by ${effectInWords(largest)}${where === "" ? "" : ` at ${where}`}`);
-    } else if (all.length > 0) unclear.push(name);
+      clear.push(`${change} by ${effectInWords(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
+    } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) unclear.push(name);
   }
-  return [...clear, ...(unclear.length > 0 ? [`no level of ${variable} clearly changes ${unclear.join(" or ")}`] : [])];
+  return {
+    clear,
+    unclear: unclear.length > 0 ? [`no level of ${variable} clearly changes ${unclear.join(" or ")}`] : [],
+  };
 }
 
 function largestOf(differences: readonly LevelDifference[]): LevelDifference | null {
@@ -131,14 +172,14 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
     });
     return `${list.join("; ")}${best.length > max ? `; and ${best.length - max} more` : ""}`;
   };
-  const beaten = `no other choice is better in both ${front.time} and ${front.bytes}`;
+  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}`;
   const [only] = front.groups;
-  if (only !== undefined && front.groups.length === 1) return [`${beaten} than ${listOf(only, maxOnFront)}`];
+  if (only !== undefined && front.groups.length === 1) return [`${optimal}: ${listOf(only, maxOnFront)}`];
   const lists = front.groups
     .slice(0, maxGroups)
     .map((group) => `with ${someLevelsInWords(sweep, group.levels)}: ${listOf(group, maxOnFrontOfGroup)}`);
   const more = front.groups.length > maxGroups ? ` | and ${front.groups.length - maxGroups} more` : "";
-  return [`${beaten} than these: ${lists.join(" | ")}${more}`];
+  return [`${optimal}, ${lists.join(" | ")}${more}`];
 }
 
 const maxOnFront = 6;
@@ -147,15 +188,18 @@ const maxGroups = 6;
 
 /** Where its mean is least and where greatest; of a single axis the table shows that. */
 function range({ sweep, points }: SweepAnalysis, name: MetricName): string[] {
-  const means = points.flatMap(({ levels, metrics }) => {
-    const mean = meanOfAll(present(metrics.get(name)));
-    return mean === null ? [] : [{ levels, mean }];
+  const means = points.flatMap(({ levels, metrics, loss }) => {
+    const mean = exactMean(present(metrics.get(name)));
+    return mean === null ? [] : [{ levels, mean, less: loss === null ? "" : " (which delivered less)" }];
   });
   if (sweep.axes.length < 2 || means.length < 2) return [];
   const least = means.reduce((a, b) => (b.mean < a.mean ? b : a));
   const most = means.reduce((a, b) => (b.mean > a.mean ? b : a));
   const words = (mean: number) => formatMetric(mean, present(metricByName.get(name)).unit);
+  if (least.mean === most.mean && means.length < points.length) return [];
   if (least.mean === most.mean) return [`${name} is ${words(least.mean)} at every point`];
-  const [low, high] = [least, most].map(({ levels, mean }) => `${words(mean)} at ${pointInWords(sweep, levels)}`);
+  const [low, high] = [least, most].map(
+    ({ levels, mean, less }) => `${words(mean)} at ${pointInWords(sweep, levels)}${less}`,
+  );
   return [`${name} goes from ${low} to ${high}${sweep.seeds.length > 1 ? " in the mean" : ""}`];
 }

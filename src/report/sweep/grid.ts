@@ -35,3 +35,11 @@ export function variedAxes(axes: readonly Axis[]): number[] {
   const varied = all.filter((index) => present(axes[index]).levels.length > 1);
   return varied.length === 0 ? all : varied;
 }
+
+/** At most `max` of them, spread evenly from the first to the last. */
+export function evenlyPicked<Item>(items: readonly Item[], max: number): readonly Item[] {
+  if (items.length <= max) return items;
+  return Array.from({ length: max }, (_, index) => Math.round((index * (items.length - 1)) / (max - 1))).flatMap(
+    (index) => items.slice(index, index + 1),
+  );
+}

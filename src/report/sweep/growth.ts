@@ -2,7 +2,7 @@ import { present } from "../../kernel/assert.ts";
 import { type MetricName, metricByName } from "../../metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
 import { fitPowerLaw, type PowerLaw } from "./power-law.ts";
-import { type MetricStatistics, metricAt, type SweepStatistics } from "./statistics.ts";
+import { isCensoredAt, type MetricStatistics, metricAt, type SweepStatistics } from "./statistics.ts";
 
 /** How a metric grows along an axis while all other axes stay. */
 export interface Growth {
@@ -11,7 +11,7 @@ export interface Growth {
   readonly axis: number;
   /** The points that it is over, one for each level of the axis, in their order. */
   readonly points: readonly number[];
-  /** Over the runs that finished. Null where one of them has no value or 0, or fewer than three levels have any. */
+  /** Over the runs that finished. Null where one of them has no value, a censored one or 0, or fewer than three levels have any. */
   readonly law: PowerLaw | null;
 }
 
@@ -35,6 +35,6 @@ export function growths({ sweep, points }: SweepStatistics): Growth[] {
 }
 
 function lawOf(line: readonly { readonly x: number; readonly over: MetricStatistics }[]): PowerLaw | null {
-  if (line.some(({ over }) => over.missing.length > 0)) return null;
+  if (line.some(({ over }) => over.missing.length > 0 || isCensoredAt(over))) return null;
   return fitPowerLaw(line.flatMap(({ x, over }) => over.values.map(({ value }) => ({ x, cost: value }))));
 }

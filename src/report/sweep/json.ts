@@ -4,12 +4,12 @@ import { writeJson } from "../json.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { isGrid } from "./grid.ts";
 import { sizeAxisOf } from "./size-axis.ts";
-import type { MetricStatistics, PointStatistics } from "./statistics.ts";
+import { type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
 import { pointInWords } from "./words.ts";
 
 /** `sweep.json`: deterministic to the byte; docs/sweeps.md says what the fields are. */
 export function sweepJson(analysis: SweepAnalysis): string {
-  const { sweep, metrics, points, differences, growths, front, runs, missing } = analysis;
+  const { sweep, metrics, points, differences, growths, front, best, runs, missing } = analysis;
   const axisName = (axis: number) => present(sweep.axes[axis]).name;
   const fields = {
     format: "gossipsim-sweep/2",
@@ -25,23 +25,28 @@ export function sweepJson(analysis: SweepAnalysis): string {
     differences: differences.map(({ axis, ...difference }) => ({ axis: axisName(axis), ...difference })),
     growth: growths.map(({ axis, ...growth }) => ({ axis: axisName(axis), ...growth })),
     front,
+    best,
     failed: sweep.failed,
     missing,
   };
   return writeJson(withOldSweepNames(fields, sizeAxisOf(sweep.axes)));
 }
 
-function pointFields({ sweep }: SweepAnalysis, { point, levels, seeds, metrics }: PointStatistics) {
+function pointFields({ sweep }: SweepAnalysis, statistics: PointStatistics) {
+  const { point, levels, seeds, metrics, loss, verdicts } = statistics;
   return {
     point,
     label: pointInWords(sweep, levels),
     levels,
     finished: seeds.length,
+    deliveredLess: loss,
+    meets: meetsExpect(statistics),
+    expectations: verdicts.map(({ subject, met, finding }) => ({ subject, met, finding })),
     metrics: Object.fromEntries([...metrics].map(([name, statistics]) => [name, metricFields(statistics)])),
   };
 }
 
-function metricFields({ over, p95, missing }: MetricStatistics) {
+function metricFields({ over, p95, missing, values }: MetricStatistics) {
   return {
     count: over?.count ?? 0,
     mean: over?.mean ?? null,
@@ -50,5 +55,6 @@ function metricFields({ over, p95, missing }: MetricStatistics) {
     interval: over?.interval ?? null,
     worst: over?.worst ?? null,
     missing,
+    censored: values.filter(({ censored }) => censored).map(({ seed }) => seed),
   };
 }

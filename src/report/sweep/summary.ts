@@ -5,7 +5,9 @@ import type { Axis } from "../../scenario/sweep/sweep.ts";
 import { metricInWords } from "../format.ts";
 import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { bestInWords, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
+import { shownMetrics } from "./sweep.ts";
 import { sweepTable } from "./sweep-table.ts";
 import { incompleteInWords, levelsInWords, pointInWords, sizeInWords } from "./words.ts";
 
@@ -16,6 +18,7 @@ export interface SweepSummaryOptions {
   readonly command: string;
   /** The command line that repeats one of its runs. */
   readonly commandOf: (point: number, seed: number) => string;
+  readonly setLine: SetLine;
 }
 
 /** `summary.md`: the sweep as a page. Ends with a newline. */
@@ -25,13 +28,14 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     `# ${plain(sweep.name)}: sweep`,
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
+    ...bestBlocks(analysis, options.setLine),
     `${sizeInWords(analysis)}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     "## Findings",
     list(findings(analysis).map((finding) => `${plain(finding)}.`)),
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
-    ...sweep.metrics.flatMap((name) => [
+    ...shownMetrics(sweep).flatMap((name) => [
       `## ${present(metricByName.get(name)).label} (${code(name)})`,
       sweepTable(analysis, name),
     ]),
@@ -39,6 +43,13 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     reproduce(analysis, options),
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
+}
+
+function bestBlocks(analysis: SweepAnalysis, setLine: SetLine): string[] {
+  return (analysis.best === null ? [] : bestInWords(analysis, analysis.best)).flatMap(({ words, settings }) => [
+    `**${plain(words)}.**`,
+    ...(settings === null ? [] : [codeBlock([setLine(settings)], "sh")]),
+  ]);
 }
 
 function incomplete(analysis: SweepAnalysis): string {
@@ -72,7 +83,7 @@ function axisLine(axis: Axis): string {
   return [head, ...fields].join("\n");
 }
 
-function howToRead({ sweep, differences, growths }: SweepAnalysis): string {
+function howToRead({ sweep, differences, growths, best }: SweepAnalysis): string {
   const many = sweep.seeds.length > 1;
   const parts = [
     many
@@ -84,6 +95,7 @@ function howToRead({ sweep, differences, growths }: SweepAnalysis): string {
     growths.some(({ law }) => law !== null)
       ? "An exponent is that of a power law through all runs, with its 95 % interval; where the exponents from level to level drift, it is no power law."
       : "",
+    best === null ? "" : "✓ marks the points that meet expect, ✗ the others.",
     `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
   ];
   return parts.filter((part) => part !== "").join(" ");
@@ -93,9 +105,9 @@ function reproduce({ sweep, points }: SweepAnalysis, { command, commandOf }: Swe
   const worst = sweep.metrics.flatMap((name) => {
     const run = worstRun(points, name);
     if (run === null) return [];
-    const { point, seed, value } = run;
+    const { point, seed, value, censored } = run;
     const where = `${pointInWords(sweep, present(sweep.points[point]))}, seed ${seed}`;
-    const head = `# the worst ${name}: ${metricInWords(present(metricByName.get(name)), value)} at ${where}`;
+    const head = `# the worst ${name}: ${metricInWords(present(metricByName.get(name)), value, censored)} at ${where}`;
     return ["", visibleLine(head), commandOf(point, seed)];
   });
   return codeBlock(["# the sweep; resumes an interrupted one", command, ...worst], "sh");
@@ -105,6 +117,7 @@ interface WorstRun {
   readonly point: number;
   readonly seed: number;
   readonly value: number | null;
+  readonly censored?: boolean;
 }
 
 /** The first run without a value, as nothing is worse; null for what only describes, and where nothing was measured. */
@@ -113,7 +126,7 @@ function worstRun(points: SweepAnalysis["points"], name: MetricName): WorstRun |
   const candidates = points.flatMap(({ point, metrics }): WorstRun[] => {
     const { over, missing } = present(metrics.get(name));
     if (missing.length > 0) return [{ point, seed: present(missing[0]), value: null }];
-    return over === null ? [] : [{ point, ...over.worst }];
+    return over === null ? [] : [{ point, ...over.worst, censored: over.censored?.includes("worst") ?? false }];
   });
   if (worse === "neither" || candidates.length === 0) return null;
   const cost = ({ value }: WorstRun) =>

@@ -5,8 +5,14 @@ import { markdownTable } from "../markdown-table.ts";
 import { replicationInWords } from "../run/terminal.ts";
 import { code, plain } from "../safe-text.ts";
 import { isGrid, levelAt } from "./grid.ts";
-import { type MetricStatistics, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
-import { meanInWords } from "./words.ts";
+import {
+  isCensoredAt,
+  type MetricStatistics,
+  metricAt,
+  type PointStatistics,
+  type SweepStatistics,
+} from "./statistics.ts";
+import { marksInWords, meanInWords } from "./words.ts";
 
 /** A metric at every point, in Markdown: two axes across each other where that fits, or else a row for each point. */
 export function sweepTable(statistics: SweepStatistics, name: MetricName): string {
@@ -25,7 +31,7 @@ function crossTable({ sweep: { axes, points: levels }, points }: SweepStatistics
     label,
     ...present(axes[across]).levels.map((_, column) => {
       const point = levels.findIndex((at) => at[down] === row && at[across] === column);
-      return meanInWords(metricAt(points[point], name));
+      return [meanInWords(metricAt(points[point], name)), marksInWords(present(points[point]))].join(" ").trimEnd();
     }),
   ]);
   const head = [
@@ -41,9 +47,11 @@ function crossTable({ sweep: { axes, points: levels }, points }: SweepStatistics
 
 function pointTable({ sweep, points }: SweepStatistics, name: MetricName): string {
   const shown = points.length <= maxRows ? points : bestAndWorst(points, name);
-  const rows = shown.map(({ levels, metrics }) => [
-    ...levels.map((_, axis) => plain(levelAt(sweep.axes, levels, axis).label)),
-    ...statisticsCells(present(metrics.get(name))),
+  const hasMarks = shown.some((point) => marksInWords(point) !== "");
+  const rows = shown.map((point) => [
+    ...point.levels.map((_, axis) => plain(levelAt(sweep.axes, point.levels, axis).label)),
+    ...statisticsCells(metricAt(point, name)).map(plain),
+    ...(hasMarks ? [marksInWords(point)] : []),
   ]);
   const head = [
     ...sweep.axes.map((axis) => plain(axis.name)),
@@ -52,18 +60,20 @@ function pointTable({ sweep, points }: SweepStatistics, name: MetricName): strin
     "median",
     "p95",
     "worst (seed)",
+    ...(hasMarks ? [""] : []),
   ];
-  const table = markdownTable(`${"l".repeat(sweep.axes.length)}rrrrr`, head, rows);
+  const table = markdownTable(`${"l".repeat(sweep.axes.length)}rrrrr${hasMarks ? "l" : ""}`, head, rows);
   if (shown === points) return table;
   return `${table}\n\nThe ${maxRows / 2} best and the ${maxRows / 2} worst of ${points.length} points by their means; ${code("sweep.json")} has all of them.`;
 }
 
-/** A point without a mean is the worst. */
+/** A point without a mean, or with a censored one, is the worst. */
 function bestAndWorst(points: readonly PointStatistics[], name: MetricName): PointStatistics[] {
   const sign = present(metricByName.get(name)).worse === "lower" ? -1 : 1;
   const cost = ({ metrics }: PointStatistics) => {
-    const { over } = present(metrics.get(name));
-    return over === null ? Number.POSITIVE_INFINITY : sign * over.mean;
+    const statistics = present(metrics.get(name));
+    const { over } = statistics;
+    return over === null || isCensoredAt(statistics) ? Number.POSITIVE_INFINITY : sign * over.mean;
   };
   const sorted = [...points].sort((a, b) => (cost(a) === cost(b) ? 0 : cost(a) - cost(b)));
   return [...sorted.slice(0, maxRows / 2), ...sorted.slice(-maxRows / 2)];
@@ -73,5 +83,5 @@ function statisticsCells(statistics: MetricStatistics): string[] {
   const { over, missing, p95, unit } = statistics;
   if (over === null && missing.length === 0) return ["no run", "", "", "", ""];
   const [median, mean, interval, worst] = replicationInWords(statistics);
-  return [mean, interval, median, p95 === null ? "" : formatMetric(p95, unit), worst];
+  return [mean, interval, median, p95 === null ? "" : formatMetric(p95, unit, isCensoredAt(statistics)), worst];
 }

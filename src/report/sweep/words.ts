@@ -1,11 +1,11 @@
 import { present } from "../../kernel/assert.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../scenario/sweep/sweep.ts";
+import { shareInWords } from "../compare/delivery-gap.ts";
 import { absentMetric, countOf, formatMetric } from "../format.ts";
-import type { SweepAnalysis } from "./analysis.ts";
 import { isGrid, levelAt, variedAxes } from "./grid.ts";
-import type { MetricStatistics } from "./statistics.ts";
-import type { SweepResult } from "./sweep.ts";
+import { isCensoredAt, type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
+import type { RunCounts, SweepResult } from "./sweep.ts";
 
 /**
  * `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Without the axis `except`, where another place
@@ -42,7 +42,7 @@ export function levelsInWords({ levels, scale }: Axis): string {
 }
 
 /** "9 points × 20 seeds (1–20): 180 runs". */
-export function sizeInWords({ sweep, runs }: SweepAnalysis): string {
+export function sizeInWords({ sweep, runs }: { readonly sweep: SweepResult; readonly runs: RunCounts }): string {
   const points = `${countOf(sweep.points.length, isGrid(sweep) ? "point" : "random point")}`;
   const seeds =
     sweep.seeds.length === 1 ? `seed ${sweep.seeds[0]}` : `${sweep.seeds.length} seeds (${formatIds(sweep.seeds)})`;
@@ -52,7 +52,9 @@ export function sizeInWords({ sweep, runs }: SweepAnalysis): string {
 /** "177 of 180 runs finished, 1 failed, 2 were not run"; null when all finished. */
 export function incompleteInWords({
   runs: { total, finished, failed, missing },
-}: Pick<SweepAnalysis, "runs">): string | null {
+}: {
+  readonly runs: RunCounts;
+}): string | null {
   if (finished === total) return null;
   const parts = [
     `${finished} of ${countOf(total, "run")} finished`,
@@ -63,10 +65,17 @@ export function incompleteInWords({
 }
 
 /** `3.21 MiB ± 120 KiB`: the mean with half its interval, and how many seeds have no value. */
-export function meanInWords({ name, unit, over, missing }: MetricStatistics): string {
+export function meanInWords(statistics: MetricStatistics): string {
+  const { name, unit, over, missing } = statistics;
   if (over === null) return missing.length === 0 ? "no run" : absentMetric(name);
   const half = over.interval === null ? 0 : over.interval[1] - over.mean;
-  const mean = formatMetric(over.mean, unit);
+  const mean = unit === "share" ? shareInWords(over.mean) : formatMetric(over.mean, unit, isCensoredAt(statistics));
   const absent = missing.length === 0 ? "" : ` (${missing.length} × ${absentMetric(name)})`;
   return `${half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`}${absent}`;
+}
+
+/** `✓` or `✗` for `expect`, and whether it delivered less than others; empty where there is nothing to say. */
+export function marksInWords(point: PointStatistics): string {
+  const meets = meetsExpect(point);
+  return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : ["delivered less"])].join(" ");
 }

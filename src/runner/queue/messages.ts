@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import { metrics } from "../../metrics/catalog.ts";
+import { runDetails } from "../sweep/run-details.ts";
 
 // Messages that travel through the server. Others may write to it, too: everything is checked with these schemas before use.
 
@@ -28,6 +29,7 @@ export const runOutcome = z.discriminatedUnion("kind", [
     summary: z.object({
       fingerprint: z.string().regex(/^[\da-f]{1,64}$/),
       metrics: z.object(Object.fromEntries(metrics.map(({ name }) => [name, value]))),
+      ...runDetails,
       events: z.int().min(0),
       milliseconds: z.number().min(0),
     }),

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import * as z from "zod";
 import { UserError } from "../../files/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { measuredExpectations } from "../sweep/run-expectations.ts";
 
 /** A serialized scenario: only the fields that determine its runs, so that equal runs have equal bodies. */
 export interface ScenarioBody {
@@ -13,13 +14,13 @@ export interface ScenarioBody {
 }
 
 export function encodeScenario(scenario: Scenario): ScenarioBody {
-  // As in the key of a run: name, expectations and tolerances do not affect it.
+  // As in the key of a run: name, tolerances and most expectations do not affect it.
   const settings: Scenario = {
     ...scenario,
     name: "",
     description: "",
     seeds: [],
-    expect: [],
+    expect: measuredExpectations(scenario),
     tolerances: [],
     remarks: [],
   };
@@ -89,7 +90,7 @@ const outline = z.looseObject({
   workload: z.array(section),
   faults: z.array(section),
   measure: section,
-  expect: z.array(z.never()),
+  expect: z.array(section),
 });
 
 function hashOf(text: string): string {

@@ -7,7 +7,8 @@ import { firstLine, reportFailure } from "../report-failure.ts";
 import { engineVersion } from "./engine-version.ts";
 import type { SweepEstimate } from "./estimate.ts";
 import type { JournalWriter } from "./journal.ts";
-import { type PlannedRun, type SeededStudy, scenarioOf } from "./plan.ts";
+import { expectingScenarioOf, type PlannedRun, type SeededStudy } from "./plan.ts";
+import { measuredExpectations } from "./run-expectations.ts";
 import type { JournalEntry } from "./sweep-journal.ts";
 import { createSweepProgress } from "./sweep-progress.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
@@ -107,7 +108,9 @@ export async function doRuns(
 function cachingLast(study: Study): (point: number) => Scenario {
   let last: { readonly point: number; readonly scenario: Scenario } | null = null;
   return (point) => {
-    if (last?.point !== point) last = { point, scenario: scenarioOf(study, point) };
+    if (last?.point === point) return last.scenario;
+    const scenario = expectingScenarioOf(study, point);
+    last = { point, scenario: { ...scenario, expect: measuredExpectations(scenario) } };
     return last.scenario;
   };
 }

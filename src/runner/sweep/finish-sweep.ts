@@ -14,8 +14,11 @@ import { sweepTerminal } from "../../report/sweep/terminal.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import type { Io } from "../io.ts";
+import { shellCommand } from "../shell-command.ts";
 import { tableFiles } from "../table-files.ts";
+import { judgePoint } from "./judge-point.ts";
 import type { Plan, PlannedRun } from "./plan.ts";
+import { hasUsualScope } from "./run-expectations.ts";
 
 export interface SweepOutput {
   /** Folder of the report, as the user would name it. */
@@ -56,9 +59,10 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   const json = sweepJson(analysis);
   for (const [name, content] of await tableFiles("sweep", () => runsTable(result), output)) files.set(name, content);
   files.set("sweep.json", json);
-  const makePictures = async () => (await import("../../report/sweep/charts.ts")).sweepPictures(result);
+  const makePictures = async () => (await import("../../report/sweep/charts.ts")).sweepPictures(analysis);
   const charts = await drawCharts(makePictures, files, { charts: output.charts, interrupted, warn });
-  files.set("summary.md", sweepMarkdown(analysis, { charts, command: plan.command, commandOf: plan.commandFor }));
+  const commands = { command: plan.command, commandOf: plan.commandFor, setLine };
+  files.set("summary.md", sweepMarkdown(analysis, { charts, ...commands }));
   if (output.html) {
     const { sweepPage } = await import("../../report/html/sweep-page.ts");
     const { makeRunPages } = await import("./run-pages.ts");
@@ -66,12 +70,16 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
     for (const { file, text } of pages.values()) files.set(file, text);
     const pictures = charts.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
     const pageOf = (point: number) => pages.get(point)?.file ?? null;
-    const page = sweepPage(analysis, { pictures, command: plan.command, commandOf: plan.commandFor, pageOf });
+    const page = sweepPage(analysis, { pictures, pageOf, ...commands });
     files.set("report.html", renderPage(pageTemplate(), page));
   }
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (output.json) io.out(json);
-  else if (!quiet) io.out(visibleText(`${sweepTerminal(analysis, io.textWidth())}  report            ${folder}\n`));
+  else if (!quiet) io.out(visibleText(`${sweepTerminal(analysis, io.textWidth(), setLine)}  report: ${folder}\n`));
+}
+
+function setLine(settings: readonly string[]): string {
+  return shellCommand(settings.flatMap((setting) => ["--set", setting]));
 }
 
 function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutcome): SweepResult {
@@ -90,6 +98,14 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
         return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded, ...run.metrics } }];
       }),
     failed,
+    ...(scenario.expect.length === 0 && scenario.invariants === null
+      ? {}
+      : {
+          expect: {
+            limits: scenario.expect.filter((expectation) => hasUsualScope(expectation, scenario)),
+            judge: (point, runs) => judgePoint(study, point, runs),
+          },
+        }),
   };
 }
 

@@ -60,7 +60,7 @@ export function loadSweep(
 export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
   for (const point of sweep.study.sweep.points.keys()) {
-    keys.push(runKeys(scenarioOf(sweep.study, point)));
+    keys.push(runKeys(expectingScenarioOf(sweep.study, point)));
     if (point % pointsPerTurn !== 0) continue;
     await setImmediate();
     interrupted.throwIfAborted();
@@ -78,6 +78,16 @@ export function scenarioOf(study: Study, point: number): Scenario {
     return study.scenarioAt(point);
   } catch (error) {
     throw asUserError(error);
+  }
+}
+
+/** The same with the expectations of the study, where they apply: a window or a list of nodes may not fit every point. Throws `UserError`. */
+export function expectingScenarioOf(study: Study, point: number): Scenario {
+  try {
+    return study.expectingAt(point);
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return scenarioOf(study, point);
   }
 }
 

@@ -2,11 +2,14 @@ import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { engineVersion } from "./engine-version.ts";
+import { measuredExpectations } from "./run-expectations.ts";
 
 /** Returns a function from seed to run key. Runs with equal keys have equal results. */
 export function runKeys(scenario: Scenario, engine = engineVersion()): (seed: number) => string {
-  // These do not affect a run.
+  // These do not affect a run, but for some expectations.
   const { name, description, seeds, expect, tolerances, remarks, ...settings } = scenario;
   const whole = createHash("sha256").update(`${engine}\n`).update(writeJson(settings));
+  const measured = measuredExpectations(scenario);
+  if (measured.length > 0) whole.update(writeJson(measured));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);
 }

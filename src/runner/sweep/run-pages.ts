@@ -10,7 +10,7 @@ import { createProgress } from "../progress.ts";
 import { firstLine } from "../report-failure.ts";
 import type { SimulationResult } from "../simulator.ts";
 import { withSimulator } from "../with-simulator.ts";
-import { type Plan, scenarioOf } from "./plan.ts";
+import { expectingScenarioOf, type Plan } from "./plan.ts";
 
 /** The page of a point's run: its file in the folder of the report. */
 export interface PointPage {
@@ -19,8 +19,8 @@ export interface PointPage {
 }
 
 /**
- * Makes interactive pages of the points that one wants to look into first: those that no other beats, then the others in their order. Each runs
- * once more with its first seed, since the journal keeps metrics only. By point; an interrupt leaves out what is not finished.
+ * Makes interactive pages of the points that one wants to look into first: the best and the Pareto-optimal ones, then the others in their order. Each runs
+ * once more with its first seed, since the journal keeps no recording. By point; an interrupt leaves out what is not finished.
  */
 export async function makeRunPages(
   plan: Plan,
@@ -31,10 +31,14 @@ export async function makeRunPages(
   const seeds = new Map(
     analysis.points.flatMap(({ point, seeds: [seed] }) => (seed === undefined ? [] : [[point, seed]])),
   );
-  const inOrder = new Set([...(analysis.front?.points ?? []), ...seeds.keys()]);
+  const inOrder = new Set([
+    ...(analysis.best?.groups.map(({ point }) => point) ?? []),
+    ...(analysis.front?.points ?? []),
+    ...seeds.keys(),
+  ]);
   const runs = [...inOrder].slice(0, count).map((point) => {
     const seed = seeds.get(point) ?? 1;
-    return { point, seed, scenario: { ...scenarioOf(plan.study, point), seeds: [seed] } };
+    return { point, seed, scenario: { ...expectingScenarioOf(plan.study, point), seeds: [seed] } };
   });
   const pages = new Map<number, PointPage>();
   if (runs.length === 0 || io.interrupted.aborted) return pages;

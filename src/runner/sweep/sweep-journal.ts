@@ -2,6 +2,7 @@ import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import type { RunSummary } from "../simulator.ts";
 import type { JournalFormat } from "./journal.ts";
+import { runDetails } from "./run-details.ts";
 
 /** A finished run of a sweep. A line describes itself, so that any later version of gossipsim can merge it. */
 export interface JournalEntry extends Omit<RunSummary, "events"> {
@@ -28,7 +29,7 @@ const entrySchema = z.object({
   fingerprint: word,
   milliseconds: z.number().min(0),
   metrics: z.record(z.string(), z.number().nullable()),
-  censored: z.array(z.string()).exactOptional(),
+  ...runDetails,
 });
 
 export const sweepFormat: JournalFormat<JournalEntry> = {

@@ -17,6 +17,8 @@ export interface Study {
   readonly settingsAt: (point: number) => string[];
   /** The scenario of a point, which expects nothing. Throws `ScenarioError` when the values of its levels do not go together. */
   readonly scenarioAt: (point: number) => Scenario;
+  /** The same with the expectations of the scenario. Also throws when one of them does not fit the point. */
+  readonly expectingAt: (point: number) => Scenario;
 }
 
 /** Reads a scenario and its sweep. Throws `ScenarioError`, also when there is no sweep; each point may still be wrong. */
@@ -38,7 +40,6 @@ export function readWithSweep(
 }
 
 function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (path: string) => string): Study {
-  const bare = without(tree, ["sweep", "expect", "baseline"]);
   const levelsAt = (point: number) =>
     sweep.axes.flatMap(({ paths, levels, written }, axis) => {
       const level = present(sweep.points[point]?.[axis]);
@@ -49,24 +50,26 @@ function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (
       }));
     });
   const settingsAt = (point: number) => levelsAt(point).map(({ path, text }) => `${path}=${text}`);
+  const pointsOf = (base: WrittenMapping) => (point: number) => {
+    try {
+      let changed = base;
+      for (const { path, node } of levelsAt(point)) changed = assign(changed, overridePath(path), node);
+      return completeScenario(changed, read);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      const { file, line, column, problem } = error;
+      throw new ScenarioError(
+        { file, line, column },
+        `${problem}; at the sweep point with ${settingsAt(point).join(", ")}`,
+      );
+    }
+  };
   return {
     scenario,
     sweep,
     settingsAt,
-    scenarioAt(point) {
-      try {
-        let changed = bare;
-        for (const { path, node } of levelsAt(point)) changed = assign(changed, overridePath(path), node);
-        return completeScenario(changed, read);
-      } catch (error) {
-        if (!(error instanceof ScenarioError)) throw error;
-        const { file, line, column, problem } = error;
-        throw new ScenarioError(
-          { file, line, column },
-          `${problem}; at the sweep point with ${settingsAt(point).join(", ")}`,
-        );
-      }
-    },
+    scenarioAt: pointsOf(without(tree, ["sweep", "expect", "baseline"])),
+    expectingAt: pointsOf(without(tree, ["sweep", "baseline"])),
   };
 }
 

@@ -3,7 +3,7 @@ import type { RunMetrics } from "../../measure/metric-values.ts";
 import { deliveredLess, shortfallInWords } from "../delivery.ts";
 
 /** How one side delivered less than another. Its savings in time and bytes must never be reported without this. */
-export interface Shortfall {
+export interface DeliveryGap {
   /**
    * Live nodes were left without versions or members: whatever the side saved is no gain. False where there was merely less to deliver, as with
    * fewer nodes or a lighter workload, and where both sides lost about as much.
@@ -13,22 +13,39 @@ export interface Shortfall {
   readonly words: string;
 }
 
-type Runs = readonly Pick<RunMetrics, "metrics">[];
+/** Runs, of which only the metrics of `deliveryOf` are read. */
+export type Delivery = readonly Pick<RunMetrics, "metrics">[];
 
 /** How `runs` delivered less than `others`, in the mean; null if they did not. */
-export function shortfallOf(runs: Runs, others: Runs): Shortfall | null {
+export function deliveryGapOf(runs: Delivery, others: Delivery): DeliveryGap | null {
   const found = [lostVersions(runs, others), lostMembers(runs, others), lessToDeliver(runs, others)];
   return found.find((shortfall) => shortfall?.isLoss) ?? found.find((shortfall) => shortfall !== null) ?? null;
 }
 
+/** For each side, what it lost and the side that delivered most did not; null for nothing. */
+export function lossesAmong(sides: readonly Delivery[]): (string | null)[] {
+  const finished = sides.filter(({ length }) => length > 0);
+  const most = finished.reduce((most, runs) => (deliveryGapOf(most, runs)?.isLoss ? runs : most), finished[0] ?? []);
+  return sides.map((runs) => {
+    const shortfall = runs.length === 0 ? null : deliveryGapOf(runs, most);
+    return shortfall?.isLoss ? shortfall.words : null;
+  });
+}
+
+/** The part of a run from which a shortfall is judged, for keeping it of thousands. */
+export function deliveryOf({ metrics }: RunMetrics): Delivery[number] {
+  const kept = Object.entries(metrics).filter(([name]) => isDeliveryMetric(name) || name === "bytes.total");
+  return { metrics: Object.fromEntries(kept.filter(([, value]) => value !== null)) };
+}
+
 /** What runs left live nodes without, whatever other runs did; null for nothing. */
-export function lossInWords(runs: Runs): string | null {
+export function lossInWords(runs: Delivery): string | null {
   const known = meanOf(runs, "membership.share") ?? 1;
   return shortfallInWords(runs) ?? (known < 1 ? membersInWords(known) : null);
 }
 
 /** `delivered less: 787 of 902 versions did not reach every node`. */
-export function deliveredLessInWords({ words }: Shortfall): string {
+export function deliveredLessInWords({ words }: DeliveryGap): string {
   return `delivered less: ${words}`;
 }
 
@@ -40,7 +57,7 @@ export function isDeliveryMetric(name: string): boolean {
 /** Two runs of a cluster that is split in both differ by a few versions. Up to this factor, neither is the more broken one. */
 const lossNoise = 1.02;
 
-function lostVersions(runs: Runs, others: Runs): Shortfall | null {
+function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
   // A short baseline may say nothing of versions.
   if (meanOf(others, "dissemination.published") === null || !deliveredLess(runs, others)) return null;
   const words = shortfallInWords(runs);
@@ -53,7 +70,7 @@ function lostVersions(runs: Runs, others: Runs): Shortfall | null {
   return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${words}${against}` };
 }
 
-function lostMembers(runs: Runs, others: Runs): Shortfall | null {
+function lostMembers(runs: Delivery, others: Delivery): DeliveryGap | null {
   const [is, was] = [meanOf(runs, "membership.share"), meanOf(others, "membership.share")];
   if (is === null || was === null || is >= was) return null;
   const against = was < 1 ? ` (against ${shareInWords(was)})` : "";
@@ -69,10 +86,12 @@ export function shareInWords(share: number): string {
   return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
 }
 
-/** Publications vary with the course of a run, since nodes gossip about their connections. A small drop counts only where it explains half of a saving. */
-function lessToDeliver(runs: Runs, others: Runs): Shortfall | null {
+/** Publications vary with the course of a run, since nodes gossip about their connections. A drop counts only where it explains half of a saving. */
+function lessToDeliver(runs: Delivery, others: Delivery): DeliveryGap | null {
   const saving = 1 - (meanOf(runs, "bytes.total") ?? 0) / (meanOf(others, "bytes.total") || 1);
-  const least = Math.min(0.2, Math.max(0.05, saving / 2));
+  // Cut-off nodes keep dialling, and publish each new connection.
+  if (saving <= 0 || lostVersions(others, runs)?.isLoss) return null;
+  const least = Math.max(0.05, saving / 2);
   for (const [name, what] of volumes) {
     const [is, was] = [meanOf(runs, name), meanOf(others, name)];
     if (!was || is === null || is >= was * (1 - least)) continue;
@@ -82,12 +101,12 @@ function lessToDeliver(runs: Runs, others: Runs): Shortfall | null {
 }
 
 const volumes = [
-  ["dissemination.complete", "versions reached every node"],
+  ["dissemination.published", "versions were published"],
   ["infos.fresh", "fresh infos arrived"],
 ] as const;
 
 /** Null: no run has a value. */
-function meanOf(runs: Runs, name: string): number | null {
+function meanOf(runs: Delivery, name: string): number | null {
   const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
   return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
 }

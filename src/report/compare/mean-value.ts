@@ -1,10 +1,10 @@
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../metrics/catalog.ts";
 import { absentMetric, formatMetric } from "../format.ts";
-import { shareInWords } from "./shortfall.ts";
+import { shareInWords } from "./delivery-gap.ts";
 
 /** One metric over the runs of one side. */
-export interface Figure {
+export interface MeanValue {
   /** The mean; null unless every run has a value, since the mean of the others would flatter the side. */
   readonly value: number | null;
   /** The value of some run is only a lower bound, and so is the mean. */
@@ -13,7 +13,7 @@ export interface Figure {
   readonly words: string;
 }
 
-export function figureOf(runs: readonly RunMetrics[], { name, unit }: Pick<Metric, "name" | "unit">): Figure {
+export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Metric, "name" | "unit">): MeanValue {
   const values = runs.flatMap(({ metrics }) => metrics[name] ?? []).filter(Number.isFinite);
   const missing = runs.length - values.length;
   if (runs.length === 0) return { value: null, isCensored: false, words: absentMetric("") };

@@ -1,0 +1,19 @@
+import * as z from "zod";
+import { maxCurvePoints } from "../../measure/convergence-curves.ts";
+
+const curve = z
+  .array(z.tuple([z.number().min(0), z.number().min(0)]).readonly())
+  .max(maxCurvePoints)
+  .readonly();
+
+const expectedValue = z.union([
+  z.object({ value: z.number(), censored: z.literal(true).exactOptional() }),
+  z.object({ value: z.null(), why: z.enum(["ended", "nothing", "never"]) }),
+]);
+
+/** What a summary holds beside its metrics, as it is read from a journal or a queue. Older versions wrote none of it. */
+export const runDetails = {
+  censored: z.array(z.string().max(100)).readonly().exactOptional(),
+  curves: z.object({ membership: curve, dissemination: curve, bytes: curve }).exactOptional(),
+  expected: z.record(z.string().max(64), expectedValue).exactOptional(),
+};
