@@ -14,7 +14,7 @@ import { median } from "./runs.mjs";
 /** @typedef {{ runs: object[], faults: ({ id: string } & FaultRun)[] }} Recordings */
 
 /** Join time is bimodal, so its median needs many seeds. Steady states cost much more, and vary less. */
-const seeds = { joins: 200, small: 30, large: 15, faults: 50 };
+const seeds = { joins: 200, whole: 30, faults: 50 };
 
 /** The metrics that users ask for, by their names in fidelity/latency/figures.mjs. */
 const columns = {
@@ -64,13 +64,13 @@ async function errorTable(recordings) {
       return [[`${nodes} nodes, ${isSlowed ? "slowed" : "full speed"}`, `${group.length}`, `${runs}`, ...errors]];
     }),
   );
-  const method = `Each set-up is simulated with ${seeds.joins} seeds for joining, and ${seeds.small} (27 nodes: ${seeds.large}) for the rest. A dash means that only the join was recorded.`;
+  const method = `Each set-up is simulated with ${seeds.joins} seeds for joining, and ${seeds.whole} for the rest. A dash means that only the join was recorded.`;
   return `${table("lrrrrrrr", ["cluster", "set-ups", "recorded runs", ...Object.keys(columns)], rows)}\n\n${method}`;
 }
 
 /** @type {(setUp: SetUp, recordings: Recordings) => Promise<Compared>} */
 async function compare(setUp, recordings) {
-  const whole = setUp.whole === 0 ? 0 : setUp.nodes > 9 ? seeds.large : seeds.small;
+  const whole = setUp.whole === 0 ? 0 : seeds.whole;
   const runs = await forSeeds("fidelity-runs.mjs", "setUp", { id: setUp.id, whole }, seeds.joins);
   return { setUp, ...compared(setUp, recordings, runs) };
 }

@@ -97,7 +97,7 @@ async function compression() {
 async function schema() {
   const first = { file: "scenarios/replay.yaml", set: [], seeds: 1 };
   const [config, all] = await Promise.all([
-    meanOf(first, "bytes.infos", "keys: system-db, min: 0 B"),
+    meanOf(first, "bytes.infos", "keys: system-db, max: 0 B"),
     meanOf(first, "bytes.total"),
   ]);
   const answer = `Up to 21.2 each one sends the whole system configuration to every node: ${percent(config / all)} of all bytes in a made-up migration of twenty tables.`;

@@ -41,7 +41,7 @@ export const use = (release, options) => `workload=[{ use: { version: "${release
 const started = new Map();
 
 /**
- * The value of a metric for each seed. `filter` narrows it as in an expectation, and needs a bound of the metric's unit: `keys: beat, min: 0 s`.
+ * The value of a metric for each seed. `filter` narrows it as in an expectation, and needs a bound of the metric's unit: `keys: beat, max: 0 s`.
  * Rejects if a run has no value, so that no table shows a mean of the lucky runs.
  *
  * @param {Experiment} experiment

@@ -11,7 +11,7 @@ export async function samples() {
   const checked = await inTemporaryFolder(async (cwd) => {
     await gossipsim(["init", "scenarios/cold-start.yaml"], { cwd });
     await gossipsim(["check", "--update"], { cwd });
-    return gossipsim(["check", "--set", "protocol.identity=first-request"], { cwd, code: 1 });
+    return gossipsim(["check", "--set", "protocol.identity=first-request"], { cwd, codes: [1] });
   });
   const kept = /^\S|^ {2}(?:better|worse|its settings|bytes\.total|protobuf bytes|first difference)/;
   return [
