@@ -3,11 +3,14 @@ import { caveatsOf } from "../../src/explore/found.ts";
 import { badnessOf } from "../../src/explore/goal.ts";
 import { goalValueInWords } from "../../src/explore/text.ts";
 import { tryScenario } from "../../src/explore/trial.ts";
+import { decidingCaseProbe } from "../../src/measure/explain/cases.ts";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { replicate } from "../../src/measure/statistics.ts";
 import { metricByName, metrics } from "../../src/metrics/catalog.ts";
 import { deliveredLess, shortfallInWords } from "../../src/report/delivery.ts";
+import { decidingCaseText } from "../../src/report/explain/deciding-case-text.ts";
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
+import { run } from "../../src/simulation/run.ts";
 import fc from "../property.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
@@ -175,10 +178,19 @@ describe("a broken cluster", () => {
     expect([shortfallInWords([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
   });
 
+  test("is explained by a version that a node lacks", () => {
+    const scenario = scenarioOf(split({}));
+    const { probes, decidingCase } = decidingCaseProbe(scenario, "dissemination.t99.max");
+    run(scenario, { seed: 1, probes });
+    expect(decidingCaseText(decidingCase()!)).toMatch(
+      /is > 2[45].* s: \S+, published at 5.*had not reached node \d when/,
+    );
+  });
+
   test("is the worst that an exploration can find", () => {
     const goal = { kind: "metric", metric: metricByName.get("dissemination.t99.max")! } as const;
     const trial = tryScenario(scenarioOf(split({})), { seed: 1 });
-    const run = {
+    const found = {
       ...trial,
       seed: 1,
       settings: [],
@@ -186,9 +198,9 @@ describe("a broken cluster", () => {
       badness: badnessOf(goal, trial),
       ...caveatsOf(goal, trial),
     };
-    expect([run.badness, trial.strain]).toEqual([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
-    expect(goalValueInWords(goal, run)).toMatch(/^> 2[45]/);
-    expect(run.shortfall).toMatch(/did not reach every node/);
+    expect([found.badness, trial.strain]).toEqual([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
+    expect(goalValueInWords(goal, found)).toMatch(/^> 2[45]/);
+    expect(found.shortfall).toMatch(/did not reach every node/);
   });
 
   test("in which no message is ever sent meets no limit on dissemination", () => {

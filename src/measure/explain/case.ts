@@ -13,6 +13,8 @@ export interface Case {
         /** When the newer value was published that came instead; null: this one came. */
         readonly newerFrom: Time | null;
         readonly node: number;
+        /** The node still lacked it when the run ended, which is then `time`. */
+        readonly isLacking?: true;
         /** The node that the info is about; null where that does not matter. */
         readonly subject: number | null;
       }

@@ -5,11 +5,13 @@ import { explainable } from "../../metrics/explainable.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import { pathBound } from "../bound.ts";
 import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
 import { isCensored, runMetrics } from "../metric-values.ts";
 import { measuredPart } from "../part.ts";
+import { reachProbe } from "../reach.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
 import { type Threshold, thresholds } from "../spread/version.ts";
 import type { Case } from "./case.ts";
@@ -22,7 +24,7 @@ export interface DecidingCase {
 }
 
 /** A probe that collects the cases of a metric. */
-type CaseProbe = (scenario: Scenario, add: (found: Case) => void) => Probe;
+type CaseProbe = (scenario: Scenario, add: (found: Case) => void) => Probe | readonly Probe[];
 
 /** `metric`: a beginning of `explainable`. Of a mean it is the case nearest to it. */
 function caseProbe(metric: string): CaseProbe {
@@ -45,13 +47,15 @@ export function decidingCaseProbe(
   if (beginning === undefined) throw new RangeError(`${metric} has no cases`);
   const measured = measure(scenario);
   return {
-    probes: [...measured.probes, caseProbe(beginning)(scenario, (found) => cases.push(found))],
+    probes: [...measured.probes, caseProbe(beginning)(scenario, (found) => cases.push(found))].flat(),
     decidingCase() {
       const measurements = measured.measurements();
       const run = runMetrics(measurements);
       const value = run.metrics[metric] ?? null;
-      if (value === null || isCensored(run, metric)) return null;
-      const found = nearestCase(cases, metric, value, measurements);
+      if (value === null) return null;
+      const isLacking = ({ what }: Case) => what.type === "arrival" && what.isLacking === true;
+      const candidates = cases.filter((one) => isLacking(one) === isCensored(run, metric));
+      const found = nearestCase(candidates, metric, value, measurements);
       return found === null ? null : { metric, value, case: found };
     },
   };
@@ -72,15 +76,18 @@ function nearestCase(cases: readonly Case[], metric: MetricName, value: number, 
 }
 
 function disseminationCases(threshold: Threshold): CaseProbe {
-  return (scenario, add) =>
-    new DisseminationProbe({
+  return (scenario, add) => {
+    const reach = reachProbe(scenario);
+    const spread = new DisseminationProbe({
       clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
-      bound: () => 0,
+      bound: pathBound(scenario),
       part: measuredPart(scenario),
       onReached(reached, found) {
         if (reached === threshold) add(found);
       },
     });
+    return [reach, spread, { ended: () => void spread.samples(reach.reach()) }];
+  };
 }
 
 /** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */

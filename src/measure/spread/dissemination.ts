@@ -13,7 +13,7 @@ import type { Reach } from "../reach.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import { Audience } from "./audience.ts";
 import { Patience } from "./overdue.ts";
-import { SpreadSamples } from "./samples.ts";
+import { type Shortfall, SpreadSamples } from "./samples.ts";
 import { shortfallOf } from "./shortfall.ts";
 import { crosses, type GroupSamples, isComplete, type SpreadVersion, type Threshold, thresholds } from "./version.ts";
 
@@ -41,7 +41,7 @@ export interface DisseminationOptions {
   readonly part?: Part;
   /** Called when a version, of the window or not, has reached every node. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
-  /** Called when a version of the window has reached so many nodes by an arrival. */
+  /** Called when a version of the window has reached so many nodes by an arrival, and by `samples` for each that is censored there. */
   readonly onReached?: (threshold: Threshold, found: Case) => void;
 }
 
@@ -119,7 +119,9 @@ export class DisseminationProbe implements Probe {
       const { latest, open, heldAt } = key;
       const held = key.held.subarray(heldAt, heldAt + clusters.length + 1);
       for (const version of latest !== null && isComplete(latest) ? [...open, latest] : open) {
-        this.#samples.add(version, shortfallOf(version, { held, isLatest: version === latest }, ending));
+        const shortfall = shortfallOf(version, { held, isLatest: version === latest }, ending);
+        this.#samples.add(version, shortfall);
+        if (shortfall !== null) this.#tellLacking(key, version, shortfall);
       }
     }
     return this.#samples;
@@ -252,6 +254,22 @@ export class DisseminationProbe implements Probe {
     const what = { type: "arrival", key: key.key.text, publishedAt, newerFrom, node, subject: null } as const;
     for (const threshold of thresholds.slice(crossed, version.times.length)) {
       this.#options.onReached?.(threshold, { time, took: time - publishedAt, what });
+    }
+  }
+
+  #tellLacking({ key }: Followed, { group, publishedAt }: SpreadVersion, { age, node, blockedFrom }: Shortfall): void {
+    if (group === null) return;
+    const what = {
+      type: "arrival",
+      key: key.text,
+      publishedAt,
+      newerFrom: null,
+      node,
+      isLacking: true,
+      subject: null,
+    } as const;
+    for (const threshold of thresholds.slice(blockedFrom)) {
+      this.#options.onReached?.(threshold, { time: this.#endTime, took: age, what });
     }
   }
 

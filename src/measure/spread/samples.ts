@@ -14,6 +14,8 @@ export interface Shortfall {
   /** At how many it is overdue, and the longest of the shortest paths to those. */
   readonly overdue: number;
   readonly bound: Duration;
+  /** One of those; 0 for none. */
+  readonly node: number;
   /** The index of the first of `thresholds` that it cannot cross without those. */
   readonly blockedFrom: number;
 }

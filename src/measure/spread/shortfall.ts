@@ -27,7 +27,7 @@ export function shortfallOf(
   if (version.isOutranked) return null;
   const isHeld = () => audience.hasRunSince(version.origin, version) || held.includes(version.index);
   const isOwedToLate = isLatest && version.expiry > time && isHeld();
-  let [age, bound] = [-1, 0];
+  let [age, bound, first] = [-1, 0, 0];
   let [late, overdue, overdueLate] = [0, 0, 0];
   for (let node = 1; node < held.length; node++) {
     const isLate = isOwedToLate && audience.isLateFor(node, version);
@@ -37,6 +37,7 @@ export function shortfallOf(
     age = Math.max(age, waited);
     if (!patience.isOverdue(version, node, waited, reach)) continue;
     overdue++;
+    first ||= node;
     if (isLate) overdueLate++;
     bound = Math.max(bound, pathBound(version.origin, node));
   }
@@ -45,5 +46,5 @@ export function shortfallOf(
     !crosses(version.audience - (overdue - overdueLate), version.audience, threshold) ||
     !crosses(version.audience + late - overdue, version.audience + late, threshold);
   const blockedFrom = thresholds.findIndex((_, threshold) => isBlocked(threshold));
-  return { age, overdue, bound, blockedFrom: blockedFrom < 0 ? thresholds.length : blockedFrom };
+  return { age, overdue, bound, node: first, blockedFrom: blockedFrom < 0 ? thresholds.length : blockedFrom };
 }

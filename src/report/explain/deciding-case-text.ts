@@ -1,5 +1,6 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { DecidingCase } from "../../measure/explain/cases.ts";
+import { formatMetric } from "../format.ts";
 import { exactTime } from "./spread-text.ts";
 
 /** A sentence on what gave a metric its value. */
@@ -13,6 +14,9 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
       : `${head}: the last change was between the nodes ${node} and ${peer}, at ${at}.`;
   }
   const { key, node, subject, publishedAt, newerFrom } = what;
+  if (what.isLacking) {
+    return `${metric} is ${formatMetric(value, "ns", true)}: ${key}, published at ${exactTime(publishedAt)}, had not reached node ${node} when the run ended.`;
+  }
   if (metric.startsWith("detection.")) {
     return `${head}: node ${node} was the last to hear that node ${subject} was back, at ${at}, by ${key}.`;
   }
