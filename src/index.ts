@@ -33,7 +33,7 @@ export {
 } from "./library/scenarios.ts";
 export { type SimulateAllOptions, type SimulateOptions, simulate, simulateAll } from "./library/simulate.ts";
 export { terminalSummary } from "./library/terminal-summary.ts";
-export type { MetricValues } from "./measure/metric-values.ts";
+export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";
 export { type Metric, type MetricName, type MetricUnit, metrics } from "./metrics/catalog.ts";
 export { BaselineError } from "./report/check/baseline.ts";
 export { formatMetric } from "./report/format.ts";

@@ -187,8 +187,8 @@ describe("top-level await", () => {
 describe("exported names", () => {
   test("mean one thing each", () => {
     const places = new Map<string, Set<string>>();
-    // The library and the commands may give what they wrap its name.
-    for (const { file, text } of files.filter(({ folder }) => folder !== "library" && folder !== "cli"))
+    // The library and the commands may give what they wrap its name, and old names are not ours to choose.
+    for (const { file, text } of files.filter(({ folder }) => !["library", "cli", "compat"].includes(folder)))
       for (const name of exportsOf(text)) places.set(name, (places.get(name) ?? new Set()).add(file));
     const repeated = [...places]
       .filter(([, { size }]) => size > 1)

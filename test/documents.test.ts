@@ -41,7 +41,8 @@ test("docs/architecture.md lists every layer, each below the layers that it impo
   const folders = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect([...layers].sort()).toEqual(folders.map(({ name }) => name).sort());
   const upwards = layers.flatMap((layer, index) =>
-    importedBy(layer)
+    // Old names wrap the types and exports of later layers; architecture.test.ts says which files may.
+    (layer === "compat" ? [] : importedBy(layer))
       .filter((other) => layers.indexOf(other) > index)
       .map((other) => `${layer} imports ${other}`),
   );

@@ -13,15 +13,15 @@ export const oldRecordingFormat = "gossipsim-recording/1";
  */
 export function migratedReport<Report>(report: Report): Report {
   const renamed = withNewNames(report, renamedInReport);
-  if (!hasOnlyFigures(report)) return renamed;
-  return additions.reduce(
+  if (!isMembers(report) || report.format !== oldReportFormat) return renamed;
+  return [...(hasOnlyFigures(report) ? addedByLaterBuild : []), ...addedByVersion3].reduce(
     (result, [path, absent]) => changedAt(result, path, (members) => ({ ...members, ...without(absent, members) })),
     renamed,
   );
 }
 
-function hasOnlyFigures(report: unknown): boolean {
-  const [run]: unknown[] = isMembers(report) && Array.isArray(report.runs) ? report.runs : [];
+function hasOnlyFigures(report: Members): boolean {
+  const [run]: unknown[] = Array.isArray(report.runs) ? report.runs : [];
   return isMembers(run) && "figures" in run && !("metrics" in run);
 }
 
@@ -31,8 +31,16 @@ function without(members: Members, others: Members): Members {
 
 const noSample = { count: 0, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
 
-/** What cbb1cd80 added, by the path of its parent. Settings get the value that says what 2e5641a did. */
-const additions: readonly (readonly [path: string, members: Members])[] = [
+/** Members by the path of their parent. */
+type Additions = readonly (readonly [path: string, members: Members])[];
+
+const addedByVersion3: Additions = [
+  ["runs[].measurements.settled", { beforeFaults: null }],
+  ["runs[].measurements.bytes", { steadyBeforeFaults: null, recovery: null }],
+];
+
+/** What cbb1cd80 added. Settings get the value that says what 2e5641a did. */
+const addedByLaterBuild: Additions = [
   ["", { hasOldFingerprints: true }],
   ["scenario", { groupReleases: [], invariants: null, remarks: [] }],
   ["scenario.cluster.start", { as: "new", dialSelf: false, ids: "at-start" }],

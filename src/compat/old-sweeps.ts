@@ -47,8 +47,21 @@ interface SweepFields {
   readonly points: readonly {
     readonly point: number;
     readonly levels: readonly number[];
-    readonly metrics: Readonly<Record<string, { readonly mean: number | null; readonly missing: readonly number[] }>>;
+    readonly deliveredLess?: unknown;
+    readonly metrics: Readonly<Record<string, Statistics>>;
   }[];
+}
+
+interface Statistics {
+  readonly mean: number | null;
+  readonly missing: readonly number[];
+  readonly censored?: readonly unknown[] | boolean;
+}
+
+/** Null where a run has no value, or only a lower bound. */
+function exactMean({ mean, missing, censored = false }: Statistics): number | null {
+  const isCensored = typeof censored === "boolean" ? censored : censored.length > 0;
+  return isCensored || missing.length > 0 ? null : mean;
 }
 
 /** The axis along which the cluster grows, and the nodes at each of its levels. */
@@ -62,10 +75,10 @@ export function withOldSweepNames<Fields extends SweepFields>(fields: Fields, si
   const { front, points } = fields;
   const renamed = withOldNames(fields, renamedInSweep);
   if (front === null || sizes === null) return renamed;
-  const costs = points.flatMap(({ point, levels, metrics }) => {
-    const [time, bytes] = [metrics[front.time], metrics[front.bytes]];
-    if (time?.mean == null || bytes?.mean == null || time.missing.length + bytes.missing.length > 0) return [];
-    return { point, nodes: present(sizes.nodes[present(levels[sizes.axis])]), time: time.mean, bytes: bytes.mean };
+  const costs = points.flatMap(({ point, levels, metrics, deliveredLess }) => {
+    const [time, bytes] = [front.time, front.bytes].map((name) => metrics[name] && exactMean(metrics[name]));
+    if (time == null || bytes == null || deliveredLess) return [];
+    return { point, nodes: present(sizes.nodes[present(levels[sizes.axis])]), time, bytes };
   });
   const ascending = [...new Set(costs.map(({ nodes }) => nodes))].sort((a, b) => a - b);
   const fronts = ascending.map((nodes) => ({ nodes, points: undominated(costs.filter((one) => one.nodes === nodes)) }));

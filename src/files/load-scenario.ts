@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { ScenarioSource } from "../scenario/layers.ts";
-import { suggestion } from "../scenario/nearest-name.ts";
+import { nearestName } from "../scenario/nearest-name.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
@@ -37,7 +37,9 @@ function readScenario(file: string, read: (path: string) => string): string {
     return read(file);
   } catch (error) {
     if (error instanceof SystemError) throw error;
-    const hint = isName(file) ? suggestion(file, builtInNames()) : "";
+    const isMissing = Object((error as Error).cause).code === "ENOENT";
+    const meant = isMissing && isName(file) ? nearestName(file, builtInNames()) : undefined;
+    const hint = meant === undefined ? "" : `; did you mean the built-in scenario "${meant}"?`;
     throw new ScenarioError({ file, line: 0, column: 0 }, (error as Error).message + hint);
   }
 }

@@ -33,7 +33,9 @@ test.each([
       .trimEnd()
       .split("\n")
       .map((line) => line.split(","));
-    const numbers = head.filter((column) => !textColumns.includes(column));
+    // The deprecated columns, which follow `censored`, have swept values as they were written.
+    const present = head.includes("censored") ? head.slice(0, head.indexOf("censored")) : head;
+    const numbers = present.filter((column) => !textColumns.includes(column));
     const records = rows.map((row) => Object.fromEntries(head.map((column, index) => [column, row[index]])));
     for (const record of records)
       for (const column of numbers) expect(record[column], column).toMatch(/^(?:-?\d[\d.e-]*)?$/);
