@@ -24,7 +24,9 @@ export interface BackgroundOptions {
   readonly rangesPerStore: number;
   /** Mean time between two changes of a store's ranges or leases; Infinity for none. */
   readonly storeChangeInterval: number;
-  /** A store's descriptor is published early after this many changes: a share of its ranges, within these bounds. */
+  /** Whether each change counts (the default), or only the net difference from what was published. */
+  readonly storeChangeRule?: "count" | "net";
+  /** A store's descriptor is published early after this many changes: a share of its ranges or of its leases, at least the minimum, and for ranges at most the maximum. */
   readonly storeChangeShare: number;
   readonly minStoreChanges: number;
   readonly maxStoreChanges: number;

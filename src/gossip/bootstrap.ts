@@ -6,6 +6,8 @@ import { IdMap } from "./id-map.ts";
 export interface BootstrapNode {
   /** As the node's policy says (T1). */
   needsConnection(): boolean;
+  /** False for an address that is skipped because its name does not resolve; later releases do not look (T2). */
+  mayResolve(address: string): boolean;
   startClient(address: string): void;
   checkStatus(): void;
 }
@@ -16,7 +18,6 @@ export interface BootstrapNode {
  * Rules: T1 to T4.
  */
 export class Bootstrap implements Loops {
-  readonly #environment: Environment;
   readonly #node: BootstrapNode;
   readonly #addresses: AddressIndex;
   readonly #interval: number;
@@ -32,7 +33,6 @@ export class Bootstrap implements Loops {
   #stalled = false;
 
   constructor(options: { environment: Environment; node: BootstrapNode; addresses: AddressIndex; interval: number }) {
-    this.#environment = options.environment;
     this.#node = options.node;
     this.#addresses = options.addresses;
     this.#interval = options.interval;
@@ -96,7 +96,7 @@ export class Bootstrap implements Loops {
     for (let tries = 0; tries < this.#resolvers.length; tries++) {
       this.#index = (this.#index + 1) % this.#resolvers.length;
       const address = this.#resolvers[this.#index] ?? "";
-      if (this.#attempted.includes(address) || !this.#environment.resolves(address)) continue;
+      if (this.#attempted.includes(address) || !this.#node.mayResolve(address)) continue;
       this.#attempted = this.#attempted.concat(address);
       return address;
     }

@@ -1,16 +1,20 @@
 import type { Breakers } from "./breaker.ts";
 import type { Sleeper } from "./callback-queue.ts";
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "./environment.ts";
-import type { Request, RequestKind, Response } from "./messages.ts";
+import type { Alternate, Request, RequestKind, Response } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
 import type { PeerView } from "./peer-view.ts";
+import type { ProbingBreakers } from "./probing-breaker.ts";
 import { type Delta, emptyDelta } from "./records/info-table.ts";
 import type { MessageId } from "./records/message-records.ts";
+import { isRejection } from "./rejection.ts";
 
 /** What a client needs of its node. */
 export interface ClientNode extends NodeView {
   readonly breakers: Breakers;
+  /** Take the place of `breakers` where the release has them. */
+  readonly probingBreakers: ProbingBreakers | null;
   /** The client has learned the id of its peer. */
   peerKnown(client: Client): void;
   /** A Response was handled that was no forward (Q3). */
@@ -31,7 +35,8 @@ export const loopback = "loopback";
  * A stream that this node opens to another one.
  *
  * The original's loop follows the first signal that wakes it, and one at random of those that came while it was busy (B.15). Here a close comes before a send that
- * was still to come. Only whether a client sends before it learns that it is refused is up to the environment.
+ * was still to come. Only whether a client sends before it learns that it is refused is up to the environment; one that is already waiting for its
+ * batch always does (L6).
  *
  * Rules: L1 to L7.
  */
@@ -56,6 +61,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   #sendsAhead: boolean | null | undefined;
   /** It has sent what it knew. */
   #hasSent = false;
+  /** It is sleeping through `batchDelay`, and notices nothing until it has sent. */
+  #awaitsBatch = false;
+  /** Why it will hang up after that batch. */
+  #refusal: string | null = null;
 
   constructor(node: ClientNode, address: string) {
     this.#node = node;
@@ -66,11 +75,16 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
 
   /** L1. */
   start(): void {
-    const { breakers, environment, options } = this.#node;
-    const isReady = !options.dialBreaker || breakers.isReady(this.address, environment.elapsed());
-    if (isReady) this.#stream = environment.dial(this.address, this);
+    const { environment } = this.#node;
+    if (this.#mayDial()) this.#stream = environment.dial(this.address, this);
     this.#sender = environment.activity(this, this.#stream);
     if (this.#stream === null) this.#sender.signal();
+  }
+
+  #mayDial(): boolean {
+    const { breakers, probingBreakers, environment, options } = this.#node;
+    if (probingBreakers !== null) return probingBreakers.allows(this.address);
+    return options.dialBreaker === false || breakers.isReady(this.address, environment.elapsed());
   }
 
   opened(): void {
@@ -87,11 +101,13 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   }
 
   closed(reason: string | null): void {
-    this.#end(reason ?? "closed by the server");
+    // A node without an id stands for one that asks to join, which the original does outside its RPC layer.
+    if (!this.#ended && this.#node.nodeId !== 0 && !isRejection(reason)) this.#node.probingBreakers?.trip(this.address);
+    this.#end(this.#refusal ?? reason ?? "closed by the server");
   }
 
   received(response: Response): void {
-    if (this.#ended) return;
+    if (this.#ended || this.#refusal !== null) return;
     this.metrics.received(response);
     const { records } = this.#node;
     const message = records.keep(response);
@@ -118,16 +134,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
     }
     const { alternate } = messages.addressesOf(response);
     if (alternate !== null) {
-      if (this.#sendsAhead === true && !this.#hasSent) this.#sendDelta();
-      const { nodeId, address } = alternate;
-      if (this.#node.isPeer(nodeId)) {
-        this.close("forwarded to a peer it has already");
-      } else if (!this.#node.environment.resolves(address)) {
-        this.close("forwarded to an address that cannot be resolved");
-      } else {
-        this.forwardAddress = address;
-        this.close(`forwarded to node ${nodeId}`);
-      }
+      this.#refused(alternate);
       return;
     }
     this.#node.responded();
@@ -135,6 +142,28 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
     if (this.peerId === this.#node.nodeId) this.close(loopback);
     else if (this.#node.nodeId > this.peerId && this.#node.isIncoming(this.peerId)) this.close("redundant");
     else if (this.#unregister === null && this.#maySend(hasInfos)) this.#sender?.signal();
+  }
+
+  /** L2, L6: the server is full and has named another node. */
+  #refused(alternate: Alternate): void {
+    const { batchDelay } = this.#node.options;
+    if (this.#sendsAhead === true && !this.#hasSent) {
+      if (batchDelay === 0) this.#sendDelta();
+      else this.wake();
+    }
+    const reason = this.#noteForward(alternate);
+    if (this.#awaitsBatch) this.#refusal = reason;
+    else this.close(reason);
+  }
+
+  /** Keeps the address if it is worth a dial. Returns the reason to hang up with. */
+  #noteForward({ nodeId, address }: Alternate): string {
+    const { environment, options } = this.#node;
+    if (this.#node.isPeer(nodeId)) return "forwarded to a peer it has already";
+    if (options.dialsUnresolved !== "all" && !environment.resolves(address))
+      return "forwarded to an address that cannot be resolved";
+    this.forwardAddress = address;
+    return `forwarded to node ${nodeId}`;
   }
 
   /** A Response without infos acknowledges the Request. Before that, the client may send without knowing that it is refused. */
@@ -147,8 +176,9 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   /** L4. What signals first is a Response or the timer of L3; without a stream, the breaker. */
   pass(): void {
     if (this.#stream === null) this.#end("breaker open");
-    else if (this.#unregister === null) this.#startSending();
+    else if (this.#unregister === null && this.#refusal === null) this.#startSending();
     else this.#sendDelta();
+    if (this.#refusal !== null) this.close(this.#refusal);
     if (!this.#isSignalledAgain) return;
     this.#isSignalledAgain = false;
     this.#sender?.signal();
@@ -170,12 +200,14 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   /** An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
   wake(): void {
     const { batchDelay, resend } = this.#node.options;
+    this.#awaitsBatch = batchDelay > 0;
     if (batchDelay > 0) this.#sender?.signalAfter(batchDelay);
     else if (this.#sender?.signal() === false && resend === "replace") this.#isSignalledAgain = true;
   }
 
   #sendDelta(): void {
     this.#hasSent = true;
+    this.#awaitsBatch = false;
     const delta = this.#node.views.nextDelta(this.#view);
     if (delta.length > 0) this.#send(this.#view, "request-delta", delta);
   }
@@ -200,7 +232,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
     if (this.#ended) return;
     this.dispose();
     const { breakers, environment, observer } = this.#node;
-    if (!this.#cameUp && this.#stream !== null)
+    if (!this.#cameUp && this.#stream !== null && this.#node.probingBreakers === null)
       breakers.failed(this.address, environment.elapsed(), environment.uniform());
     this.#sender?.stop();
     this.#unregister?.();

@@ -1,4 +1,5 @@
 import protobuf from "protobufjs/light.js";
+import { filler } from "./filler.ts";
 import { decodeMessage, fromInt64, type Int64, lookupMessage, toInt64 } from "./proto.ts";
 import { fieldLength } from "./varint.ts";
 
@@ -74,9 +75,7 @@ export function filledNodeDescriptor(
   let length = rest;
   // The labels' own field is there already, with a length of one byte.
   while (length > 0 && fieldLength(fieldLength(length)) - 2 > rest) length--;
-  return length <= 0
-    ? descriptor
-    : { ...descriptor, attrs: [...descriptor.attrs, "".padEnd(length, "node.example.com,")] };
+  return length <= 0 ? descriptor : { ...descriptor, attrs: [...descriptor.attrs, filler(length, descriptor.nodeId)] };
 }
 
 /** How full and how busy a store is; bytes are whole numbers. */
@@ -93,7 +92,7 @@ export interface StoreCapacity {
 
 /**
  * The value of a `store:` key, of `size` bytes or, where the real fields take more, as many as these. What releases since 2.1 added (file system,
- * I/O thresholds, CPU) is filled up with text. `changes` makes successive descriptors of a store differ.
+ * I/O thresholds, CPU) is filled up with text that compresses like them. `changes` makes successive descriptors of a store differ.
  */
 export function encodeStoreDescriptor(store: {
   readonly storeId: number;
@@ -129,7 +128,7 @@ export function encodeStoreDescriptor(store: {
   let length = rest;
   while (length >= 0 && fieldLength(fieldLength(length)) > rest) length--;
   if (length < 0) return real;
-  const properties = { dir: "".padEnd(length, "/mnt/data/cockroach") };
+  const properties = { dir: filler(length, storeId * 65_537 + changes) };
   return type.encode({ ...message, properties }, new protobuf.Writer()).finish();
 }
 

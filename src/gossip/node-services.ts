@@ -18,6 +18,7 @@ import { PeerViews } from "./peer-view.ts";
 import { Facts } from "./policy/facts.ts";
 import type { Policy } from "./policy/policy.ts";
 import { shippedPolicy } from "./policy/shipped.ts";
+import { ProbingBreakers } from "./probing-breaker.ts";
 import { Records } from "./records/records.ts";
 import { RedialLoop, type RedialNode } from "./redial-loop.ts";
 import { Server } from "./server.ts";
@@ -53,6 +54,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   readonly views: PeerViews;
   readonly outgoing: NodeSet;
   readonly breakers = new Breakers();
+  readonly probingBreakers: ProbingBreakers | null;
   readonly server: Server;
   readonly bootstrapAddresses: BootstrapAddresses;
   readonly addressBook: AddressBook;
@@ -101,6 +103,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.views = new PeerViews(this);
     this.policy = (settings.policy ?? shippedPolicy)(new Facts(this));
     this.outgoing = new NodeSet(this.policy.limits(0).outgoing);
+    this.probingBreakers = options.dialBreaker === "probe" ? new ProbingBreakers(environment) : null;
     this.server = new Server(this);
     this.bootstrapAddresses = new BootstrapAddresses(address, addresses);
     this.addressBook = new AddressBook(this, this.bootstrapAddresses);
@@ -119,6 +122,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.manageLoop.stop();
     this.bootstrap.stop();
     this.#redialLoop.stop();
+    this.probingBreakers?.stop();
     this.server.stop();
     for (const client of this.clients) client.close("stopped");
   }
@@ -234,6 +238,10 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
 
   needsConnection(): boolean {
     return this.policy.bootstraps();
+  }
+
+  mayResolve(address: string): boolean {
+    return this.options.dialsUnresolved !== undefined || this.environment.resolves(address);
   }
 
   startClient(address: string): void {

@@ -50,8 +50,8 @@ export interface ProtocolOptions {
   readonly callbacks: "changed-or-redundant" | "all";
   /** Whether all callbacks of a node wait for one worker, or each registration has its own (K4). */
   readonly callbackWorkers: "one" | "per-registration";
-  /** Whether a node waits before it dials an address again that it could not reach (L1). */
-  readonly dialBreaker: boolean;
+  /** What follows a failed dial (L1). True: a pause. `probe`: dials fail until a probe has connected. False: nothing. */
+  readonly dialBreaker: boolean | "probe";
 }
 
 /** What changed between releases and no scenario sets. */
@@ -73,4 +73,6 @@ export interface ReleaseRules {
   readonly descriptorFields: DescriptorFields;
   /** Whether a node whose address another one has taken over counts as removed, or stays (D4). */
   readonly addressReuse: "erase" | "keep";
+  /** Which addresses are dialled without a check that their names resolve (T2, L2); by default none. */
+  readonly dialsUnresolved?: "bootstrap" | "all";
 }

@@ -8,6 +8,7 @@ import type { GossipOptions } from "./options.ts";
 import type { PeerView } from "./peer-view.ts";
 import { type Delta, emptyDelta } from "./records/info-table.ts";
 import type { MessageId } from "./records/message-records.ts";
+import { duplicateConnection, notAdmitted } from "./rejection.ts";
 import { sameBytes } from "./same-bytes.ts";
 
 interface ConnectedNode {
@@ -215,12 +216,12 @@ class IncomingStream implements ServerStreamHandler, Loops {
     if (peerId === node.nodeId) return true;
     if (this.#server.isConnected(address)) {
       observer?.connection({ type: "duplicate", peerId });
-      this.#end(`duplicate connection from node at ${address}`);
+      this.#end(`${duplicateConnection} from node at ${address}`);
       return false;
     }
     const admission = node.policy.admit({ peerId, address });
     if (admission === "reject") {
-      this.#end(`node at ${address} is not admitted`);
+      this.#end(`node at ${address} is ${notAdmitted}`);
       return false;
     }
     if (admission === "accept") {

@@ -24,7 +24,17 @@ interface Step {
   readonly note?: string;
   readonly protocol?: Changes<GossipOptions>;
   readonly background?: Changes<BackgroundOptions>;
+  readonly connections?: Changes<ConnectionTimers>;
 }
+
+/** The timers of the RPC layer, in nanoseconds. In a scenario they are the defaults of the network, by the cluster's preset. */
+export interface ConnectionTimers {
+  /** How often the side that dialled pings the other. */
+  readonly heartbeat: number;
+  readonly connectTimeout: number;
+}
+
+const firstTimers: ConnectionTimers = { heartbeat: 3 * second, connectTimeout: 6 * second };
 
 const firstProtocol: GossipOptions = {
   maxHops: 5,
@@ -101,6 +111,7 @@ export const steps = {
   },
   "cockroach-2.1": {
     covers: "2.1",
+    note: "Patches from 2.1.5 on have `livenessTakeover: all`.",
     protocol: {
       resend: ["ratchet", "A", "#30106"],
       startMarkers: [true, "A", "code of 2.1"],
@@ -124,16 +135,19 @@ export const steps = {
     },
   },
   "cockroach-19.1": {
-    covers: "19.1 to 21.1",
-    protocol: { addressReuse: ["keep", "A", "commit 5bce267fc1, also in 2.1.3"] },
+    covers: "19.1",
+    protocol: { addressReuse: ["keep", "A", "commit 5bce267fc1, also in 2.1.4"] },
+    background: { livenessTakeover: ["all", "A", "replica_gossip.go of 2019"] },
+  },
+  "cockroach-19.2": {
+    covers: "19.2 to 21.1",
+    protocol: { descriptorFields: ["19.2", "A", "SQL address of 2019-08"] },
+    background: { storeSize: [300, "C", "computed from the fields of 19.2"] },
   },
   "cockroach-21.2": {
     covers: "21.2",
-    protocol: { descriptorFields: ["19.2", "A", "SQL address of 2019-08, in 19.2"] },
-    background: {
-      storeSize: [300, "C", "computed from the fields of 19.2"],
-      tableStatistics: [null, "B", "#85494"],
-    },
+    protocol: { dialsUnresolved: ["bootstrap", "B", "#70038, #70135"] },
+    background: { tableStatistics: [null, "B", "#85494"] },
   },
   "cockroach-22.1": {
     covers: "22.1",
@@ -151,25 +165,31 @@ export const steps = {
       storeChangeShare: [0.05, "B", "code before #93555"],
       minStoreChanges: [10, "B", "code before #93555"],
       maxStoreChanges: [1_000_000, "B", "code before #93555"],
-      livenessTakeover: ["all", "C", "between 2020-07 and 2024"],
     },
   },
   "cockroach-23.1": {
     covers: "23.1 to 23.2",
+    note: "23.2 has `dialBreaker: probe` (#110892).",
     protocol: {
       clientsInterval: [off, "B", "#89613"],
       tightenInterval: [second, "C", "#88472"],
+      dialsUnresolved: ["all", "B", "#95426"],
+    },
+    connections: {
+      heartbeat: [second, "C", "base/config.go of later releases"],
+      connectTimeout: [4 * second, "C", "base/config.go of later releases"],
     },
     background: {
       sentinelTtl: [6 * second, "B", "#133159"],
       leaseDuration: [6 * second, "B", "#91947"],
       storeSize: [700, "C", "estimated; the project says about 1 KB (#117393)"],
+      storeChangeRule: ["net", "A", "#93555, store_gossip.go"],
       minStoreChanges: [5, "B", "#93555"],
     },
   },
   "cockroach-24.1": {
     covers: "24.1 to 24.2",
-    protocol: { dialBreaker: [false, "C", "gone between 23.2 and 24.3"] },
+    protocol: { dialBreaker: ["probe", "A", "#110892, rpc/peer.go; its effect was not observed"] },
     note: "Patches since November 2024, also of 23.1 and 23.2, have `stallInterval: 1 s` and `sentinelTtl: 3 s` (#134600).",
     background: {
       storeChangeShare: [0.1, "B", "#125276"],
@@ -212,6 +232,9 @@ export const releases = eachRelease(firstProtocol, ({ protocol }) => protocol);
 /** What the nodes of each release publish by themselves. */
 export const backgrounds = eachRelease(firstBackground, ({ background }) => background);
 
+/** The timers of each release's connections. */
+export const connectionTimers = eachRelease(firstTimers, ({ connections }) => connections);
+
 function eachRelease<Options extends object>(
   first: Options,
   changesOf: (step: Step) => Changes<Options> | undefined,
@@ -230,12 +253,13 @@ function eachRelease<Options extends object>(
 
 /** The options of another release, of which those stay that were set to something else than the present one's. */
 export function changeRelease<Options extends object>(options: Options, from: Options, to: Options): Options {
-  const own = Object.entries(options).filter(([name, value]) => name in from && value !== from[name as keyof Options]);
-  return { ...options, ...to, ...Object.fromEntries(own) };
+  const own = Object.entries(options).filter(([name, value]) => value !== from[name as keyof Options]);
+  // An option that only the present release has goes with it; keys keep their order.
+  const kept = Object.entries(options).filter(([name]) => name in to || !(name in from));
+  return { ...Object.fromEntries(kept), ...to, ...Object.fromEntries(own) };
 }
 
-/** How often a client of that release pings a server, in nanoseconds. In scenarios `network.keepalive` says it. */
+/** How often a client of that release pings a server, in nanoseconds. */
 export function pingIntervalOf(release: Release): number {
-  const isFast = releaseNames.indexOf(release) <= releaseNames.indexOf("cockroach-23.1");
-  return isFast ? second : 3 * second;
+  return connectionTimers[release].heartbeat;
 }

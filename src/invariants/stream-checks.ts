@@ -20,6 +20,8 @@ const second = 1_000_000_000;
 /** In a network without faults, no message takes longer once those before it on the stream have arrived. */
 export const maxFlight = 10 * second;
 
+const aForward = "a forward";
+
 /** Checks the messages on each stream: V3, V4, V7, L1 to L4, S6, S7, and that none is lost, duplicated or reordered. */
 export class StreamChecks {
   readonly #ledger: Ledger;
@@ -129,7 +131,9 @@ export class StreamChecks {
     const dialler = this.#ledger.nodes.get(rest.dialler);
     const since = Math.max(mustEnd?.since ?? 0, dialler?.resumedAt ?? 0);
     must(
-      mustEnd === null || time - since < (dialler?.grace ?? 0) || ends[0]?.isOpen !== true,
+      mustEnd === null ||
+        time - since < (dialler?.grace ?? 0) + (dialler?.state.options.batchDelay ?? 0) ||
+        ends[0]?.isOpen !== true,
       "hangs up",
       () => `node ${rest.dialler} keeps its stream to node ${rest.listener}, which is ${mustEnd?.why} (L2)`,
     );
@@ -138,9 +142,14 @@ export class StreamChecks {
   #checkRequest(time: number, node: NodeRecord, stream: StreamRecord, message: Request): void {
     const { kind, delta, identity } = message;
     const { options } = node.state;
-    // A refused client may send its infos before it learns of that (B.15): here, at the moment at which it does.
+    // A refused client may send its infos before it learns of that (B.15): here, at the moment at which it does,
+    // or when the batch that it was waiting for is due (L6).
+    const since = Math.max(stream.mustEnd?.since ?? time, node.resumedAt);
+    const mayFinish = stream.mustEnd?.why === aForward && options.batchDelay > 0;
     must(
-      stream.mustEnd === null || stream.mustEnd.since === time,
+      stream.mustEnd === null ||
+        stream.mustEnd.since === time ||
+        (mayFinish && time - since < options.batchDelay + node.grace),
       "hangs up",
       () => `${stream} goes on at ${seconds(time)} though it is ${stream.mustEnd?.why} (L2)`,
     );
@@ -256,19 +265,19 @@ export class StreamChecks {
   }
 
   #responseTaken(time: number, node: NodeRecord, stream: StreamRecord, message: Response, sent: Sent): void {
-    raise(stream.directions[0].view, sent.stamps);
     if (stream.peerId === 0) stream.peerId = message.nodeId;
     if (stream.mustEnd !== null) {
       this.#checkEnded(time, stream);
       return;
     }
+    raise(stream.directions[0].view, sent.stamps);
     const why = this.#whyEnd(node, stream, message);
     if (why === null) stream.responded = true;
     else stream.mustEnd = { since: time, why };
   }
 
   #whyEnd(node: NodeRecord, { listener, peerId }: StreamRecord, message: Response): string | null {
-    if (message.alternate !== null) return "a forward";
+    if (message.alternate !== null) return aForward;
     const { nodeId } = node.state;
     if (peerId === nodeId) return "a loopback";
     const isMutual = node.state.server.incoming.ids().includes(listener);

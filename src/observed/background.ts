@@ -1,8 +1,10 @@
 import type { BackgroundOptions } from "../gossip/background-options.ts";
 import { sentinelKey, systemConfigKey } from "../gossip/keys.ts";
 import { backgrounds, type Release } from "../gossip/versions.ts";
+import { Random } from "../kernel/random.ts";
 import type { Duration } from "../kernel/time.ts";
 import { exactDuration, exactSize } from "../kernel/units.ts";
+import { changesUntilPublished } from "../scenario/workload/store-changes.ts";
 import type { ObservedCluster, ObservedInfo } from "./cluster.ts";
 import { tidied } from "./tidied.ts";
 
@@ -118,8 +120,9 @@ function maxOf(a: bigint, b: bigint): bigint {
 /** The mean time between two changes of a store whose descriptor comes ahead of its turn so often that it is published every `mean`; null where none does. */
 function storeChangeInterval(mean: Duration, interval: Duration, release: Release): Duration | null {
   if (!(mean < 0.9 * interval)) return null;
-  const { rangesPerStore, storeChangeShare, minStoreChanges, maxStoreChanges } = backgrounds[release];
-  const needed = Math.ceil(Math.min(maxStoreChanges, Math.max(minStoreChanges, storeChangeShare * rangesPerStore)));
+  const random = new Random("store changes");
+  const trials = Array.from({ length: 200 }, () => changesUntilPublished(backgrounds[release], random));
+  const needed = trials.reduce((sum, changes) => sum + changes, 0) / trials.length;
   return Math.max(1, tidied(1 / (1 / mean - 1 / interval) / needed));
 }
 

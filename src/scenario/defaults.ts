@@ -68,12 +68,8 @@ export const defaults = {
   counted: true,
   /** Within a region the round trips of slow start take less time than hosts spend on the message. */
   congestionWindow: "distant",
-  /** The original's RPC heartbeat interval. */
-  heartbeat: "3 s",
-  /** The original's RPC heartbeat timeout: two missed heartbeats. */
+  /** The original's RPC heartbeat timeout. */
   silence: "6 s",
-  /** The original's RPC timeout. */
-  connectTimeout: "6 s",
   /** gRPC's write quota of one stream. */
   writeQuota: "64 KiB",
   /**

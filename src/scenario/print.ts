@@ -8,9 +8,9 @@ import { readLayers, type ScenarioSource } from "./layers.ts";
 import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts";
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
-import { backgroundOptions, presetOptions } from "./protocol/preset-options.ts";
+import { backgroundOptions, presetOptions, timerOptions } from "./protocol/preset-options.ts";
 import { releaseName } from "./protocol/schema.ts";
-import type { Written } from "./written.ts";
+import { type Written, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
 /**
@@ -21,23 +21,23 @@ import { documentOf, type Printed } from "./yaml-text.ts";
 export function printScenario(source: ScenarioSource): string {
   const tree = readLayers(source);
   completeScenario(tree, source.read);
-  const { value } = fill(tree, scenarioOutline(), "", null);
+  const { value } = fill(tree, scenarioOutline(), "", null, tree);
   return documentOf(value as ReadonlyMap<string, Printed>, [`${source.file} with every default filled in`]);
 }
 
-/** `parent` is the mapping that `node` stands in, where one of its defaults depends on that. */
-function fill(node: Written, outline: Outline, path: string, origin: string | null, parent?: Siblings): Printed {
+/** `root` is the whole scenario, on which some defaults depend. */
+function fill(node: Written, outline: Outline, path: string, origin: string | null, root: Written): Printed {
   const { kind } = outline;
   if (kind.type === "forms") {
     const given = parts(node, path);
     const form = kind.pick(plainOf(given));
-    return fill(given, present(kind.forms.get(form as string)), path, origin);
+    return fill(given, present(kind.forms.get(form as string)), path, origin, root);
   }
   if (node.kind === "list") {
     const item = kind.type === "list" ? kind.item : outline;
-    return { value: node.items.map((value) => fill(value, item, `${path}[]`, origin)), origin };
+    return { value: node.items.map((value) => fill(value, item, `${path}[]`, origin, root)), origin };
   }
-  if (node.kind === "mapping") return { value: fillMapping(node, outline, path, origin, parent), origin };
+  if (node.kind === "mapping") return { value: fillMapping(node, outline, path, origin, root), origin };
   // What is not written in a file means the folder in which the program runs already.
   const folder = node.place.line === 0 ? "" : node.place.file;
   return {
@@ -51,37 +51,43 @@ function fillMapping(
   { kind }: Outline,
   path: string,
   origin: string | null,
-  parent: Siblings | undefined,
+  root: Written,
 ): ReadonlyMap<string, Printed> {
   const pathOf = (key: string) => (path === "" ? key : `${path}.${key}`);
   if (kind.type !== "mapping") {
     const value = kind.type === "any keys" ? kind.value : unknown;
-    return new Map([...entries].map(([key, entry]) => [key, fill(entry.value, value, pathOf(key), origin)]));
+    return new Map([...entries].map(([key, entry]) => [key, fill(entry.value, value, pathOf(key), origin, root)]));
   }
   const keys = new Set(entries.keys());
-  const inner: Siblings = (key) => entries.get(key)?.value;
-  const late = path === "cluster.start" ? lateStart(inner, parent?.("overlay")) : lateDefaults(path, keys, inner);
+  const late = lateDefaults(path, keys, (key) => entries.get(key)?.value, root);
   const filled = new Map<string, Printed>();
   for (const [key, field] of kind.fields) {
     const given = entries.get(key)?.value;
     const unsaid = late.get(key) ?? { value: field.default, origin: "default" };
     if (given !== undefined) {
-      filled.set(key, fill(given, field, pathOf(key), origin, inner));
+      filled.set(key, fill(given, field, pathOf(key), origin, root));
     } else if (unsaid.value !== undefined) {
-      filled.set(key, fill(writtenValue(unsaid.value), field, pathOf(key), unsaid.origin, inner));
+      filled.set(key, fill(writtenValue(unsaid.value), field, pathOf(key), unsaid.origin, root));
     }
   }
   for (const [key, { value }] of entries) {
     if (kind.more !== null && !kind.fields.has(key))
-      filled.set(key, fillMore(key, value, kind.more, pathOf(key), origin));
+      filled.set(key, fillMore(key, value, kind.more, pathOf(key), origin, root));
   }
   return filled;
 }
 
 /** The values of a swept field are what that field takes. */
-function fillMore(key: string, node: Written, outline: Outline, path: string, origin: string | null): Printed {
+function fillMore(
+  key: string,
+  node: Written,
+  outline: Outline,
+  path: string,
+  origin: string | null,
+  root: Written,
+): Printed {
   const [field] = node.kind === "list" ? outlinesAt(overridePath(key)).filter(isPath) : [];
-  return fill(node, field ?? outline, path, origin);
+  return fill(node, field ?? outline, path, origin, root);
 }
 
 const unknown: Outline = {
@@ -108,7 +114,7 @@ function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults 
 }
 
 /** What is filled in only once it is known what else was written. */
-function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings): LateDefaults {
+function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings, root: Written): LateDefaults {
   const byDefault = (key: string, value: unknown) => new Map([[key, { value, origin: "default" }]]);
   if (path === "") {
     const protocol = given("protocol");
@@ -118,6 +124,9 @@ function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings):
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
+  if (path === "cluster.start") return lateStart(given, writtenAt(root, ["cluster", "overlay"]));
+  if (path === "network" || path === "network.keepalive")
+    return optionsOf(writtenAt(root, ["protocol", "preset"]), timerOptions);
   if (path === "network.sites" && !keys.has("rtt") && !keys.has("table"))
     return byDefault("names", [defaults.siteName]);
   if (path === "protocol") return optionsOf(given("preset"), presetOptions);

@@ -75,6 +75,7 @@ export function resolve(
     sites,
     readFileAt,
     context,
+    preset: declared.protocol.preset,
   });
   const protocol = resolveProtocol(declared.protocol, ["protocol"], context);
   const workload = resolveWorkload(declared.workload ?? [workloadSchema.parse({ use: declared.protocol.preset })], {

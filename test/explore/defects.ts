@@ -148,7 +148,7 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
     "this.#node.nodeId < this.peerId && this.#node.isIncoming(this.peerId)",
   ],
   ["client", "a connection of a node with itself stays", "if (this.peerId === this.#node.nodeId)", "if (false)"],
-  ["client", "a forward to a peer is followed", "if (this.#node.isPeer(nodeId)) {", "if (false) {"],
+  ["client", "a forward to a peer is followed", "if (this.#node.isPeer(nodeId))", "if (false)"],
   ["client", "forwards are forgotten", "this.forwardAddress = address;", ""],
   ["infostore", "infos are stored as if they came from oneself", "messages.nodeIdOf(message)", "this.nodeId"],
   ["client", "stamps of the server are ignored", "views.learn(this.#view, response);", ""],

@@ -85,7 +85,7 @@ describe("defineScenario", () => {
     [
       "a place in a list",
       { workload: [{ use: "x" }] },
-      'workload.0.use: expected a release such as cockroach-25.4, found "x"; known: cockroach-25.4, cockroach-24.3, cockroach-24.1, cockroach-23.1, cockroach-22.2, cockroach-22.1, cockroach-21.2, cockroach-19.1, cockroach-2.1, cockroach-2.0, cockroach-1.0, greatdb',
+      'workload.0.use: expected a release such as cockroach-25.4, found "x"; known: cockroach-25.4, cockroach-24.3, cockroach-24.1, cockroach-23.1, cockroach-22.2, cockroach-22.1, cockroach-21.2, cockroach-19.2, cockroach-19.1, cockroach-2.1, cockroach-2.0, cockroach-1.0, greatdb',
     ],
     [
       "a contradiction",

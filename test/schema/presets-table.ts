@@ -1,6 +1,7 @@
 import { table } from "../../scripts/docs/blocks.mjs";
 import {
   backgrounds,
+  connectionTimers,
   type Release,
   type ReleaseChange,
   releaseNames,
@@ -20,6 +21,9 @@ const rules: Readonly<Record<string, string>> = {
   redrawsIntervals: "M1",
   descriptorTtl: "of node descriptors",
   addressReuse: "D4",
+  dialsUnresolved: "T2, L2",
+  heartbeat: "`network.keepalive`",
+  connectTimeout: "`network`",
 };
 
 const names = releaseNames.filter((name) => name !== "greatdb").reverse();
@@ -34,7 +38,7 @@ export function presetsTable(): string {
   ].join("\n\n");
 }
 
-type Step = { covers: string; note?: string; protocol?: Changes; background?: Changes };
+type Step = { covers: string; note?: string; protocol?: Changes; background?: Changes; connections?: Changes };
 type Changes = Readonly<Record<string, ReleaseChange<unknown>>>;
 
 function stepOf(name: Release): Step {
@@ -48,8 +52,8 @@ function coversOf(name: Release): string {
 
 function changesOf(name: Release, index: number): string[][] {
   const [before, now] = [valuesOf(names[index]!), valuesOf(name)];
-  const { protocol = {}, background = {} } = stepOf(name);
-  return Object.entries({ ...protocol, ...background }).map(([option, [, sure, source]], row) => [
+  const { protocol = {}, background = {}, connections = {} } = stepOf(name);
+  return Object.entries({ ...protocol, ...connections, ...background }).map(([option, [, sure, source]], row) => [
     row === 0 ? name.replace("cockroach-", "") : "",
     `\`${option}\`${option in rules ? ` (${rules[option]})` : ""}`,
     `${shown(option, before)} → ${shown(option, now)}`,
@@ -59,12 +63,14 @@ function changesOf(name: Release, index: number): string[][] {
 
 /** Options as a scenario writes them, and the others as they are. */
 function valuesOf(release: Release): ReadonlyMap<string, unknown> {
-  const plain = Object.entries({ ...releases[release], ...backgrounds[release] });
+  const plain = Object.entries({ ...releases[release], ...backgrounds[release], ...connectionTimers[release] });
   return new Map<string, unknown>([...plain, ...presetOptions(release), ...backgroundOptions(release)]);
 }
 
 function shown(option: string, values: ReadonlyMap<string, unknown>): string {
-  const value = values.get(option);
+  const value = values.get(option) ?? { dialsUnresolved: "none", storeChangeRule: "count" }[option];
   if (value === null || value === undefined) return "not gossiped";
-  return option === "descriptorTtl" ? exactDuration(value as number) : String(value);
+  return ["descriptorTtl", "heartbeat", "connectTimeout"].includes(option)
+    ? exactDuration(value as number)
+    : String(value);
 }

@@ -1,7 +1,16 @@
 import { describe, expect, test } from "vitest";
 import { type Release, releaseNames, releases, steps } from "../../src/gossip/versions.ts";
 import { run } from "../../src/simulation/run.ts";
-import { connectedNode, hangUp, nodeInfo, requestFrom, responseFrom } from "../gossip/conversation.ts";
+import {
+  connectedNode,
+  dials,
+  forwardFrom,
+  hangUp,
+  nodeInfo,
+  reasons,
+  requestFrom,
+  responseFrom,
+} from "../gossip/conversation.ts";
 import { addressOf, info, TestNode } from "../gossip/support.ts";
 import { parse } from "../scenario/support.ts";
 import { Recorder, record, scenario, second } from "./support.ts";
@@ -56,7 +65,17 @@ const shows: Readonly<Record<LateOption, (release: Release) => unknown>> = {
       hangUp(node, node.lastDialled, "connection refused");
       node.environment.advance(second);
     }
-    return node.environment.dialled.length;
+    return [node.environment.dialled.length, reasons(node)];
+  },
+  dialsUnresolved(release) {
+    const { node, stream } = connectedNode({ options: releases[release] });
+    for (const id of [3, 4]) node.environment.unresolvable.add(addressOf(id));
+    stream.handler.received(forwardFrom(2, 3));
+    node.environment.settle();
+    const other = new TestNode({ options: releases[release] });
+    other.environment.unresolvable.add(addressOf(4));
+    other.gossip.start([addressOf(4)]);
+    return [dials(node), dials(other)];
   },
   descriptorFields: (release) => published(release, "node:2").size,
   clientsInterval: (release) => published(release, "gossip-clients:2").count > 0,
@@ -106,9 +125,10 @@ const shows: Readonly<Record<LateOption, (release: Release) => unknown>> = {
   tableStatistics: (release) => accepts(release, "tableStatistics: 1 s"),
   systemConfig: (release) => published(release, "system-db").size,
   storeInterval: (release) => published(release, "store:2").ttl / 2,
-  storeChangeShare: (release) => Math.round(eager(release, 2000)),
+  storeChangeRule: (release) => eager(release, 600) > 1,
+  storeChangeShare: (release) => Math.round(10 * eager(release, 600)),
   minStoreChanges: (release) => Math.round(100 * eager(release, 10)) / 100,
-  maxStoreChanges: (release) => eager(release, 2000) > 0.5,
+  maxStoreChanges: (release) => eager(release, 2000) > 0.3,
   livenessTakeover(release) {
     const { infos } = record({
       nodes: 5,
@@ -148,6 +168,28 @@ describe("each difference between successive releases has an effect", () => {
   test.each(differences)("$release: $option", ({ release, before, option }) => {
     expect(shows[option](release)).not.toEqual(shows[option](before));
   });
+});
+
+test("connections have the timers of the preset, unless the scenario sets them", () => {
+  const timers = (release: string, network = "") => {
+    const { keepalive, connectTimeout } = scenario({ protocol: `preset: ${release}`, network }).network;
+    return [keepalive.heartbeat / second, connectTimeout / second];
+  };
+  expect(timers("cockroach-22.2")).toEqual([3, 6]);
+  expect(timers("cockroach-23.1")).toEqual([1, 4]);
+  expect(timers("cockroach-25.4", "keepalive: { heartbeat: 2 s }, connectTimeout: 9 s")).toEqual([2, 9]);
+});
+
+test("a new holder of the liveness range also publishes the records of removed nodes", () => {
+  const { infos } = record({
+    nodes: 5,
+    workload: ["{ use: { version: cockroach-19.1, removedNodes: 2 } }"],
+    faults: ["{ crash: 1, at: 10 s }"],
+    duration: "25 s",
+  });
+  const taken = infos.filter(({ info, node }) => node === 2 && info.nodeId === 2 && info.key.startsWith("liveness:"));
+  const burst = taken.filter(({ time }) => time === taken[0]?.time).map(({ info }) => info.key);
+  expect(burst.sort()).toEqual([1, 2, 3, 4, 5, 6, 7].map((id) => `liveness:${id}`));
 });
 
 test("an upgraded node runs the new release, and keeps the options that the scenario set itself", () => {

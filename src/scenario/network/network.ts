@@ -1,3 +1,4 @@
+import { connectionTimers, type Release } from "../../gossip/versions.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -14,17 +15,23 @@ import type { LinkLimit, NetworkSettings, TransportSettings } from "./settings.t
 /** The sites are resolved earlier, because nodes need them. */
 export function resolveNetwork(
   declared: DeclaredNetwork,
-  resolved: { readonly sites: Sites; readonly readFileAt: ReadFileAt; readonly context: Context },
+  resolved: {
+    readonly sites: Sites;
+    readonly readFileAt: ReadFileAt;
+    readonly context: Context;
+    readonly preset: Release;
+  },
 ): NetworkSettings {
   const { readFileAt, context } = resolved;
   const { problems, written } = context;
-  const { heartbeat, silence } = declared.keepalive;
+  const usual = connectionTimers[resolved.preset];
+  const { heartbeat = usual.heartbeat, silence } = declared.keepalive;
   const path = ["network", "keepalive", "silence"];
   if (silence < heartbeat) {
     const found = written(path) === "nothing" ? show(defaults.silence) : written(path);
     problems.add(path, `expected at least the interval of the heartbeat, found ${found}`);
   }
-  const { links: _, latencyChanges, ...rest } = declared;
+  const { links: _, latencyChanges, connectTimeout = usual.connectTimeout, writeQuota, ...rest } = declared;
   const described = resolveLinks(declared.links, {
     sites: resolved.sites.names,
     graph: resolved.sites.links,
@@ -37,6 +44,9 @@ export function resolveNetwork(
   const changed = latencyChanges === undefined ? null : resolveChanges(sites, readFileAt, context);
   return {
     ...rest,
+    keepalive: { heartbeat, silence },
+    connectTimeout,
+    writeQuota,
     sites: sites.names,
     latency: sites.latency,
     links: sites.links,

@@ -102,15 +102,19 @@ export const networkSchema = mapping({
     ),
   keepalive: mapping({
     heartbeat: positiveDuration()
-      .prefault(defaults.heartbeat)
-      .describe("How often the side that dialled sends a heartbeat."),
+      .exactOptional()
+      .describe(
+        "How often the side that dialled sends a heartbeat; by default as `protocol.preset` does: 3 s, and 1 s from 23.1 on.",
+      ),
     silence: positiveDuration()
       .prefault(defaults.silence)
       .describe("After this long without a packet, a side considers the connection dead."),
   })
     .prefault({})
     .describe("How a dead connection is noticed."),
-  connectTimeout: positiveDuration().prefault(defaults.connectTimeout).describe("A dial that takes longer fails."),
+  connectTimeout: positiveDuration()
+    .exactOptional()
+    .describe("A dial that takes longer fails; by default as with `protocol.preset`: 6 s, and 4 s from 23.1 on."),
   writeQuota: size(1, maxWriteQuota)
     .prefault(defaults.writeQuota)
     .describe("How many bytes of one stream may wait to be sent."),

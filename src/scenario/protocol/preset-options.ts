@@ -1,4 +1,4 @@
-import { backgrounds, type Release, releases } from "../../gossip/versions.ts";
+import { backgrounds, connectionTimers, type Release, releases } from "../../gossip/versions.ts";
 import { writeValue } from "../notation.ts";
 import { outlinesAt } from "../outline.ts";
 
@@ -10,6 +10,12 @@ export function presetOptions(release: Release): ReadonlyMap<string, unknown> {
 /** The options of what the nodes of a release publish by themselves, as a scenario would write them. */
 export function backgroundOptions(release: Release): ReadonlyMap<string, unknown> {
   return writtenOptions(backgrounds[release], ["workload", "0", "use"]);
+}
+
+/** The timers of a release's connections, as a scenario would write them under `network` and `network.keepalive`. */
+export function timerOptions(release: Release): ReadonlyMap<string, unknown> {
+  const timers = connectionTimers[release];
+  return new Map([...writtenOptions(timers, ["network"]), ...writtenOptions(timers, ["network", "keepalive"])]);
 }
 
 /** Options without a field at `path`, or without a value, are left out. */

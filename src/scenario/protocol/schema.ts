@@ -2,7 +2,17 @@ import * as z from "zod";
 import type { ProtocolOptions } from "../../gossip/options.ts";
 import { type Release, releaseNames, steps } from "../../gossip/versions.ts";
 import { defaults } from "../defaults.ts";
-import { boolean, duration, enumOf, mapping, positiveDuration, positiveDurationOr, share, whole } from "../fields.ts";
+import {
+  boolean,
+  duration,
+  enumOf,
+  mapping,
+  oneOf,
+  positiveDuration,
+  positiveDurationOr,
+  share,
+  whole,
+} from "../fields.ts";
 import { suggestion } from "../nearest-name.ts";
 import { show } from "../written.ts";
 
@@ -95,9 +105,13 @@ const options = {
   callbackWorkers: enumOf("one", "per-registration")
     .exactOptional()
     .describe("Whether all callbacks of a node wait for one worker, or each has its own; see `host.callbacks`."),
-  dialBreaker: boolean()
+  dialBreaker: oneOf({ pause: boolean(), probe: enumOf("probe") }, (value) =>
+    typeof value === "boolean" ? "pause" : value === "probe" ? "probe" : { expected: "true, false or probe" },
+  )
     .exactOptional()
-    .describe("Whether a node waits 0.5 s to 1 s before it dials an address again that it could not reach."),
+    .describe(
+      "What follows a failed dial. `true`: a pause of 0.5 s to 1 s for that address. `probe`: dials to it fail at once, also after a lost connection, until a probe that one of them starts has connected. `false`: nothing.",
+    ),
 } satisfies { readonly [Name in keyof ProtocolOptions]: z.ZodType<ProtocolOptions[Name]> };
 
 /** `protocol` of a group; its preset is that of the cluster unless it names one. */

@@ -47,15 +47,26 @@ const options = {
   storeInterval: positiveDuration()
     .exactOptional()
     .describe("How often a store's descriptor is published; it lives twice as long."),
-  rangesPerStore: whole(1, 10_000_000).exactOptional().describe("Ranges of a store."),
+  rangesPerStore: whole(1, 10_000_000)
+    .exactOptional()
+    .describe("Ranges of a store; it holds the leases of a third of them."),
   storeChangeInterval: positiveDurationOr("off")
     .exactOptional()
     .describe(
-      "Mean time between two changes of a store's ranges or leases, or `off` for none. After enough changes its descriptor is published ahead of its turn.",
+      "Mean time between two changes of a store's ranges or leases, or `off` for none; ranges and leases are equally likely to change, up or down. After enough changes its descriptor is published ahead of its turn.",
     ),
-  storeChangeShare: share().exactOptional().describe("How many changes are enough, as a share of the store's ranges."),
+  storeChangeRule: enumOf("count", "net")
+    .exactOptional()
+    .describe(
+      "Whether each change counts (`count`, up to 22.2), or only the `net` difference from what was published.",
+    ),
+  storeChangeShare: share()
+    .exactOptional()
+    .describe("How many changes are enough, as a share of the store's ranges or of its leases, each on their own."),
   minStoreChanges: whole(1, 1_000_000).exactOptional().describe("Minimum of the number of changes that are enough."),
-  maxStoreChanges: whole(1, 1_000_000).exactOptional().describe("Maximum of the number of changes that are enough."),
+  maxStoreChanges: whole(1, 1_000_000)
+    .exactOptional()
+    .describe("Maximum of the number of changes of ranges that are enough."),
   storeSpacing: duration()
     .exactOptional()
     .describe("Minimum time between a store's last publication and one ahead of its turn."),
@@ -82,12 +93,12 @@ const options = {
   removedNodes: whole(0, 100_000)
     .exactOptional()
     .describe(
-      "How many nodes were removed before the run; each has left a key that never expires, and its high-water stamp.",
+      "How many nodes were removed before the run; each has left a key and a liveness record that never expire, and its high-water stamp.",
     ),
   droppedTables: whole(0, 100_000)
     .exactOptional()
     .describe("How many tables were dropped before the run; each has left a key that never expires."),
-} satisfies { readonly [Name in keyof BackgroundOptions]: z.ZodType<NonNullable<BackgroundOptions[Name]>> };
+} satisfies { readonly [Name in keyof BackgroundOptions]-?: z.ZodType<NonNullable<BackgroundOptions[Name]>> };
 
 /** `use`: the name of a release, or a release with options. */
 export const useField = () =>

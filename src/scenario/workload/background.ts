@@ -21,7 +21,7 @@ export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems }:
   return settings;
 }
 
-/** "cockroach-2.1 to cockroach-19.1 do" */
+/** "cockroach-2.1 to cockroach-19.2 do" */
 function releasesWith(name: keyof BackgroundOptions): string {
   const having: readonly Release[] = releaseNames.filter(
     (release) => release !== "greatdb" && backgrounds[release][name] !== null,

@@ -10,7 +10,7 @@ const dependent: readonly {
   readonly without: string;
 }[] = [
   {
-    options: ["rangesPerStore", "storeChangeShare", "minStoreChanges", "maxStoreChanges"],
+    options: ["rangesPerStore", "storeChangeRule", "storeChangeShare", "minStoreChanges", "maxStoreChanges"],
     isOn: ({ storeChangeInterval }) => Number.isFinite(storeChangeInterval),
     without: "storeChangeInterval",
   },

@@ -88,10 +88,12 @@ export class Background implements Workload {
     const holder = range.replicas.find((replica) => this.#publishers.silentSince(replica) === null);
     if (holder === undefined || !this.#holdsLease(holder) || !this.#publishers.reaches(node, holder)) return;
     const isTakeover = range.leaseHolder !== null && range.leaseHolder !== holder;
+    const { livenessTakeover, removedNodes } = this.#publishers.background(holder);
+    // The records of removed nodes stay in the range, and its first holder finds none of them in gossip.
+    const removed = range.leaseHolder === null ? removedIds(this.#publishers.nodeCount, removedNodes) : [];
     range.leaseHolder = holder;
-    range.records.add(node);
-    const renewed =
-      isTakeover && this.#publishers.background(holder).livenessTakeover === "all" ? [...range.records] : [node];
+    for (const id of [...removed, node]) range.records.add(id);
+    const renewed = isTakeover && livenessTakeover === "all" ? [...range.records] : [...removed, node];
     this.#publish(
       holder,
       renewed.map((id) => this.#info(`liveness:${id}`, sizes.liveness)),
@@ -130,8 +132,7 @@ export class Background implements Workload {
     const { removedNodes, droppedTables, tables } = this.#publishers.background(node);
     const { nodeCount } = this.#publishers;
     if (this.#publishers.life(node) !== 1) return;
-    for (let index = 1; index <= removedNodes; index++) {
-      const removed = nodeCount + index;
+    for (const removed of removedIds(nodeCount, removedNodes)) {
       this.#publishers.restore(node, removed, this.#info(`distsql-draining:${removed}`, sizes.distsqlDraining));
     }
     const keys = Array.from({ length: droppedTables }, (_, index) => `table-stat-added:${tables + index + 1}`);
@@ -177,6 +178,11 @@ interface SystemRange {
   leaseHolder: number | null;
   /** Nodes that have a liveness record. */
   readonly records: Set<number>;
+}
+
+/** Removed nodes have the ids after those of the cluster. */
+function removedIds(nodeCount: number, removedNodes: number): number[] {
+  return Array.from({ length: removedNodes }, (_, index) => nodeCount + index + 1);
 }
 
 /** The founder first, then by id. */

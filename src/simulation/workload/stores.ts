@@ -1,12 +1,15 @@
 import { exponential, lognormalFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
+import { changesUntilPublished } from "../../scenario/workload/store-changes.ts";
 import type { Publishers } from "./publishers.ts";
 
 /** How often a node compares the load of its stores with what it published: the interval of its metrics. */
 const loadInterval = 10 * second;
 /** A change of the load counts if it exceeds this many queries a second, and half of what was published. */
 const minLoadChange = 100;
+/** The sum of more gaps between changes than this is close to its mean. */
+const maxDrawnGaps = 100;
 
 /** The state of one store of a node. */
 interface Store {
@@ -86,11 +89,14 @@ export class Stores {
 
   /** Publishes the descriptor once the release's number of ranges or leases have changed. */
   #awaitChanges(store: Store): void {
-    const { rangesPerStore, storeChangeInterval, storeChangeShare, minStoreChanges, maxStoreChanges, storeSpacing } =
-      this.#publishers.background(this.#node);
-    const needed = Math.ceil(Math.min(maxStoreChanges, Math.max(minStoreChanges, storeChangeShare * rangesPerStore)));
-    let wait = 0;
-    for (let changes = 0; changes < needed; changes++) wait += storeChangeInterval * exponential(this.#random);
+    const background = this.#publishers.background(this.#node);
+    const { storeChangeInterval, storeSpacing, storeInterval } = background;
+    const changes = changesUntilPublished(background, this.#random);
+    const drawn = Math.min(changes, maxDrawnGaps);
+    let wait = storeChangeInterval * (changes - drawn);
+    for (let gap = 0; gap < drawn; gap++) wait += storeChangeInterval * exponential(this.#random);
+    // Its regular turn comes first.
+    if (wait > storeInterval) return;
     const { version } = store;
     const publish = () => {
       if (store.version === version && this.#isAlive()) this.#publish([store]);

@@ -30,8 +30,10 @@ network:
     handshakes: true # default
     heartbeats: true # default
   congestionWindow: distant # default
-  keepalive: { heartbeat: 3 s, silence: 6 s } # default
-  connectTimeout: 6 s # default
+  keepalive:
+    heartbeat: 3 s # cockroach-2.0
+    silence: 6 s # default
+  connectTimeout: 6 s # cockroach-2.0
   writeQuota: 64 KiB # default
 
 host:
