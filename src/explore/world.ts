@@ -1,6 +1,7 @@
+import { type Release, releaseNames, releases } from "../gossip/versions.ts";
 import { present } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
-import { type Duration, second } from "../kernel/time.ts";
+import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { recoveryOf, spread } from "../scenario/expect/recovery.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -16,6 +17,8 @@ export interface RandomWorld {
 interface Parts {
   readonly cluster: string;
   readonly join: string;
+  /** Null where the cluster organizes itself. */
+  readonly overlay: string | null;
   readonly start: string;
   readonly network: readonly string[];
   readonly host: readonly string[];
@@ -24,8 +27,8 @@ interface Parts {
   readonly faults: readonly string[];
 }
 
-/** A node that was down for so long has lost the lease of range 1 (src/simulation/workload/background.ts). */
-const leaseDuration = 9_000;
+/** A node that was down for so long has lost the lease of range 1 (src/simulation/workload/background.ts), in the releases with the shortest. */
+const leaseDuration = 6_000;
 const maxFault = 25_000;
 
 /** After the cluster must have converged: it may be culled apart at that very moment. */
@@ -35,11 +38,13 @@ const margin: Duration = 10 * second;
 export function randomWorld(seed: number): RandomWorld {
   const random = new Random(`world ${seed}`);
   const dice = (label: string) => new Dice(random.fork(label));
-  const { nodes, ...parts } = healing(dice);
+  const { nodes, mayProbe, ...parts } = healing(dice);
   const name = `world-${seed}`;
   const wire = dice("wire").chance(0.3) ? "encoded" : "counted";
   const checked = withoutIdleFaults(parts, name);
-  const { from } = recoveryOf(scenarioOf(checked, name));
+  const { from: earliest, wayBack } = recoveryOf(scenarioOf(checked, name));
+  // Behind a probing breaker, each address takes two dials.
+  const from = earliest + (mayProbe && parts.overlay === null ? wayBack : 0);
   const late = `{ key: "late:{node}", from: all, at: ${Math.floor((from - spread) / 1e6)} ms, size: 8 B }`;
   const healed = { ...checked, workload: [...checked.workload, late] };
   const duration = `${Math.ceil((from + margin) / 1e6)} ms`;
@@ -48,38 +53,72 @@ export function randomWorld(seed: number): RandomWorld {
   return { text: textOf(lost, { name, duration, expected: "hold" }), wire };
 }
 
-function healing(dice: (label: string) => Dice): Parts & { readonly nodes: number } {
+function healing(dice: (label: string) => Dice): Parts & { readonly nodes: number; readonly mayProbe: boolean } {
   const size = dice("size");
-  const nodes = size.chance(0.04)
-    ? size.between(8, 16)
+  const nodes = size.chance(0.06)
+    ? size.of([size.between(8, 16), size.between(8, 16), size.between(17, 40)])
     : size.of([size.between(1, 3), size.between(2, 5), size.between(4, 7)]);
-  const preset = size.of(["2.1", "2.1", "2.1", "2.0", "1.0"]);
-  const sentinel = sentinelOf(dice("sentinel"), preset);
-  const groups = nodes >= 2 && size.chance(0.3);
+  const groups = nodes >= 2 && size.chance(0.4);
+  const software = releasesOf(dice("releases"), groups);
+  const { preset, ofGroup, upgrade } = software;
+  const overlay = overlayOf(dice("overlay"), nodes);
+  const sentinel = sentinelOf(dice("sentinel"), software);
   const start = size.of([0, 100, size.between(0, 3_000)]);
   const network = networkOf(dice("network"), nodes);
   const join = joinOf(dice("join"), nodes, sentinel.exists);
   // If all nodes know node 1, any other node may go down for good.
-  const mortal = join === "first" || join.startsWith("{ nodes");
+  const mortal = overlay === null && (join === "first" || join.startsWith("{ nodes"));
   const persist = dice("persist").chance(0.5);
   // When a lease moves, several nodes publish the sentinel. A node that cleans up its bootstrap addresses (H3) may then keep only those of its
   // own part, and the parts never find each other (test/invariants/known-limits.test.ts).
   const maxCrash = sentinel.moves && persist ? leaseDuration - 1_000 : maxFault;
   const first = Math.ceil(nodes / 2);
   const site = network.hasSites ? ", site: even" : "";
+  const own = ofGroup === null ? "" : `, protocol: { preset: ${ofGroup} }`;
+  const upgrades = upgrade === null ? [] : [upgradeTo(upgrade, dice("upgrade"), nodes)];
   return {
     nodes,
+    overlay,
+    mayProbe: [preset, ofGroup, upgrade].some(
+      (release) => release !== null && releases[release].dialBreaker === "probe",
+    ),
     cluster: groups
-      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site} }]`
+      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]`
       : `nodes: ${nodes}`,
     join,
     start: `{ within: ${start} ms, ids: at-start, dialSelf: true }`,
     network: network.options,
     host: [...hostOf(dice("host"), persist), ...coresOf(dice("cores")), ...refusalsOf(dice("refusals"))],
-    protocol: protocolOf(dice("protocol"), preset),
+    protocol: protocolOf(dice("protocol"), software, nodes),
     workload: [...sentinel.items, ...workloadOf(dice("workload"), nodes)],
-    faults: faultsOf(dice("faults"), { nodes, groups, mortal, after: 500, maxCrash }),
+    faults: [...faultsOf(dice("faults"), { nodes, groups, mortal, after: 500, maxCrash }), ...upgrades],
   };
+}
+
+/** The cluster's release, and others that its second group runs or that an upgrade or rollback leads to. */
+interface Software {
+  readonly preset: Release;
+  readonly ofGroup: Release | null;
+  readonly upgrade: Release | null;
+}
+
+function releasesOf(dice: Dice, hasGroups: boolean): Software {
+  const any = () => dice.of(releaseNames);
+  return {
+    preset: dice.chance(0.3) ? "cockroach-2.1" : any(),
+    ofGroup: hasGroups && dice.chance(0.7) ? any() : null,
+    upgrade: dice.chance(0.1) ? any() : null,
+  };
+}
+
+function upgradeTo(release: Release, dice: Dice, nodes: number): string {
+  const times = `at: ${dice.between(500, 10_000)} ms, each: ${dice.between(100, Math.ceil(12_000 / nodes))} ms`;
+  return `{ upgrade: { to: ${release} }, ${times}, drain: ${dice.between(0, 500)} ms, restart: ${dice.between(50, 2_000)} ms }`;
+}
+
+function overlayOf(dice: Dice, nodes: number): string | null {
+  const shapes = ["line", "ring", "star", "tree", "grid", "random", "small-world", "scale-free"];
+  return dice.chance(0.2) ? dice.of(nodes > 10 ? shapes : [...shapes, "full-mesh"]) : null;
 }
 
 /** Parts that know only themselves, each with a sentinel of its own; nodes and links that never come back. */
@@ -130,7 +169,7 @@ function scenarioOf(parts: Parts, name: string): Scenario {
 }
 
 function textOf(
-  { cluster, join, start, network, host, protocol, workload, faults }: Parts,
+  { cluster, join, overlay, start, network, host, protocol, workload, faults }: Parts,
   { name, duration, expected }: { readonly name: string; readonly duration: string; readonly expected: string },
 ): string {
   const list = (name: string, items: readonly string[]) =>
@@ -138,7 +177,7 @@ function textOf(
   return [
     `name: ${name}`,
     `duration: ${duration}`,
-    `cluster: { ${cluster}, join: ${join}, start: ${start} }`,
+    `cluster: { ${cluster}, ${overlay === null ? `join: ${join}` : `overlay: ${overlay}`}, start: ${start} }`,
     `network: { ${network.join(", ")} }`,
     `host: { ${host.join(", ")} }`,
     `protocol: { ${protocol.join(", ")} }`,
@@ -179,11 +218,17 @@ class Dice {
   }
 }
 
-function protocolOf(dice: Dice, preset: string): string[] {
-  const resend = dice.of([null, null, "ratchet", "replace"]);
-  const ratchet = resend === null ? preset === "2.1" : resend === "ratchet";
-  const stall = preset === "2.1" && dice.chance(0.5) ? 2_000 : dice.between(500, 3_000);
-  const bootstrap = dice.chance(0.5) ? 1_000 : dice.between(200, 2_000);
+function protocolOf(dice: Dice, { preset, ofGroup, upgrade }: Software, nodes: number): string[] {
+  const usual = releases[preset];
+  // Nodes of another release keep only the options that differ from the preset's, so these must suit every release.
+  const isMixed = ofGroup !== null || upgrade !== null;
+  const resend = isMixed ? null : dice.of([null, null, "ratchet", usual.highWaterStamps === "full" ? "replace" : null]);
+  const ratchet = !isMixed && (resend ?? usual.resend) === "ratchet";
+  // The time to converge grows with nodes and timers, and a large cluster takes long to simulate.
+  const longest = nodes > 16 ? 600 : 3_000;
+  const keepsStall = !isMixed && usual.stallInterval <= longest * millisecond && dice.chance(0.5);
+  const stall = keepsStall ? usual.stallInterval / millisecond : dice.between(500, longest) + 0.5;
+  const bootstrap = nodes <= 16 && dice.chance(0.5) ? 1_000 : dice.between(200, Math.min(longest, 2_000));
   const options = dice.some(0.3, [
     `maxHops: ${dice.between(2, 8)}`,
     `minPeers: ${dice.between(2, 5)}`,
@@ -200,23 +245,28 @@ function protocolOf(dice: Dice, preset: string): string[] {
     `incomingSlack: ${dice.between(0, 3)}`,
     `callbacks: ${dice.of(["changed-or-redundant", "all"])}`,
   ]);
-  const clients = dice.between(1_000, 8_000);
+  const clients = dice.between(nodes > 16 ? 6_000 : 1_000, 8_000);
   const timers = [
     `stallInterval: ${stall} ms`,
     `bootstrapInterval: ${bootstrap} ms`,
     dice.of(["clientsInterval: off", `clientsInterval: ${clients} ms, clientsTtl: ${2 * clients} ms`]),
   ];
-  const named = [`preset: cockroach-${preset}`, ...(resend === null ? [] : [`resend: ${resend}`])];
+  const named = [`preset: ${preset}`, ...(resend === null ? [] : [`resend: ${resend}`])];
   return [...named, ...options, ...timers];
 }
 
 /** The publisher of the sentinel: one node at a time, as range 1 has one lease holder. */
-function sentinelOf(dice: Dice, preset: string): { items: string[]; exists: boolean; moves: boolean } {
+function sentinelOf(
+  dice: Dice,
+  { preset, ofGroup, upgrade }: Software,
+): { items: string[]; exists: boolean; moves: boolean } {
   if (dice.chance(0.5)) {
-    const use = dice.chance(0.8) && preset === "2.1" ? "2.1" : dice.of(["2.1", preset]);
+    const use = dice.chance(0.7) ? preset : "cockroach-2.1";
+    // The time to converge follows from the cluster's release, and others have sentinels that live for minutes.
+    const ttl = ofGroup === null && upgrade === null ? "" : ", sentinelTtl: 5 s";
     const stores = `storesPerNode: ${dice.between(0, 2)}, storeSize: ${dice.between(0, 600)} B`;
     return {
-      items: [`{ use: { version: cockroach-${use}, ${stores} } }`],
+      items: [`{ use: { version: ${use}, ${stores}${ttl} } }`],
       exists: true,
       moves: true,
     };
@@ -265,7 +315,7 @@ function networkOf(dice: Dice, nodes: number) {
   const options = dice.some(0.5, [
     `jitter: { kind: lognormal, sigma: ${dice.between(1, 5) / 10} }`,
     `host: { up: ${dice.between(5, 1_000)} Mbit/s, down: ${dice.between(5, 1_000)} Mbit/s }`,
-    `transport: ${dice.of(["grpc", "grpc-tls", "none", "{ kind: grpc, acknowledgements: false, heartbeats: false }"])}`,
+    `transport: ${dice.of(["grpc", "grpc-tls", "none", "{ kind: grpc, compression: snappy }", "{ kind: grpc, acknowledgements: false, heartbeats: false }"])}`,
     `writeQuota: ${dice.of([1, 1_000, 4_096, 65_536])} B`,
     `loopback: ${dice.between(1, 1_000)} us`,
     `loss: ${dice.between(1, 30) / 10} %`,
@@ -301,7 +351,7 @@ function workloadOf(dice: Dice, nodes: number): string[] {
   const item = (index: number): string => {
     const key = dice.of([`shared-${index}`, `"own-${index}:{node}"`]);
     const from = dice.of(["all", String(dice.between(1, nodes))]);
-    const every = dice.between(300 + nodes * 400, 12_000);
+    const every = dice.between(300 + nodes * 400, Math.max(12_000, nodes * 800));
     const ttl = dice.of(["", `, ttl: ${dice.between(50, 30_000)} ms`]);
     const repeated = dice.of(["", `, every: ${every} ms`, `, every: ${every} ms, jitter: ${dice.between(1, 100)} %`]);
     return `{ key: ${key}, from: ${from}, at: ${dice.between(0, 15_000)} ms, size: ${dice.between(0, 2_000)} B${repeated}${ttl} }`;
