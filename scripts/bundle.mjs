@@ -46,6 +46,14 @@ const { output } = await build({
     codeSplitting: { groups: [{ name: chunkOf, debugName: "stages", includeDependenciesRecursively: false }] },
   },
 });
+// A bundle of its own, or the node would load the files that it shares with the simulation.
+await build({
+  cwd: root,
+  input: { gossip: "src/real-node/index.ts" },
+  platform: "node",
+  external: ["snappy"],
+  output: { dir: folder, comments: false },
+});
 chmodSync(`${folder}/gossipsim.js`, 0o755);
 writeFileSync(`${folder}/LICENSES.txt`, licences(output.flatMap(({ moduleIds = [] }) => moduleIds)));
 

@@ -12,9 +12,12 @@ const allowed: Record<string, readonly string[]> = {
   gossip: ["protobufjs", "crc-32", "long"],
   // Old names and formats, as plain data. Every layer that reads or writes one may import it.
   compat: ["kernel", "type:scenario"],
+  // What applications see of a node, on either host.
+  app: ["kernel", "gossip", "protobufjs"],
   compression: ["snappy"],
   network: ["kernel"],
   scenario: [
+    "app",
     "compat",
     "kernel",
     "metrics",
@@ -28,7 +31,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   // What real clusters are heard to gossip.
   observed: ["kernel", "gossip", "scenario"],
-  simulation: ["kernel", "compression", "gossip", "network", "scenario"],
+  simulation: ["app", "kernel", "compression", "gossip", "network", "scenario"],
   invariants: ["kernel", "scenario", "simulation", "type:gossip"],
   measure: ["kernel", "metrics", "network", "simulation", "scenario", "invariants", "type:gossip"],
   exports: [
@@ -64,7 +67,11 @@ const allowed: Record<string, readonly string[]> = {
   web: ["kernel", "measure", "report", "chart.js", "fflate"],
   files: ["compat", "kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
   grpc: ["compression", "gossip", "protobufjs", "crc-32", "node"],
+  "real-node": ["kernel", "gossip", "app", "grpc", "files", "node"],
   runner: [
+    "app",
+    "real-node",
+    "sucrase",
     "compat",
     "kernel",
     "gossip",
@@ -88,7 +95,7 @@ const allowed: Record<string, readonly string[]> = {
     "node",
     "protobufjs",
   ],
-  library: ["compat", "kernel", "metrics", "scenario", "measure", "report", "files", "runner", "node"],
+  library: ["app", "compat", "kernel", "metrics", "scenario", "measure", "report", "files", "runner", "node"],
   cli: [
     "kernel",
     "exports",
@@ -111,12 +118,12 @@ const allowed: Record<string, readonly string[]> = {
   "compat/definitions.ts": ["scenario"],
   "compat/results.ts": ["type:scenario", "type:measure", "type:report"],
   "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
-  "index.ts": ["compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
+  "index.ts": ["type:app", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
 const impure = (file: string) =>
-  /^(?:cli|library|runner|files|grpc|web|compression)\//.test(file) || file === "charts/render.ts";
+  /^(?:cli|library|runner|files|grpc|real-node|web|compression)\//.test(file) || file === "charts/render.ts";
 
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
@@ -188,7 +195,8 @@ describe("exported names", () => {
   test("mean one thing each", () => {
     const places = new Map<string, Set<string>>();
     // The library and the commands may give what they wrap its name, and old names are not ours to choose.
-    for (const { file, text } of files.filter(({ folder }) => !["library", "cli", "compat"].includes(folder)))
+    const wrappers = /^(?:library|cli|compat)\/|^real-node\/index/;
+    for (const { file, text } of files.filter(({ file }) => !wrappers.test(file)))
       for (const name of exportsOf(text)) places.set(name, (places.get(name) ?? new Set()).add(file));
     const repeated = [...places]
       .filter(([, { size }]) => size > 1)

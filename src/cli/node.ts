@@ -1,8 +1,8 @@
 import { UserError } from "../files/user-error.ts";
 import type { Tier } from "../gossip/descriptors.ts";
 import { type Release, releaseNames } from "../gossip/versions.ts";
-import { formatAddress, type HostPort, isLoopback } from "../grpc/address.ts";
-import type { NodeRequest } from "../runner/node/run-node.ts";
+import { formatAddress, type HostPort, isAnyHost, isLoopback } from "../grpc/address.ts";
+import type { NodeRequest } from "../runner/node/node-request.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { readAddress } from "./addresses.ts";
 import type { Arguments, Command } from "./command.ts";
@@ -82,10 +82,6 @@ function optional(given: Arguments, name: string): HostPort | null {
 function mustBeLoopback(option: string, address: HostPort, permission: string): void {
   if (isLoopback(address.host)) return;
   throw new UserError(`${option} ${formatAddress(address)}: other machines could connect; allow it with ${permission}`);
-}
-
-function isAnyHost({ host }: HostPort): boolean {
-  return host === "0.0.0.0" || host === "::";
 }
 
 function readId(text: string | undefined): number | null {

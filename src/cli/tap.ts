@@ -15,7 +15,8 @@ export const tap: Command = {
     out: { type: "string", describe: 'Folder for scenario, trace and summary (default "cluster")' },
     json: { type: "boolean", describe: "Print each info as a line of JSON; files only with --out" },
     force: { type: "boolean", describe: "Overwrite an earlier scenario in the folder" },
-    "certs-dir": { type: "string", describe: "Use TLS, with client.root or node of a folder of `cockroach cert`" },
+    "certs-dir": { type: "string", describe: "Use TLS, with a folder that `cockroach cert` has written" },
+    user: { type: "string", describe: "Whose certificate to use, such as node (default: root, or else node)" },
   },
   examples: [
     ["tap 10.0.0.7:26257", "listen for a minute, write cluster/scenario.yaml and more"],
@@ -32,13 +33,16 @@ function readRequest(given: Arguments): TapRequest {
   const [address] = given.list("address");
   if (address === undefined) throw new UserError("tap: expected the address of a node, such as 127.0.0.1:26257");
   const json = given.flag("json");
+  const [certificates, user] = [given.text("certs-dir") ?? null, given.text("user") ?? null];
+  if (user !== null && certificates === null) throw new UserError("--user: goes with --certs-dir, which is missing");
   return {
     address: formatAddress(readAddress("tap", address)),
     duration: readDuration(given.text("for") ?? "60s"),
     out: given.text("out") ?? (json ? null : "cluster"),
     json,
     force: given.flag("force"),
-    certificates: given.text("certs-dir") ?? null,
+    certificates,
+    user,
   };
 }
 

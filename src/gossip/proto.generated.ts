@@ -611,6 +611,10 @@ export const descriptor = {
                 "server_version": {
                   "type": "roachpb.Version",
                   "id": 6
+                },
+                "target_node_id": {
+                  "type": "int32",
+                  "id": 7
                 }
               }
             },
@@ -628,6 +632,10 @@ export const descriptor = {
                 "server_version": {
                   "type": "roachpb.Version",
                   "id": 3
+                },
+                "disable_cluster_name_verification": {
+                  "type": "bool",
+                  "id": 5
                 }
               }
             },

@@ -23,3 +23,8 @@ export function formatAddress({ host, port }: HostPort): string {
 export function isLoopback(host: string): boolean {
   return host === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."));
 }
+
+/** Whether the address stands for all of a machine's, so that nobody can dial it. */
+export function isAnyHost({ host }: HostPort): boolean {
+  return host === "0.0.0.0" || host === "::";
+}

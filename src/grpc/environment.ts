@@ -28,7 +28,7 @@ export class ProcessEnvironment implements Environment {
   }
 
   wallTime(): Stamp {
-    return stampOf(BigInt(Date.now()) * 1_000_000n);
+    return stampOf(preciseTime());
   }
 
   elapsed(): number {
@@ -49,9 +49,9 @@ export class ProcessEnvironment implements Environment {
   }
 
   race(sender: Activity, receiver: Activity): void {
-    const [first, second] = this.uniform() < 0.5 ? [sender, receiver] : [receiver, sender];
-    first.wake();
-    second.wake();
+    // A client that hangs up at its first Response, as one with this node's id does, has then got the infos.
+    sender.wake();
+    receiver.wake();
   }
 
   /** The system resolves names when they are dialled: here an address only has to be one. */
@@ -62,4 +62,16 @@ export class ProcessEnvironment implements Environment {
   dial(address: string, handler: ClientStreamHandler): ClientStream {
     return this.#options.dial(address, handler);
   }
+}
+
+/** From the monotonic clock to the wall clock. */
+let clockOffset = 0n;
+
+/** Nanoseconds since 1970. `Date` has only milliseconds, within which writes on two nodes would have no order; the monotonic clock fills them in. */
+function preciseTime(): bigint {
+  const fine = process.hrtime.bigint();
+  const coarse = BigInt(Date.now()) * 1_000_000n;
+  const ahead = fine + clockOffset - coarse;
+  if (ahead < 0n || ahead >= 1_000_000n) clockOffset = coarse - fine;
+  return fine + clockOffset;
 }

@@ -13,6 +13,10 @@ export interface Ping {
   /** 16 bytes; empty when the message has none. */
   readonly clusterId: Uint8Array;
   readonly version: ServerVersion | null;
+  /** To be sent back; by default empty. */
+  readonly text?: string;
+  /** The node that the sender means to reach; without it, any. */
+  readonly targetId?: number;
 }
 
 /** By how much a clock is ahead, in nanoseconds, and when that was measured, in nanoseconds since 1970. */
@@ -29,19 +33,24 @@ export interface Pong {
   /** The server's clock, in nanoseconds since 1970. */
   readonly time: bigint;
   readonly version: ServerVersion | null;
+  /** That of the ping; by default empty. */
+  readonly text?: string;
+  /** Tells a node that was started with `--cluster-name` not to compare names. */
+  readonly isOfAnyCluster?: true;
 }
 
 /**
  * The version that gossipsim gives. CockroachDB refuses a peer whose version is below the cluster's active one, and accepts any that is higher.
+ * Development builds add a million to their major version.
  */
-export const announcedVersion: ServerVersion = { major: 25, minor: 4, patch: 0, unstable: 0 };
+export const announcedVersion: ServerVersion = { major: 2_000_000, minor: 0, patch: 0, unstable: 0 };
 
 /** Any maximum clock offset that differs from its own makes a CockroachDB server of version 2.1 end its process, except this. */
 export const anyMaxOffset = 0n;
 
-export function encodePing({ offset, address, maxOffset, clusterId, version }: Ping): Uint8Array {
+export function encodePing({ offset, address, maxOffset, clusterId, version, text = "", targetId }: Ping): Uint8Array {
   return encode("cockroach.rpc.PingRequest", {
-    ping: "",
+    ping: text,
     offset: {
       offset: toInt64(offset.offset),
       uncertainty: toInt64(offset.uncertainty),
@@ -51,6 +60,7 @@ export function encodePing({ offset, address, maxOffset, clusterId, version }: P
     max_offset_nanos: toInt64(maxOffset),
     cluster_id: clusterId,
     ...versionField(version),
+    ...(targetId === undefined ? {} : { target_node_id: targetId }),
   });
 }
 
@@ -71,11 +81,18 @@ export function decodePing(bytes: Uint8Array): Ping {
     maxOffset: fromInt64(raw.max_offset_nanos),
     clusterId: new Uint8Array(raw.cluster_id),
     version: readVersion(raw.server_version),
+    ...(raw.ping === "" ? {} : { text: raw.ping }),
+    ...(raw.target_node_id === 0 ? {} : { targetId: raw.target_node_id }),
   };
 }
 
-export function encodePong({ time, version }: Pong): Uint8Array {
-  return encode("cockroach.rpc.PingResponse", { pong: "", server_time: toInt64(time), ...versionField(version) });
+export function encodePong({ time, version, text = "", isOfAnyCluster }: Pong): Uint8Array {
+  return encode("cockroach.rpc.PingResponse", {
+    pong: text,
+    server_time: toInt64(time),
+    ...versionField(version),
+    ...(isOfAnyCluster ? { disable_cluster_name_verification: true } : {}),
+  });
 }
 
 /** @throws WireError if the bytes are no PingResponse */
@@ -85,6 +102,8 @@ export function decodePong(bytes: Uint8Array): Pong {
 }
 
 interface RawPing {
+  readonly ping: string;
+  readonly target_node_id: number;
   readonly offset: { readonly offset: Int64; readonly uncertainty: Int64; readonly measured_at: Int64 } | null;
   readonly addr: string;
   readonly max_offset_nanos: Int64;

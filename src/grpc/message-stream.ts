@@ -52,6 +52,19 @@ export class MessageStream {
     this.#waiting.push(callback);
   }
 
+  /** Calls back once the loops that the last message has woken have had their turn, and the peer has read what they sent; never when it has closed. */
+  whenAnswered(callback: () => void): void {
+    setImmediate(() => {
+      if (this.isBlocked) this.whenFree(() => setImmediate(() => this.whenAnswered(callback)));
+      else if (!this.#closed) callback();
+    });
+  }
+
+  /** Whether a part of a message has come. */
+  get isInMessage(): boolean {
+    return !this.#reader.isEmpty;
+  }
+
   send(message: Uint8Array): void {
     if (this.#closed) return;
     const { compresses } = this.#options;

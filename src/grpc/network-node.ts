@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Tier } from "../gossip/descriptors.ts";
 import type { ConnectionEvent, Observer } from "../gossip/environment.ts";
 import { Gossip } from "../gossip/gossip.ts";
@@ -34,8 +35,6 @@ export interface NetworkNodeSettings {
   readonly log: Log;
   /** The core threw an exception, and no longer works. */
   readonly failed: (error: unknown) => void;
-  /** Called once, when the node knows that it belongs to a cluster. */
-  readonly onConnected?: () => void;
 }
 
 /** A gossip core that serves and dials over a real network. */
@@ -61,7 +60,7 @@ export class NetworkNode {
       wallTime: () => node.environment.wallTime(),
       log,
     });
-    const methods = gossipService({ gossip, clusterId, codec, intake, log });
+    const methods = gossipService({ gossip, nodeId: () => gossip().nodeId, clusterId, codec, intake, log });
     const server = new RpcServer({ methods, credentials, limits, log });
     const listening = await server.listen(settings.listen);
     const node: NetworkNode = new NetworkNode(settings, { server, codec, intake, listening });
@@ -73,7 +72,7 @@ export class NetworkNode {
     parts: { server: RpcServer; codec: Codec; intake: Intake; listening: HostPort },
   ) {
     const { server, codec, intake, listening } = parts;
-    const { nodeId, clusterId, credentials, compresses, locality, log, onConnected, options } = settings;
+    const { nodeId, clusterId, credentials, compresses, locality, log, options } = settings;
     this.#server = server;
     this.listensAt = listening;
     this.address = formatAddress({ ...listening, ...settings.advertise });
@@ -85,7 +84,7 @@ export class NetworkNode {
           clusterId,
           codec,
           intake,
-          transport: { ...defaultClientOptions, credentials, compresses },
+          transport: { ...defaultClientOptions, identity: credentials?.client ?? null, compresses },
           pingInterval: settings.pingInterval,
           log,
         }),
@@ -99,7 +98,6 @@ export class NetworkNode {
       options,
       environment: this.environment,
       observer: new LoggingObserver(log),
-      ...(onConnected === undefined ? {} : { onConnected }),
     });
   }
 
@@ -107,6 +105,8 @@ export class NetworkNode {
   async stop(): Promise<void> {
     this.gossip.stop();
     await this.#server.close();
+    // Sockets that were destroyed are released at the end of a turn of the event loop.
+    await sleep(1);
   }
 }
 

@@ -6,6 +6,8 @@ import { RpcError, statusCode } from "./rpc-error.ts";
 export interface PingServiceOptions {
   /** 16 bytes; all zero while unknown. */
   readonly clusterId: Uint8Array;
+  /** 0 while the node has none. */
+  readonly nodeId: () => number;
   readonly log: Log;
 }
 
@@ -21,13 +23,18 @@ export class PingService {
   }
 
   answer(request: Uint8Array, peer: string): Uint8Array {
-    const { clusterId } = this.#options;
+    const { clusterId, nodeId } = this.#options;
     const ping = decodePing(request);
     if (isForeign(ping.clusterId, clusterId)) {
       throw new RpcError(statusCode.unknown, `cluster id ${hex(ping.clusterId)} is not that of this cluster`);
     }
+    // Addresses are reused: a caller that names a node must not take this one for it.
+    if (ping.targetId !== undefined && ping.targetId !== nodeId()) {
+      throw new RpcError(statusCode.unknown, `the ping is for node ${ping.targetId}, and this is node ${nodeId()}`);
+    }
     this.#compareOffsets(ping.maxOffset, peer);
-    return encodePong({ time: BigInt(Date.now()) * 1_000_000n, version: announcedVersion });
+    const time = BigInt(Date.now()) * 1_000_000n;
+    return encodePong({ time, version: announcedVersion, text: ping.text ?? "", isOfAnyCluster: true });
   }
 
   /** Nodes of CockroachDB with different limits terminate each other. This node has no limit, and only logs the difference. */

@@ -4,7 +4,7 @@ import type { Log } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
 import { RpcError, type Status, statusCode, statusHeaders, statusOf } from "./rpc-error.ts";
-import { compressFrames } from "./snappy-frames.ts";
+import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 /** The server's end of a stream of messages. */
 export interface RpcStream {
@@ -40,13 +40,18 @@ export interface CallOptions {
   readonly log: Log;
 }
 
+export interface OpenCall {
+  /** Ends a stream with the status UNAVAILABLE, since the server is about to close. */
+  shutDown(): void;
+}
+
 /** Answers one call of a peer, compressed if it came compressed. */
 export function answerCall(
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
   peer: string,
   options: CallOptions,
-): void {
+): OpenCall {
   const call = new Call(stream, peer, options);
   const { unary, streams } = options.methods;
   const path = headers[":path"] ?? "";
@@ -54,18 +59,23 @@ export function answerCall(
   const answer = Object.hasOwn(unary, path) ? unary[path] : undefined;
   const open = Object.hasOwn(streams, path) ? streams[path] : undefined;
   call.compresses = encoding === "snappy" && snappy() !== null;
-  if (!headers["content-type"]?.startsWith("application/grpc")) call.refuse(unimplemented("not a gRPC call"));
+  // An HTTP status, so that a client that does not know gRPC takes no refusal for a success.
+  if (!/^application\/grpc(?:$|[+;])/.test(headers["content-type"] ?? ""))
+    call.refuse(unimplemented("not a gRPC call"), 415);
+  else if (headers[":method"] !== "POST") call.refuse(unimplemented("not a POST"), 405);
   else if (encoding !== "identity" && !call.compresses) call.refuse(unimplemented(`unknown compression ${encoding}`));
   else if (answer !== undefined) call.answer(answer);
   else if (open !== undefined) call.open(open);
   else call.refuse(unimplemented(`unknown method ${path}`));
+  return call;
 }
 
-class Call {
+class Call implements OpenCall {
   readonly #stream: ServerHttp2Stream;
   readonly #peer: string;
   readonly #options: CallOptions;
   compresses = false;
+  shutDown: () => void = () => {};
   #status: Status | null = null;
 
   constructor(stream: ServerHttp2Stream, peer: string, options: CallOptions) {
@@ -77,11 +87,11 @@ class Call {
   }
 
   /** Ends the call with an error before it has an answer. */
-  refuse(error: unknown): void {
+  refuse(error: unknown, httpStatus = 200): void {
     const status = statusOf(error);
     this.#warn("call refused", status);
     if (this.#stream.headersSent || this.#stream.destroyed) return;
-    this.#stream.respond({ ...this.#headers(), ...statusHeaders(status) }, { endStream: true });
+    this.#stream.respond({ ...this.#headers(), ":status": httpStatus, ...statusHeaders(status) }, { endStream: true });
     this.#stream.close();
   }
 
@@ -90,6 +100,10 @@ class Call {
     const reader = new MessageReader({ ...this.#options.limits, maxMessage: maxRequest });
     stream.setTimeout(this.#options.patience, () => stream.close());
     stream.on("close", () => reader.clear());
+    stream.on("end", () => {
+      if (stream.headersSent || stream.closed) return;
+      this.refuse(reader.isEmpty ? unimplemented("the call has no request") : truncated());
+    });
     stream.on("data", (chunk: Buffer) => {
       if (stream.headersSent) return;
       try {
@@ -120,11 +134,14 @@ class Call {
         handler.closed(statusOf(error).message);
       },
     });
-    const ended = (reason: string | null) => {
-      if (this.#end(messages, { code: statusCode.ok, message: null })) handler.closed(reason);
+    const ended = (reason: string | null, status: Status = { code: statusCode.ok, message: null }) => {
+      if (this.#end(messages, status)) handler.closed(reason);
     };
-    stream.on("end", () => ended(null));
+    stream.on("end", () =>
+      messages.whenAnswered(() => (messages.isInMessage ? ended("truncated", truncated()) : ended(null))),
+    );
     stream.on("close", () => ended("connection lost"));
+    this.shutDown = () => ended(serverEnds.message, serverEnds);
     this.#respond();
     const handler = method({
       peer: this.#peer,
@@ -142,7 +159,7 @@ class Call {
   #end(messages: MessageStream, status: Status): boolean {
     if (this.#status !== null) return false;
     this.#status = status;
-    if (status.message !== null) this.#warn("stream ended", status);
+    if (status.message !== null && status !== serverEnds) this.#warn("stream ended", status);
     messages.close();
     const stream = this.#stream;
     if (stream.destroyed) return true;
@@ -158,8 +175,7 @@ class Call {
     const stream = this.#stream;
     stream.respond(this.#headers(), { waitForTrailers: true });
     stream.on("wantTrailers", () => {
-      const status = this.#status ?? { code: statusCode.unavailable, message: "the server ends" };
-      stream.sendTrailers(statusHeaders(status));
+      stream.sendTrailers(statusHeaders(this.#status ?? serverEnds));
     });
   }
 
@@ -167,6 +183,7 @@ class Call {
     return {
       ":status": 200,
       "content-type": "application/grpc",
+      "grpc-accept-encoding": acceptedEncodings(),
       ...(this.compresses ? { "grpc-encoding": "snappy" } : {}),
     };
   }
@@ -178,6 +195,12 @@ class Call {
 
 /** Bytes of a request that gets one answer. Pings take about sixty. */
 const maxRequest = 65_536;
+
+const serverEnds: Status = { code: statusCode.unavailable, message: "the server ends" };
+
+function truncated(): RpcError {
+  return new RpcError(statusCode.internal, "the request ends in the middle of a message");
+}
 
 function unimplemented(message: string): RpcError {
   return new RpcError(statusCode.unimplemented, message);

@@ -1,16 +1,18 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
+import { connect as connectTcp, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { connect as connectTls } from "node:tls";
 import { snappy } from "../compression/snappy.ts";
-import { formatAddress, parseAddress } from "./address.ts";
-import type { Credentials } from "./credentials.ts";
+import { formatAddress, type HostPort, parseAddress } from "./address.ts";
+import type { TlsIdentity } from "./credentials.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
 import { readStatus, type Status, statusCode, statusOf } from "./rpc-error.ts";
-import { compressFrames } from "./snappy-frames.ts";
+import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 export interface ClientOptions {
   /** Null: without TLS. */
-  readonly credentials: Credentials | null;
+  readonly identity: TlsIdentity | null;
   /** Whether what is sent is compressed by snappy, where the machine can. Servers answer likewise. */
   readonly compresses: boolean;
   readonly limits: StreamLimits;
@@ -23,7 +25,7 @@ export interface ClientOptions {
 }
 
 export const defaultClientOptions: ClientOptions = {
-  credentials: null,
+  identity: null,
   compresses: true,
   limits: { maxMessage: 64 * 1024 * 1024, budget: new MemoryBudget(256 * 1024 * 1024) },
   patience: 10_000,
@@ -48,6 +50,7 @@ export class RpcClient {
   readonly #options: ClientOptions;
   readonly #handler: ClientHandler;
   readonly #session: ClientHttp2Session | null = null;
+  readonly #socket: Socket | null = null;
   #closed = false;
 
   constructor(address: string, options: ClientOptions, handler: ClientHandler) {
@@ -58,14 +61,13 @@ export class RpcClient {
       setImmediate(() => this.#fail("not an address"));
       return;
     }
-    const { credentials, dial, patience, window } = options;
-    const scheme = credentials === null ? "http" : "https";
+    const { identity, dial, patience, window } = options;
+    const scheme = identity === null ? "http" : "https";
     const settings = { enablePush: false, initialWindowSize: window };
-    const session = connect(`${scheme}://${formatAddress(target)}`, {
-      ...credentials,
-      settings,
-      ...(dial === undefined ? {} : { createConnection: dial }),
-    });
+    const socket = dial === undefined ? openSocket(target, identity) : null;
+    const createConnection = dial ?? (() => socket as Socket);
+    const session = connect(`${scheme}://${formatAddress(target)}`, { settings, createConnection });
+    this.#socket = socket;
     this.#session = session;
     const timer = setTimeout(() => this.#fail(`no connection within ${patience / 1000} s`), patience);
     session.on("connect", () => {
@@ -95,6 +97,9 @@ export class RpcClient {
       const readHeaders = (headers: IncomingHttpHeaders) => {
         status ??= readStatus(headers);
       };
+      stream.on("error", ({ message }: Error) => {
+        status ??= { code: statusCode.unavailable, message };
+      });
       stream.on("response", readHeaders);
       stream.on("trailers", readHeaders);
       stream.on("data", (chunk: Buffer) => {
@@ -110,7 +115,7 @@ export class RpcClient {
         clearTimeout(timer);
         reader.clear();
         if (response !== null && status?.code === statusCode.ok) resolve(response);
-        else reject(new Error(status?.message ?? "no answer"));
+        else reject(new Error(status?.message ?? this.#silence));
       });
       stream.end(this.#framed(request));
     });
@@ -126,6 +131,8 @@ export class RpcClient {
     if (this.#closed) return;
     this.#closed = true;
     this.#session?.destroy();
+    // The session would wait for the socket to connect and to drain, which a silent peer never lets it.
+    setImmediate(() => this.#socket?.destroy());
   }
 
   #request(path: string, more: Readonly<Record<string, string>>): ClientHttp2Stream {
@@ -136,12 +143,17 @@ export class RpcClient {
       "content-type": "application/grpc",
       te: "trailers",
       ...(this.#compresses ? { "grpc-encoding": "snappy" } : {}),
-      "grpc-accept-encoding": snappy() !== null ? "snappy,identity" : "identity",
+      "grpc-accept-encoding": acceptedEncodings(),
       ...more,
     });
     // Reported by "close", or by the session.
     stream.on("error", () => {});
     return stream;
+  }
+
+  /** In TLS 1.3 a client learns only from the end of the connection that its certificate is refused. */
+  get #silence(): string {
+    return this.#options.identity === null ? "no answer" : "no answer; the peer may have refused the certificate";
   }
 
   get #compresses(): boolean {
@@ -157,6 +169,17 @@ export class RpcClient {
     this.close();
     this.#handler.disconnected(reason);
   }
+}
+
+function openSocket({ host, port }: HostPort, identity: TlsIdentity | null): Socket {
+  if (identity === null) return connectTcp({ host, port });
+  return connectTls({
+    host,
+    port,
+    ...identity,
+    ALPNProtocols: ["h2"],
+    ...(isIP(host) === 0 ? { servername: host } : {}),
+  });
 }
 
 /** The client's end of a stream of messages. */

@@ -6,7 +6,7 @@ import { type Credentials, refusalOf } from "./credentials.ts";
 import { keepAlive } from "./keep-alive.ts";
 import type { Log } from "./log.ts";
 import { MemoryBudget } from "./message-reader.ts";
-import { answerCall, type CallOptions, type RpcMethods } from "./rpc-calls.ts";
+import { answerCall, type CallOptions, type OpenCall, type RpcMethods } from "./rpc-calls.ts";
 
 /** Limits for peers; one that exceeds them is disconnected. */
 export interface ServerLimits {
@@ -44,6 +44,7 @@ export class RpcServer {
   readonly #server: Http2Server;
   readonly #sockets = new Set<Socket>();
   readonly #sessions = new Set<ServerHttp2Session>();
+  readonly #open = new Set<OpenCall>();
   #refused = 0;
 
   constructor(options: ServerOptions) {
@@ -55,13 +56,20 @@ export class RpcServer {
     this.#server =
       credentials === null
         ? createServer(shared)
-        : createSecureServer({ ...shared, ...credentials, requestCert: true, handshakeTimeout: patience });
+        : createSecureServer({ ...shared, ...credentials.server, requestCert: true, handshakeTimeout: patience });
     this.#server.on("connection", (socket: Socket) => this.#admit(socket));
     this.#server.on("session", (session) => this.#begin(session));
-    this.#server.on("stream", (stream, headers) =>
-      answerCall(stream, headers, peerOf(stream.session?.socket), this.#calls),
+    this.#server.on("stream", (stream, headers) => {
+      const call = answerCall(stream, headers, peerOf(stream.session?.socket), this.#calls);
+      this.#open.add(call);
+      stream.on("close", () => this.#open.delete(call));
+    });
+    this.#server.on("tlsClientError", (error: Error, socket: TLSSocket) =>
+      this.#refuse(
+        socket,
+        socket.authorizationError ? `its certificate is refused: ${socket.authorizationError}` : error.message,
+      ),
     );
-    this.#server.on("tlsClientError", (error: Error, socket: TLSSocket) => this.#refuse(socket, error.message));
     this.#server.on("unknownProtocol", (socket: Socket) => this.#refuse(socket, "the client does not speak HTTP/2"));
   }
 
@@ -76,11 +84,12 @@ export class RpcServer {
     });
   }
 
-  /** Accepts no connection any more and ends the open ones. Peers that do not answer are not waited for. */
+  /** Accepts no connection any more and ends the open ones, their streams with a status. Peers that do not answer are not waited for. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => {
       this.#server.close(() => resolve());
     });
+    for (const call of this.#open) call.shutDown();
     for (const session of this.#sessions) session.close();
     const rest = setTimeout(() => {
       for (const socket of this.#sockets) socket.destroy();
@@ -110,7 +119,7 @@ export class RpcServer {
       session.destroy();
     };
     session.on("error", ({ message }) => this.#options.log("warning", "connection ended", { peer, reason: message }));
-    const refusal = socket instanceof TLSSocket ? refusalOf(socket) : null;
+    const refusal = socket instanceof TLSSocket ? refusalOf(socket, this.#options.credentials?.users ?? null) : null;
     if (refusal === null) keepAlive(session, end);
     else end(refusal);
   }

@@ -119,3 +119,8 @@ const checksumLength = 4;
 const maxChunkData = 65_536;
 const identifier = Buffer.from("sNaPpY");
 const streamIdentifier = Buffer.from([chunkType.streamIdentifier, identifier.length, 0, 0, ...identifier]);
+
+/** The value of `grpc-accept-encoding`. */
+export function acceptedEncodings(): string {
+  return snappy() !== null ? "snappy,identity" : "identity";
+}

@@ -5,14 +5,14 @@ import { StampList } from "../gossip/message-stamps.ts";
 import { makeRequest, type Response } from "../gossip/messages.ts";
 import { never } from "../gossip/stamp.ts";
 import { Codec } from "../gossip/wire.ts";
-import type { Credentials } from "./credentials.ts";
+import type { TlsIdentity } from "./credentials.ts";
 import { defaultIntakeLimits, Intake } from "./intake.ts";
 import { paths } from "./paths.ts";
 import { defaultClientOptions, RpcClient } from "./rpc-client.ts";
 
 export interface TapOptions {
   /** Null: without TLS. */
-  readonly credentials: Credentials | null;
+  readonly identity: TlsIdentity | null;
   /** The infos of one message, in the order of their keys. `isFirst`: those that the node held when the tap connected for the first time. */
   readonly heard: (infos: readonly Info[], isFirst: boolean) => void;
   /** Called when the connection state changes: null for connected, otherwise the reason. */
@@ -59,7 +59,7 @@ export class Tap {
   }
 
   #connect(): void {
-    const transport = { ...defaultClientOptions, credentials: this.#options.credentials, compresses: false, window };
+    const transport = { ...defaultClientOptions, identity: this.#options.identity, compresses: false, window };
     const connection = new RpcClient(this.#address, transport, {
       connected: () => this.#listen(connection),
       disconnected: (reason) => this.#lost(connection, reason),

@@ -1,8 +1,10 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import type { Credentials } from "../../src/grpc/credentials.ts";
 import { observeInfoStatus } from "../../src/observed/info-status.ts";
 import { ClusterObserver } from "../../src/observed/observer.ts";
-import { readCredentials } from "../../src/runner/node/certificates.ts";
+import { readClientIdentity, readNodeCredentials } from "../../src/real-node/certificates.ts";
+import { gossipsim } from "../cli/support.ts";
 import { addressOf, type Running, runNode } from "./node-process.ts";
 import { listeningNode, until } from "./support.ts";
 
@@ -94,7 +96,7 @@ test("with certificates, nodes use TLS, and clients without a certificate for no
   const address = await addressOf(founder);
   const second = runNode("--certs-dir", certificates, "--join", address);
   await second.line("node id");
-  const dial = async (credentials: ReturnType<typeof readCredentials> | null) => {
+  const dial = async (credentials: Credentials | null) => {
     const client = await listeningNode({ nodeId: 9, credentials, clusterId: new Uint8Array(16) });
     client.node.gossip.connect(address);
     await until(() => client.lines.some(({ event }) => event === "hung-up" || event === "accepted"));
@@ -102,10 +104,41 @@ test("with certificates, nodes use TLS, and clients without a certificate for no
     return client.lines.at(-1);
   };
   await dial(null);
-  await dial(readCredentials(certificates, ["client.eve"], "/"));
+  await dial({ ...readNodeCredentials(certificates, "/"), client: readClientIdentity(certificates, "eve", "/") });
   await until(() => founder.lines.filter(({ level }) => level === "warning").length >= 2);
   const reasons = founder.lines.filter(({ level }) => level === "warning").map(({ reason }) => reason);
   expect(reasons).toContain("the certificate is for eve, not for node");
   const log = JSON.stringify([founder.lines, second.lines]);
   expect(log).not.toContain("PRIVATE");
+});
+
+test("where clients have a CA of their own, nodes dial with client.node.crt, and tap chooses its certificate", {
+  tags: "slow",
+}, async () => {
+  const split = `${certificates}split`;
+  const founder = runNode("--certs-dir", split);
+  const address = await addressOf(founder);
+  await runNode("--certs-dir", split, "--join", address).line("node id");
+  const tap = async (isDone: (heard: string) => boolean, ...args: string[]) => {
+    const [controller, texts] = [new AbortController(), [] as string[]];
+    const print = (text: string) => void texts.push(text);
+    const io = { out: print, err: print, interrupted: controller.signal };
+    const ended = gossipsim("/", ["tap", address, "--json", "--for", "1h", "--certs-dir", split, ...args], io);
+    await until(() => isDone(texts.join("")));
+    controller.abort();
+    await ended;
+    return texts.join("");
+  };
+  // The folder's client.root.crt is for a user that the node refuses.
+  expect(await tap((heard) => heard.includes("waiting for"))).not.toContain("node:1");
+  expect(await tap((heard) => heard.includes("node:1"), "--user", "node")).not.toContain("waiting for");
+});
+
+test("a cluster of imitations keeps a sentinel after its founder has left", { tags: "slow" }, async () => {
+  const founder = runNode("--preset", "cockroach-25.4");
+  const second = runNode("--preset", "cockroach-25.4", "--join", await addressOf(founder), "--http", "127.0.0.1:0");
+  await second.line("node id");
+  await founder.stop();
+  const status = async () => (await (await get(second, "/_status/gossip/local")).json()) as { connectivity: object };
+  await expect.poll(async () => (await status()).connectivity).toMatchObject({ sentinelNodeId: 2 });
 });

@@ -2,6 +2,8 @@ import { afterEach, expect, test } from "vitest";
 import { encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
 import { releases } from "../../src/gossip/versions.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";
+import { Gossip } from "../../src/real-node/index.ts";
+import { gossipsim } from "../cli/support.ts";
 import { addressOf, runNode } from "./node-process.ts";
 import { descriptorOf, listeningNode, until } from "./support.ts";
 
@@ -58,4 +60,27 @@ test("--imitate publishes a store among real nodes, but never the first range", 
   const { id, keys } = await visit("--imitate");
   expect(keys).toEqual(expect.arrayContaining([`store:${id}`, `distsql-draining:${id}`]));
   expect(keys).not.toContain("first-range");
+});
+
+test("a node with the id of a real node ends without having published anything", { tags: "slow" }, async () => {
+  await startReal();
+  const before = real.gossip.store.held();
+  const { code, err } = await gossipsim("/", ["node", "--listen", "127.0.0.1:0", "--join", real.address, "--id", "2"]);
+  expect(code).toBe(2);
+  expect(err).toContain("gossipsim: the node at 127.0.0.1:1 has the id 2 already; choose another with --id");
+  expect(real.gossip.store.held()).toEqual(before);
+});
+
+test("an application's node leaves the sentinel to the real nodes, and reads their values as bytes", {
+  tags: "slow",
+}, async () => {
+  await startReal();
+  const node = await Gossip.start({ join: [real.address], failureTimeout: "600 ms" });
+  await node.ready();
+  expect(node.getInfo("store:2")).toEqual(store);
+  // Its member record is renewed more rarely than a sentinel is overdue.
+  const beats = new Set<unknown>();
+  await until(() => beats.add(real.gossip.store.get(`gossip-member:${node.id}`)?.originStamp).size > 5);
+  await node.stop();
+  expect(real.gossip.store.get("sentinel")?.nodeId).toBe(1);
 });

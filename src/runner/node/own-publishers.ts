@@ -55,7 +55,8 @@ export class OwnPublishers implements Publishers {
     };
     gossip.addInfos(
       publications
-        .filter(({ key }) => isFounder || !keysOfFirstRange.includes(key))
+        // The node looks after the sentinel itself, so that the cluster outlives its founder.
+        .filter(({ key }) => key !== sentinelKey && (isFounder || !keysOfFirstRange.includes(key)))
         .map(({ key, data, ttl }) => ({ key, data: readableValue(key, data, context), ttl })),
     );
   };
@@ -102,4 +103,4 @@ export class OwnPublishers implements Publishers {
 }
 
 /** What the nodes publish that hold the first range, and the system configuration. */
-const keysOfFirstRange: readonly string[] = [sentinelKey, clusterIdKey, systemConfigKey, "first-range"];
+const keysOfFirstRange: readonly string[] = [clusterIdKey, systemConfigKey, "first-range"];

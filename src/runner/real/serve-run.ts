@@ -18,7 +18,7 @@ export function serveRun(port: Pick<MessagePort, "on" | "postMessage" | "close">
   };
 
   const serve = async (server: number, clusterId: Uint8Array) => {
-    const pings = new PingService({ clusterId, log });
+    const pings = new PingService({ clusterId, nodeId: () => server, log });
     const accept = (opened: RpcStream): RpcStreamHandler => {
       const stream = ++accepted;
       streams.set(stream, opened);

@@ -4,10 +4,10 @@ import { UserError } from "../../files/user-error.ts";
 import { Tap } from "../../grpc/tap.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
+import { readClientIdentity } from "../../real-node/certificates.ts";
 import { clusterSummary } from "../../report/cluster/terminal.ts";
 import { exitCode } from "../exit-code.ts";
 import type { Io } from "../io.ts";
-import { readCredentials } from "../node/certificates.ts";
 import { TapRecorder } from "./tap-recorder.ts";
 import { scenarioFile, writeTapped } from "./tapped-files.ts";
 import { WatchedPauses } from "./watched-pauses.ts";
@@ -22,6 +22,8 @@ export interface TapRequest {
   readonly force: boolean;
   /** The folder with a client's certificates; null: without TLS. */
   readonly certificates: string | null;
+  /** Whose certificate to use; null: that of root, or else of node. */
+  readonly user: string | null;
 }
 
 /**
@@ -30,7 +32,7 @@ export interface TapRequest {
  */
 export async function runTap(request: TapRequest, io: Io): Promise<number> {
   const { address, duration, out, json, force, certificates } = request;
-  const credentials = certificates === null ? null : readCredentials(certificates, ["client.root", "node"], io.cwd);
+  const identity = certificates === null ? null : readClientIdentity(certificates, request.user, io.cwd);
   if (out !== null && !force && existsSync(resolve(io.cwd, out, scenarioFile)))
     throw new UserError(`${join(out, scenarioFile)} exists already; --force overwrites it`);
 
@@ -39,7 +41,7 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
   let problem: string | null = null;
   const end = new ListeningEnd(duration, io.interrupted);
   const tap = new Tap(address, {
-    credentials,
+    identity,
     heard(infos, isFirst) {
       try {
         recorder.add(infos, isFirst);

@@ -1,0 +1,152 @@
+/** What applications see of a node, real or simulated. docs/library.md tells the contract. */
+
+/** A text such as `"1 min"` or `"250 ms"`, or a number of milliseconds. */
+export type TimeSpan = string | number;
+
+/** Bytes, a string, or anything else that JSON can hold. It is read back as what it was. */
+export type InfoValue = Uint8Array | string | number | boolean | null | object;
+
+/** Turns values of one type into bytes and back. `protobufCodec` makes one for a protobufjs message type. */
+export interface ValueCodec<Read, Written = Read> {
+  encode(value: Written): Uint8Array;
+  decode(bytes: Uint8Array): Read;
+}
+
+export interface WriteOptions {
+  /** How long the value lives unless it is added again. By default for ever, also after its node has gone. */
+  readonly ttl?: TimeSpan;
+}
+
+/** A process in the cluster. A restarted one is a new member, possibly with the same id. */
+export interface Member {
+  readonly id: number;
+  readonly address: string;
+  /** Milliseconds since 1970. */
+  readonly startedAt: number;
+}
+
+export interface NodeEvents {
+  /** Another node has joined, or can be heard again. */
+  join: (member: Member) => void;
+  /** `left`: it called `stop`. `failed`: it has been silent for the failure timeout, or was restarted. */
+  leave: (member: Member, reason: "left" | "failed") => void;
+  /** A callback threw, a value could not be decoded, or another node has this one's id. Without a listener it is a process warning. */
+  error: (error: Error) => void;
+}
+
+/** Ends a subscription, a listener or a timer. */
+export type Cancel = () => void;
+
+export interface GossipNode {
+  readonly id: number;
+  /** Where other nodes find it: `HOST:PORT`. */
+  readonly address: string;
+
+  /**
+   * Publishes a value under a key. The last write wins, on whichever node it was made. Before the node is ready, the value is visible here only.
+   *
+   * @throws TypeError or RangeError for a key or value that cannot be published (see `limits`); Error after `stop`
+   */
+  addInfo<Written>(
+    key: string,
+    value: Written,
+    options: WriteOptions & { readonly codec: ValueCodec<unknown, Written> },
+  ): void;
+  addInfo(key: string, value: InfoValue, options?: WriteOptions): void;
+  /** Removes a key on all nodes. Throws as `addInfo` does. */
+  removeInfo(key: string): void;
+
+  /** This node's copy of the value; undefined if there is none. Without a codec, the type argument is not checked. */
+  getInfo<Read = InfoValue>(key: string, options?: { readonly codec?: ValueCodec<Read, never> }): Read | undefined;
+  /** All values whose keys begin with `prefix`, in the order of their keys. */
+  getInfos<Read = InfoValue>(prefix: string, options?: { readonly codec?: ValueCodec<Read, never> }): Map<string, Read>;
+  /**
+   * Calls back for each key that begins with `prefix`: with its present value, then whenever that changes, and with undefined when it is removed or
+   * expires. Never before this returns. Of changes in quick succession only the last may be seen.
+   */
+  subscribe<Read = InfoValue>(
+    prefix: string,
+    callback: (key: string, value: Read | undefined) => void,
+    options?: { readonly codec?: ValueCodec<Read, never> },
+  ): Cancel;
+
+  /** The live nodes, this one included, by id. */
+  members(): Member[];
+  on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
+
+  /**
+   * Resolves when the node has founded a cluster, or has received what its first peer knows. Rejects when it stops before that, or after `timeout`; it
+   * goes on trying then. In a simulation use `then`: `await` would resume after the run.
+   */
+  ready(options?: { readonly timeout?: TimeSpan }): PromiseLike<void>;
+  /** All infos and connections, with the field names of CockroachDB's `/_status/gossip/local`. Throws after `stop`. */
+  status(): InfoStatus;
+  /** Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read. */
+  stop(): PromiseLike<void>;
+}
+
+/** An application: runs on a real node with `node.run(app)`, and on simulated ones with `simulate(scenario, { app })`. It may return what to do at `stop`. */
+// biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.
+export type App<Options = AppOptions> = (node: GossipNode, host: AppHost<Options>) => void | (() => void);
+
+export type AppOptions = Readonly<Record<string, string | number | boolean>>;
+
+/** The clock, timers and random numbers of an application: virtual and seeded in a simulation. Timers end with the node. */
+export interface AppHost<Options = AppOptions> {
+  readonly options: Options;
+  /** Milliseconds since 1970. */
+  now(): number;
+  /** Uniform in [0, 1). */
+  random(): number;
+  after(delay: TimeSpan, callback: () => void): Cancel;
+  /** First calls back after one interval. */
+  every(interval: TimeSpan, callback: () => void): Cancel;
+}
+
+/** Integers of 64 bits are texts; times are nanoseconds since 1970. */
+export interface InfoStatus {
+  readonly infos: Readonly<Record<string, InfoOfStatus>>;
+  readonly client: {
+    readonly connStatus: readonly { readonly connStatus: PeerStatus; readonly metrics: TrafficStatus }[];
+    readonly maxConns: number;
+  };
+  /** Its metrics count all traffic of the node, that of its clients too. */
+  readonly server: {
+    readonly connStatus: readonly PeerStatus[];
+    readonly maxConns: number;
+    readonly metrics: TrafficStatus;
+  };
+  readonly connectivity: {
+    readonly sentinelNodeId: number;
+    readonly clientConns: readonly { readonly sourceId: number; readonly targetId: number }[];
+  };
+}
+
+export interface InfoOfStatus {
+  /** `rawBytes` is base64. */
+  readonly value: {
+    readonly rawBytes: string;
+    readonly timestamp: { readonly wallTime: string; readonly logical: number };
+  };
+  readonly origStamp: string;
+  readonly ttlStamp: string;
+  readonly hops: number;
+  /** The node that published it. */
+  readonly nodeId: number;
+  /** The node that it came from; 0 at the origin. */
+  readonly peerId: number;
+}
+
+export interface PeerStatus {
+  readonly nodeId: number;
+  readonly address: string;
+  readonly ageNanos: string;
+}
+
+export interface TrafficStatus {
+  readonly bytesReceived: string;
+  readonly bytesSent: string;
+  readonly infosReceived: string;
+  readonly infosSent: string;
+  readonly connsRefused: string;
+}

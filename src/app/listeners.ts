@@ -1,0 +1,76 @@
+import type { Cancel, NodeEvents } from "./interface.ts";
+import { quoted } from "./keys.ts";
+import type { Platform } from "./platform.ts";
+
+type AnyListener = (...values: never[]) => unknown;
+
+/** Calls the application's code, and keeps what that throws away from the node. */
+export class Listeners {
+  readonly #platform: Pick<Platform, "unhandled" | "awaited">;
+  readonly #byEvent = new Map<string, Set<{ readonly listener: AnyListener }>>(
+    ["join", "leave", "error"].map((event) => [event, new Set()]),
+  );
+
+  constructor(platform: Pick<Platform, "unhandled" | "awaited">) {
+    this.#platform = platform;
+  }
+
+  on(event: keyof NodeEvents, listener: AnyListener): Cancel {
+    const listeners = this.#byEvent.get(event);
+    if (listeners === undefined) throw new TypeError(`on: expected "join", "leave" or "error", found ${quoted(event)}`);
+    const entry = { listener: mustBeFunction("on", listener) };
+    listeners.add(entry);
+    return () => void listeners.delete(entry);
+  }
+
+  emit<Event extends "join" | "leave">(event: Event, ...values: Parameters<NodeEvents[Event]>): void {
+    for (const listener of this.#of(event)) this.guard(() => listener(...(values as unknown[] as never[])));
+  }
+
+  /** `isFatal`: as in `Platform.unhandled`. */
+  guard(action: () => unknown, isFatal = false): void {
+    this.#call(action, (error) => this.report(error, isFatal));
+  }
+
+  report(thrown: unknown, isFatal = false): void {
+    const error = asError(thrown);
+    const listeners = [...this.#of("error")];
+    if (listeners.length === 0) this.#platform.unhandled(error, isFatal);
+    for (const listener of listeners) {
+      this.#call(
+        () => listener(error as never),
+        (again) => this.#platform.unhandled(asError(again), isFatal),
+      );
+    }
+  }
+
+  /** Only errors are reported from now on. */
+  silence(): void {
+    for (const event of ["join", "leave"]) this.#byEvent.get(event)?.clear();
+  }
+
+  #call(action: () => unknown, failed: (error: unknown) => void): void {
+    let result: unknown;
+    try {
+      result = action();
+    } catch (error) {
+      failed(error);
+    }
+    if (result instanceof Promise) this.#platform.awaited(result, failed);
+  }
+
+  /** Those that are there now, and still when their turn comes. */
+  *#of(event: keyof NodeEvents): Generator<AnyListener> {
+    const entries = this.#byEvent.get(event) ?? new Set();
+    for (const entry of [...entries]) if (entries.has(entry)) yield entry.listener;
+  }
+}
+
+export function mustBeFunction<Given>(method: string, given: Given): Given {
+  if (typeof given === "function") return given;
+  throw new TypeError(`${method}: expected a function, found ${quoted(given)}`);
+}
+
+export function asError(thrown: unknown): Error {
+  return thrown instanceof Error ? thrown : new Error(`threw ${quoted(thrown)}`, { cause: thrown });
+}

@@ -1,0 +1,33 @@
+import type { AppNode } from "./app-node.ts";
+import type { App, AppHost } from "./interface.ts";
+import { mustBeFunction } from "./listeners.ts";
+import type { Platform } from "./platform.ts";
+import { durationOfSpan, unixTimeOf } from "./time.ts";
+
+export interface AppStart<Options> {
+  readonly app: App<Options>;
+  readonly options: Options;
+  /** Uniform in [0, 1). */
+  readonly random: () => number;
+}
+
+/** Starts an application on a node. Throws what the application throws. */
+export function runApp<Options>(node: AppNode, platform: Platform, start: AppStart<Options>): void {
+  const { app, options, random } = start;
+  const { timers, listeners } = node;
+  const guarded = (method: string, callback: () => void) => {
+    mustBeFunction(method, callback);
+    return () => listeners.guard(callback, true);
+  };
+  const host: AppHost<Options> = {
+    options,
+    now: () => unixTimeOf(platform.wallTime()),
+    random,
+    after: (delay, callback) => timers.after(durationOfSpan("after", delay, 0), guarded("after", callback)),
+    every: (interval, callback) => timers.every(durationOfSpan("every", interval), guarded("every", callback)),
+  };
+  node.mustRun("run");
+  const result: unknown = mustBeFunction("run", app)(node, host);
+  if (typeof result === "function") node.beforeLeaving(result as () => void);
+  else if (result instanceof Promise) platform.awaited(result, (error) => listeners.report(error, true));
+}
