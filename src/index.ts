@@ -2,6 +2,8 @@
  * gossipsim as a library: load or define a scenario, run it, and inspect or compare the reports. Times are in nanoseconds, sizes in bytes,
  * shares are fractions of one. Only what is exported here is public. docs/library.md has examples.
  */
+
+export type { App, AppHost, GossipNode } from "./app/interface.ts";
 export type { PublicDefinition as ScenarioDefinition } from "./compat/definitions.ts";
 export {
   type Figure,

@@ -3,6 +3,7 @@ import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
 import { reportFailure } from "../runner/report-failure.ts";
 import { shellCommand } from "../runner/shell-command.ts";
+import { withAllowCode } from "./allow-code.ts";
 import { check } from "./check.ts";
 import type { Command } from "./command.ts";
 import { compare } from "./compare.ts";
@@ -25,20 +26,14 @@ import { view } from "./view.ts";
 import { worker } from "./worker.ts";
 
 const others: readonly Command[] = [
-  run,
-  sweep,
-  check,
-  compare,
-  explain,
-  explore,
-  verify,
+  ...[run, sweep, check, compare, explain, explore, verify].map(withAllowCode),
   view,
   validate,
   list,
   init,
   importCommand,
   schema,
-  worker,
+  withAllowCode(worker),
   node,
   tap,
 ];

@@ -48,8 +48,11 @@ export const worker: Command = {
       if (address === null) {
         throw new UserError(`worker: expected --queue redis://host:6379, or the same in ${queueVariable}`);
       }
-      const { readSigner } = await import("../runner/queue/signature.ts");
+      const { keyVariable, readSigner } = await import("../runner/queue/signature.ts");
       const signer = readSigner(io.env);
+      if (io.code === "allowed" && !io.env[keyVariable]) {
+        io.err(`gossipsim: without ${keyVariable}, whoever can write to the queue can run code on this machine\n`);
+      }
       const jobs = request.jobs ?? io.cores;
       await withSimulator(io, { min: jobs, max: jobs }, async (simulator) => {
         const { processQueue } = await import("../runner/queue/process-queue.ts");

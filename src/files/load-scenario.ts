@@ -4,6 +4,7 @@ import { nearestName } from "../scenario/nearest-name.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
+import { isCodeFile } from "../scenario/workload/code-file.ts";
 import { builtInNames, isName, scenarioNamed } from "./named-scenario.ts";
 import type { Source } from "./piped.ts";
 import { readTextFile, sizeLimit } from "./read-file.ts";
@@ -22,8 +23,9 @@ export function readSource(named: string, overrides: readonly string[], source: 
 }
 
 /** Returns a function that reads files. It throws an `Error` that says what is wrong, without the path, or a `SystemError` with it. */
-export function fileReader({ cwd, piped }: Source): (path: string) => string {
+export function fileReader({ cwd, piped, code }: Source): (path: string) => string {
   return (path) => {
+    if (code === "refused" && isCodeFile(path)) throw new Error("it is code, which runs only with --allow-code");
     try {
       return piped?.get(path) ?? readTextFile(resolve(cwd, path), sizeLimit.scenario);
     } catch (error) {

@@ -11,6 +11,8 @@ export interface Source {
   /** The folder that paths are relative to. */
   readonly cwd: string;
   readonly piped?: Piped;
+  /** Whether the modules of scenarios may run. Absent for commands that only read them. */
+  readonly code?: "allowed" | "refused";
 }
 
 /**

@@ -1,19 +1,30 @@
 import { availableParallelism } from "node:os";
+import { setImmediate } from "node:timers/promises";
+import type { App } from "../app/interface.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
+import { runnable } from "../runner/code/app-code.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { withApplication } from "./application.ts";
 
-export interface SimulateOptions {
+export interface AppSimulateOptions {
+  /** Runs on every node, in each of its lives. It takes the place of the scenario's module, and gets that one's options. */
+  readonly app?: App<never>;
+  /** Runs the module that the scenario names, with all the rights of this process. */
+  readonly allowCode?: boolean;
+}
+
+export interface SimulateOptions extends AppSimulateOptions {
   /** From 0 to 4294967295; by default the first of the scenario's. */
   readonly seed?: number;
 }
 
-export interface SimulateAllOptions {
-  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. */
+export interface SimulateAllOptions extends AppSimulateOptions {
+  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app` they run in this thread, one by one. */
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
@@ -22,30 +33,48 @@ export interface SimulateAllOptions {
 /**
  * Runs one seed in the current thread and blocks it until the end: suited to small clusters. A pure function of scenario and seed.
  *
- * @throws RangeError when `seed` is not a whole number from 0 to 4294967295.
+ * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the application throws.
  */
-export function simulate(given: Scenario, { seed = present(given.seeds[0]) }: SimulateOptions = {}): PublicRun {
-  const scenario = givenScenario(given);
+export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
+  const { seed = present(given.seeds[0]) } = options;
+  const scenario = withApplication("simulate", givenScenario(given), options);
   if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
     throw new RangeError(`simulate: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
   }
-  const { run } = simulateSeed({ scenario, seed, wire: "counted" }, () => {});
-  return publicRun(present(buildReport(scenario, [run]).runs[0]));
+  return publicRun(present(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
+}
+
+function runHere(scenario: Scenario, seed: number, { app }: AppSimulateOptions): Run {
+  return simulateSeed({ scenario: runnable(scenario, app as App | undefined), seed, wire: "counted" }, () => {}).run;
 }
 
 /**
  * Runs every seed of the scenario in worker threads and reports on all of them. Rejects with the error of the first run that fails (for
  * example, out of memory) or with the reason of `signal`, and ends the other runs.
  */
-export async function simulateAll(
-  given: Scenario,
-  { jobs = availableParallelism(), signal }: SimulateAllOptions = {},
-): Promise<PublicReport> {
-  const scenario = givenScenario(given);
+export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
+  const { jobs = availableParallelism(), signal } = options;
+  const scenario = withApplication("simulateAll", givenScenario(given), options);
   if (!Number.isInteger(jobs) || jobs < 1) {
     throw new RangeError(`simulateAll: expected a number of parallel runs, at least 1, found ${jobs}`);
   }
   signal?.throwIfAborted();
+  const runs = options.app === undefined ? runInThreads(scenario, jobs, signal) : runInTurn(scenario, options);
+  return publicReport(buildReport(scenario, await runs));
+}
+
+/** A function cannot be sent to another thread. */
+async function runInTurn(scenario: Scenario, options: SimulateAllOptions): Promise<Run[]> {
+  const runs: Run[] = [];
+  for (const seed of scenario.seeds) {
+    runs.push(runHere(scenario, seed, options));
+    await setImmediate();
+    options.signal?.throwIfAborted();
+  }
+  return runs;
+}
+
+async function runInThreads(scenario: Scenario, jobs: number, signal: AbortSignal | undefined): Promise<Run[]> {
   const threads = Math.min(jobs, scenario.seeds.length);
   const simulator = await createSimulator({ min: threads, max: threads });
   const stop = (): void => void simulator.close();
@@ -62,7 +91,7 @@ export async function simulateAll(
       }
     };
     await Promise.all(Array.from({ length: threads }, lane));
-    return publicReport(buildReport(scenario, runs));
+    return runs;
   } catch (error) {
     signal?.throwIfAborted();
     throw error;

@@ -1,9 +1,11 @@
+import type { Scenario } from "../scenario/scenario.ts";
 import type { Simulator } from "./simulator.ts";
 
 /** Simulates in the calling thread, one run at a time: interrupts take effect only between runs. */
 export function createInlineSimulator(): Simulator {
   return {
-    async simulate(job, onProgress) {
+    async simulate(given, onProgress) {
+      const job = await loaded(given);
       if (job.isReal) {
         const [{ runSeedForReal }, { inlineGrpcThreads }] = await Promise.all([
           import("./real/run-seed.ts"),
@@ -16,20 +18,25 @@ export function createInlineSimulator(): Simulator {
     },
     async summarize(job, onProgress) {
       const { summarizeRun } = await import("./simulate.ts");
-      return summarizeRun(job, onProgress);
+      return summarizeRun(await loaded(job), onProgress);
     },
     async estimate(job, patience) {
       const { estimate } = await import("./trial.ts");
-      return estimate(job, patience);
+      return estimate(await loaded(job), patience);
     },
-    async replay({ scenario, seed, wire, from, to }) {
+    async replay(job) {
+      const { scenario, seed, wire, from, to } = await loaded(job);
       const { replayWindow } = await import("./replay-window.ts");
       return replayWindow(scenario, seed, wire, { from, to });
     },
     async explain(job, onProgress) {
       const { explain } = await import("./explain.ts");
-      return explain(job, onProgress);
+      return explain(await loaded(job), onProgress);
     },
     async close() {},
   };
+}
+
+async function loaded<Job extends { readonly scenario: Scenario }>(job: Job): Promise<Job> {
+  return (await import("./code/app-code.ts")).runnableJob(job);
 }

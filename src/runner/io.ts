@@ -7,6 +7,8 @@ export interface Io {
   readonly cwd: string;
   /** What was read from standard input and pipes for this command. */
   readonly piped?: Piped;
+  /** Whether the modules of scenarios may run: only with `--allow-code`. */
+  readonly code?: "allowed" | "refused";
   /** Environment variables. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Standard output: results and nothing else. */

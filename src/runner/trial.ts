@@ -1,6 +1,7 @@
 import { measure } from "../measure/measure.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
+import { runnable } from "./code/app-code.ts";
 import { extrapolate, type Sample } from "./extrapolate.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import { type TimeCost, untriedCost } from "./run-cost.ts";
@@ -32,7 +33,8 @@ const enoughRuns = 4;
 
 /** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
 export function triedCost(scenario: Scenario, patience: number): TimeCost {
-  const job = { scenario, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
+  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive.
+  const job = { scenario: runnable(scenario, () => {}), seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
   return untriedCost(scenario) ?? estimate(job, patience, processorTime);
 }
 

@@ -11,6 +11,7 @@ import { countOf } from "../report/format.ts";
 import { settingsOf } from "../report/run/record.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { mapApplication } from "../scenario/workload/settings.ts";
 import { exitCode } from "./exit-code.ts";
 import type { EventsQuestion } from "./explain.ts";
 import type { Io } from "./io.ts";
@@ -82,6 +83,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     return exitCode.ok;
   }
   const args = ["verify", file, "--seed", String(seed), "--quiet", ...overrides.flatMap((set) => ["--set", set])];
+  if (io.code === "allowed") args.push("--allow-code");
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),
@@ -112,7 +114,30 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     const found = span === null ? "the same" : await differenceFrom(span, plain, args);
     io.out(visibleText(`  ${against} (${other.machine}): ${found}\n`));
   }
-  return isSame ? exitCode.ok : exitCode.violated;
+  const isSealed = await checkApplication({ scenario, seed }, simulator, io);
+  return isSame && isSealed ? exitCode.ok : exitCode.violated;
+}
+
+/** Whether an application, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
+async function checkApplication(
+  { scenario, seed }: { scenario: Scenario; seed: number },
+  simulator: Simulator,
+  io: Io,
+): Promise<boolean> {
+  const strict = mapApplication(scenario, (item) => ({ ...item, isStrict: true }));
+  if (strict === scenario) return true;
+  try {
+    await simulator.explain(
+      { scenario: strict, seed, question: { about: "events", wire: "counted", isMeasured: false } },
+      () => {},
+    );
+    io.out("  application: reads no real clock and no unseeded random numbers\n");
+    return true;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    io.out(visibleText(`  application: ${error.message}\n`));
+    return false;
+  }
 }
 
 async function printEvents(

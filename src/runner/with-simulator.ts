@@ -1,3 +1,4 @@
+import { refusingCode } from "./code/permission.ts";
 import type { Io } from "./io.ts";
 import type { Simulator, Threads } from "./simulator.ts";
 
@@ -9,7 +10,7 @@ export async function withSimulator<Result>(
 ): Promise<Result> {
   const simulator = await io.createSimulator(threads);
   try {
-    return await action(simulator);
+    return await action(io.code === "allowed" ? simulator : refusingCode(simulator));
   } finally {
     await simulator.close();
   }

@@ -14,17 +14,18 @@ export interface ScenarioFile extends NamedFile {
   readonly note: (reading: string) => void;
 }
 
-/** Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands. Throws `ScenarioError`. */
-export type ReadFileAt = (path: FieldPath) => ScenarioFile;
+/** Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands; or one `beside` that. Throws `ScenarioError`. */
+export type ReadFileAt = (path: FieldPath, beside?: string) => ScenarioFile;
 
 /** Adds what is noted of the files to `readings`. */
 export function namedFiles(tree: WrittenMapping, read: (path: string) => string, readings: string[]): ReadFileAt {
-  return (path) => {
+  return (path, beside) => {
     const place = placeOf(tree, path);
     const written = writtenAt(tree, path);
     const name = written?.kind === "scalar" ? String(written.value) : "";
     // An assignment on the command line means the folder in which it was typed.
-    const file = resolvePath(place.line === 0 ? "" : place.file, name);
+    const named = resolvePath(place.line === 0 ? "" : place.file, name);
+    const file = beside === undefined ? named : resolvePath(named, beside);
     return { file, text: readNamed(read, file, place), note: (reading) => readings.push(`${file}: ${reading}`) };
   };
 }

@@ -73,6 +73,10 @@ export class Host implements Environment, Observer, StreamHost {
   slowness = 1;
   /** A clock that is wrong; null: it shows the true time. */
   clock: WallClock | null = null;
+  /** What it was given at its start. */
+  joinAddresses: readonly string[] = [];
+  /** Called when the process ends, while its core can still be read. */
+  onExit: (() => void) | null = null;
   /** Jobs that have come up while it was paused; null while it is not. */
   #deferred: Job[] | null = null;
   // Streams of random numbers, made when first drawn from: what they give depends on their labels alone.
@@ -124,6 +128,7 @@ export class Host implements Environment, Observer, StreamHost {
   /** Joins the network by these addresses, then runs `task`. */
   start(addresses: readonly string[], task: () => void): void {
     const { storage } = this.options;
+    this.joinAddresses = addresses;
     this.gossip.start(addresses);
     if (storage !== null) this.gossip.setStorage(storage);
     task();
@@ -145,6 +150,7 @@ export class Host implements Environment, Observer, StreamHost {
     this.isSuspended = true;
     for (const job of this.#deferred ?? []) job.discard?.();
     this.#deferred = null;
+    this.onExit?.();
   }
 
   get isPaused(): boolean {

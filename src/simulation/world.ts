@@ -123,7 +123,7 @@ export class World implements Publishers, MachineOwner {
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
     this.machines = cluster.nodes.map((place, index) => this.#createMachine(index + 1, place));
     this.#byAddress = new Map(this.machines.map(({ id, endpoint }) => [addressOf(id), endpoint]));
-    this.#workloads = scenario.workload.map((item, index) => createWorkload(item, index, this));
+    this.#workloads = scenario.workload.map((item, index) => createWorkload(item, index, this, scenario));
   }
 
   machine(id: number): Machine {

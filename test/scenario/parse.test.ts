@@ -306,7 +306,7 @@ describe("each field", () => {
     ["workload: { use: x }", "scenarios/x.yaml:10:11: workload: expected a list of what is published, found a mapping"],
     [
       "workload: [7]",
-      "scenarios/x.yaml:10:12: workload.0: expected a mapping with the key use, key, infos or replay, found 7",
+      "scenarios/x.yaml:10:12: workload.0: expected a mapping with the key use, key, infos, replay, module or appKeys, found 7",
     ],
     [
       "faults: [{ at: 1 s }]",

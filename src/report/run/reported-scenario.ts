@@ -5,7 +5,7 @@ import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { WorkloadItem } from "../../scenario/workload/settings.ts";
+import type { ApplicationItem, WorkloadItem } from "../../scenario/workload/settings.ts";
 import { fnv1a } from "../fnv.ts";
 
 /** The scenario as a report keeps it: complete, with the big arrays in a compact form. Units as in `Scenario`. */
@@ -19,7 +19,17 @@ export interface ReportedScenario extends Omit<Scenario, "cluster" | "network" |
     readonly latency: ReportedLatency;
     readonly latencyChanges?: { readonly count: number; readonly last: Time; readonly checksum: string };
   };
-  readonly workload: readonly (Exclude<WorkloadItem, Recording> | ReportedReplay)[];
+  readonly workload: readonly (
+    | Exclude<WorkloadItem, Recording | ApplicationItem>
+    | ReportedReplay
+    | ReportedApplication
+  )[];
+}
+
+/** An application without its code. */
+export interface ReportedApplication extends Omit<ApplicationItem, "module"> {
+  /** The name of its entry, and a checksum of all its files; null for one that the caller of `simulate` gave. */
+  readonly module: { readonly name: string; readonly checksum: string } | null;
 }
 
 type Recording = Extract<WorkloadItem, { replay: unknown }>;
@@ -71,8 +81,15 @@ export function reportedScenario(scenario: Scenario): ReportedScenario {
             },
           }),
     },
-    workload: workload.map((item) => ("replay" in item ? reportedReplay(item) : item)),
+    workload: workload.map(reportedItem),
   };
+}
+
+function reportedItem(item: WorkloadItem): ReportedScenario["workload"][number] {
+  if (!("module" in item)) return "replay" in item ? reportedReplay(item) : item;
+  const files = item.module?.files ?? [];
+  const [entry] = files;
+  return { ...item, module: entry === undefined ? null : { name: entry.path, checksum: fnv1a(JSON.stringify(files)) } };
 }
 
 function reportedLatency({ sites, latency }: NetworkSettings): ReportedLatency {

@@ -210,6 +210,8 @@ function protocol({ protocol }: ReportedScenario): string {
 
 function workloadItem(item: ReportedScenario["workload"][number]): string {
   if ("replay" in item) return replayInWords(item);
+  if ("module" in item)
+    return `an application on every node${item.module === null ? "" : ` (\`${item.module.name}\`)`}`;
   if ("use" in item)
     return `what a real ${item.use} node publishes by itself, ${countOf(item.storesPerNode, "store")} each`;
   const every = item.every === null ? "once" : `every ${quantityInWords(item.every, formatDuration)}`;

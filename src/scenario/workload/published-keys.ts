@@ -1,18 +1,21 @@
+import { memberPrefix } from "../../app/keys.ts";
+import { sentinelKey } from "../../gossip/keys.ts";
 import type { Cluster } from "../cluster/settings.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";
 import { wildcard } from "../wildcard.ts";
 import { type FieldPath, show } from "../written.ts";
-import type { BackgroundSettings, ReplayedInfo, WorkloadItem } from "./settings.ts";
+import { applicationOf, type BackgroundSettings, type ReplayedInfo, type WorkloadItem } from "./settings.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
 
-/** Keys of one form. `{node}` in it stands for each of `nodes`, `{of}` for each of `of`. */
+/** Keys of one form. `{node}` in it stands for each of `nodes`, `{of}` for each of `of`; with `isPattern`, `*` for anything. */
 export interface KeyForm {
   readonly form: string;
   readonly nodes: Iterable<number>;
   readonly of: Iterable<number>;
+  readonly isPattern?: true;
 }
 
 type Publishing = Pick<Scenario, "cluster" | "network" | "protocol" | "workload">;
@@ -26,16 +29,23 @@ export function publishedKeys(scenario: Publishing): KeyForm[] {
     ...(Number.isFinite(protocol.clientsInterval) ? [each("gossip-clients:{node}")] : []),
     ...(cluster.start.ids === "at-start" ? [] : [each("cluster-id")]),
     ...workloadKeys(scenario),
+    ...(applicationOf(scenario)?.keys ?? []).map((form): KeyForm => ({ form, nodes: [], of: [], isPattern: true })),
   ];
 }
 
-/** The keys that the workload has nodes publish. */
+/** The keys that the workload has nodes publish, apart from an application's own. */
 export function workloadKeys({ cluster, network, workload }: Omit<Publishing, "protocol">): KeyForm[] {
   return workload.flatMap((item): KeyForm[] => {
     if ("replay" in item)
       return replayedKeys(item.replay).flatMap(({ key, from }) =>
         byPlace(key, { from, of: null }, cluster.nodes, network.sites),
       );
+    if ("module" in item)
+      return [sentinelKey, `${memberPrefix}{node}`].map((form) => ({
+        form,
+        nodes: upTo(cluster.nodes.length),
+        of: [],
+      }));
     if ("infos" in item) return item.infos.flatMap(({ key }) => byPlace(key, item, cluster.nodes, network.sites));
     return backgroundKeys(item, cluster.nodes.length);
   });
@@ -101,9 +111,11 @@ export function checkKeys(pattern: string, keys: readonly KeyForm[], path: Field
 export function fitsAny(pattern: string, keys: readonly KeyForm[]): boolean {
   const fits = wildcard(pattern);
   const head = before(pattern, "*");
-  return keys.some(({ form, nodes, of }) => {
-    const start = before(form, "{");
+  return keys.some(({ form, nodes, of, isPattern }) => {
+    const start = before(form, isPattern ? "*" : "{");
     if (!start.startsWith(head) && !head.startsWith(start)) return false;
+    if (isPattern && start !== form) return true;
+    if (isPattern) return fits(form);
     let tries = 0;
     for (const node of form.includes("{node}") ? nodes : [0]) {
       const forNode = form.replaceAll("{node}", String(node));

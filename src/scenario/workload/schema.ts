@@ -1,8 +1,9 @@
-import type * as z from "zod";
+import * as z from "zod";
 import { nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
 import {
+  anyKeys,
   duration,
   enumOf,
   filePath,
@@ -63,6 +64,18 @@ const replaySchema = mapping({
   at: duration().prefault(defaults.replayAt).describe("The moment of the run from which the times in the file count."),
 });
 
+const application = {
+  options: anyKeys(
+    z.union([z.string(), z.number(), z.boolean()], { error: "expected a text, a number, true or false" }),
+    "a mapping of options",
+  )
+    .exactOptional()
+    .describe("What the application gets as `host.options`; `{node}`, `{group}` and `{site}` in a text are filled in."),
+  failureTimeout: positiveDuration()
+    .exactOptional()
+    .describe("For how long a member may be silent, as the option of `Gossip.start` (default: 12 s)."),
+};
+
 /** The publications of a workload. Each kind has a key of its own. */
 export const workloadSchema = oneKind({
   use: mapping({
@@ -76,6 +89,18 @@ export const workloadSchema = oneKind({
     ...publishing,
   }),
   replay: replaySchema,
+  module: mapping({
+    module: filePath("a JavaScript or TypeScript file").describe(
+      "File, relative to this one, whose default export is an application that runs on every node (library.md). It runs only with `--allow-code`.",
+    ),
+    ...application,
+  }),
+  appKeys: mapping({
+    appKeys: listOf(text("a pattern of keys"), "a list of patterns", 1).describe(
+      "Patterns of the keys of an application that `simulate(scenario, { app })` gives, so that expectations can name them: `[service:*]`.",
+    ),
+    ...application,
+  }),
 });
 
 export type DeclaredWorkload = z.output<typeof workloadSchema>;

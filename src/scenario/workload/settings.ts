@@ -1,3 +1,4 @@
+import type { AppOptions } from "../../app/interface.ts";
 import type { BackgroundOptions } from "../../gossip/background-options.ts";
 import type { Release } from "../../gossip/versions.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
@@ -13,6 +14,7 @@ export interface BackgroundSettings extends BackgroundOptions {
 
 export type WorkloadItem =
   | BackgroundSettings
+  | ApplicationItem
   | {
       /** What is published together. `{node}`, `{group}` and `{site}` in a key are those of the node that publishes it, `{of}` is one of `of`. */
       readonly infos: readonly PublishedInfo[];
@@ -36,6 +38,40 @@ export type WorkloadItem =
       /** How many infos of it are not here, since they come after the end of the run. */
       readonly leftOut: number;
     };
+
+/** Code that runs on every node. */
+export interface ApplicationItem {
+  /** Null: the caller of `simulate` gives it. */
+  readonly module: ModuleCode | null;
+  /** Patterns of the keys that it may publish. */
+  readonly keys: readonly string[];
+  /** Placeholders in texts as in keys. */
+  readonly options: AppOptions;
+  readonly failureTimeout: Duration;
+  /** For `verify`: reading the real clock or random numbers ends the run. */
+  readonly isStrict?: true;
+}
+
+export interface ModuleCode {
+  /** Of the entry, as the user would name it: empty, or with a slash at its end. It does not affect a run. */
+  readonly folder: string;
+  /** The entry first; paths are relative to the folder. */
+  readonly files: readonly { readonly path: string; readonly text: string }[];
+}
+
+/** A scenario has one at most. */
+export function applicationOf(scenario: { readonly workload: readonly WorkloadItem[] }): ApplicationItem | undefined {
+  return scenario.workload.find((item) => "module" in item);
+}
+
+/** The scenario with its application replaced by what `change` makes of it. */
+export function mapApplication<Whole extends { readonly workload: readonly WorkloadItem[] }>(
+  scenario: Whole,
+  change: (item: ApplicationItem) => ApplicationItem,
+): Whole {
+  if (applicationOf(scenario) === undefined) return scenario;
+  return { ...scenario, workload: scenario.workload.map((item) => ("module" in item ? change(item) : item)) };
+}
 
 export interface ReplayedInfo {
   readonly at: Time;

@@ -5,13 +5,17 @@ import { type Context, checkBeforeEnd } from "../context.ts";
 import { checkDrawn } from "../distribution.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { FieldPath } from "../written.ts";
+import { resolveApplication } from "./application.ts";
 import { resolveUse } from "./background.ts";
 import { keyProblems } from "./key-problems.ts";
 import { parseReplay } from "./replay.ts";
 import type { DeclaredWorkload } from "./schema.ts";
 import type { PublishedInfo, WorkloadItem } from "./settings.ts";
 
-type DeclaredPublishing = Exclude<DeclaredWorkload, { use: unknown } | { replay: unknown }>;
+type DeclaredPublishing = Exclude<
+  DeclaredWorkload,
+  { use: unknown } | { replay: unknown } | { module: unknown } | { appKeys: unknown }
+>;
 type DeclaredInfo = Pick<Extract<DeclaredWorkload, { key: unknown }>, "key" | "size" | "ttl">;
 
 /** Names that a workload can refer to. */
@@ -28,6 +32,7 @@ export function resolveWorkload(
 ): WorkloadItem[] {
   const known = placeholders(nodes);
   const firstUse = declared.findIndex((item) => "use" in item);
+  const firstApplication = declared.findIndex((item) => "module" in item || "appKeys" in item);
   return declared.flatMap((item, index): WorkloadItem | readonly [] => {
     const path: FieldPath = ["workload", index];
     if ("replay" in item) {
@@ -36,6 +41,12 @@ export function resolveWorkload(
       if (item.at >= duration) return [];
       const options = { at: item.at, duration, names, placeholders: known };
       return problems.attempt(() => parseReplay(readFileAt([...path, "replay"]), options), []);
+    }
+    if ("module" in item || "appKeys" in item) {
+      const { problems } = context;
+      if (index !== firstApplication)
+        problems.add(path, `workload.${firstApplication} is an application already; let one module start both`);
+      return problems.attempt(() => resolveApplication(item, path, { readFileAt, context }), []);
     }
     if (!("use" in item)) return resolvePublishing(item, path, known, names, context);
     if (index !== firstUse) {

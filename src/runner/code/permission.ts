@@ -1,0 +1,20 @@
+import { UserError } from "../../files/user-error.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
+import type { Simulator } from "../simulator.ts";
+
+/** A simulator that runs no scenario with a module, wherever that has come from: a file, a point of a sweep, or a queue. */
+export function refusingCode(simulator: Simulator): Simulator {
+  const checked = <Job extends { readonly scenario: Scenario }>(job: Job): Job => {
+    if (applicationOf(job.scenario)?.module == null) return job;
+    throw new UserError("the scenario has a module, and code runs only with --allow-code (a worker needs its own)");
+  };
+  return {
+    simulate: async (job, onProgress) => simulator.simulate(checked(job), onProgress),
+    summarize: async (job, onProgress, limit) => simulator.summarize(checked(job), onProgress, limit),
+    estimate: async (job, patience) => simulator.estimate(checked(job), patience),
+    replay: async (job) => simulator.replay(checked(job)),
+    explain: async (job, onProgress) => simulator.explain(checked(job), onProgress),
+    close: () => simulator.close(),
+  };
+}
