@@ -68,7 +68,7 @@ export class ProcessEnvironment implements Environment {
 let clockOffset = 0n;
 
 /** Nanoseconds since 1970. `Date` has only milliseconds, within which writes on two nodes would have no order; the monotonic clock fills them in. */
-function preciseTime(): bigint {
+export function preciseTime(): bigint {
   const fine = process.hrtime.bigint();
   const coarse = BigInt(Date.now()) * 1_000_000n;
   const ahead = fine + clockOffset - coarse;

@@ -1,5 +1,8 @@
 import type { Info } from "../../gossip/info.ts";
 import { nanosecondsSince1970 } from "../../gossip/stamp.ts";
+import { preciseTime } from "../../grpc/environment.ts";
+import { formatCount, formatDuration } from "../../kernel/units.ts";
+import { quantile } from "../../measure/statistics.ts";
 import { ClusterObserver } from "../../observed/observer.ts";
 import { heardInfo } from "../heard-info.ts";
 import { RecordedTrace } from "./recorded-trace.ts";
@@ -9,6 +12,8 @@ export class TapRecorder {
   readonly observer = new ClusterObserver({ isContinuous: true });
   readonly trace = new RecordedTrace();
   readonly #print: ((text: string) => void) | null;
+  /** Nanoseconds from the publication of each new version to its arrival. */
+  readonly #delays: number[] = [];
   /** The number of versions received so far. */
   count = 0;
 
@@ -17,17 +22,28 @@ export class TapRecorder {
     this.#print = print;
   }
 
-  /** `isFirst`: the infos were there when the tap connected. */
-  add(infos: readonly Info[], isFirst: boolean): void {
+  /** `isFirst`: the infos were there when the tap connected. `arrival`: nanoseconds since 1970. */
+  add(infos: readonly Info[], isFirst: boolean, arrival: bigint = preciseTime()): void {
     const fresh = infos.filter((info) => this.observer.info(heardInfo(info)));
     this.count += fresh.length;
     this.trace.add(fresh, isFirst);
-    this.#print?.(fresh.map((info) => `${JSON.stringify(lineOf(info))}\n`).join(""));
+    if (!isFirst)
+      for (const { originStamp } of fresh) this.#delays.push(Number(arrival - nanosecondsSince1970(originStamp)));
+    this.#print?.(fresh.map((info) => `${JSON.stringify(lineOf(info, arrival))}\n`).join(""));
+  }
+
+  /** How long new versions took to get here, as a line; empty where there was none. */
+  delayInWords(): string {
+    const delays = Float64Array.from(this.#delays).sort();
+    if (delays.length === 0) return "";
+    const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));
+    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "version" : "versions"}`;
+    return `\npropagation delay to this tap: median ${median}, p99 ${p99} (${versions}; includes clock offsets)\n`;
   }
 }
 
-/** With the names that `/_status/gossip/local` has. */
-function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Info): object {
+/** With the names that `/_status/gossip/local` has, and the time of arrival. */
+function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Info, arrival: bigint): object {
   return {
     key,
     nodeId,
@@ -36,5 +52,6 @@ function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Inf
     origStamp: String(nanosecondsSince1970(originStamp)),
     ttlStamp: String(nanosecondsSince1970(ttlStamp)),
     rawBytes: Buffer.from(value.bytes).toString("base64"),
+    arrivalStamp: String(arrival),
   };
 }
