@@ -12,6 +12,7 @@ import { resolveExpectations } from "./expect/expectations.ts";
 import { resolveTolerances } from "./expect/tolerances.ts";
 import { type Exploration, resolveExploration } from "./explore/exploration.ts";
 import { resolveFaults } from "./faults/faults.ts";
+import { namedTargets } from "./faults/named-targets.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
 import { checkWindow } from "./measure-window.ts";
 import { namedFiles } from "./named-file.ts";
@@ -100,6 +101,7 @@ export function resolve(
     groupReleases: resolveGroupReleases(declared.cluster.groups ?? [], clusterRelease(protocol, workload), context),
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
     faults: resolveFaults(declared.faults, cluster.nodes.length, names, network, context),
+    ...namedTargets(declared.faults, names, nodes),
     measure: resolveMeasure(declared, context),
     expect: [],
     invariants: null,
