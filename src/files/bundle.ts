@@ -1,5 +1,5 @@
 import { closeSync, readdirSync, readSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { fileError, UnsuitableFile } from "./file-error.ts";
 import { inflated } from "./inflated.ts";
@@ -27,7 +27,7 @@ export type BundlePart = BundledText | BundledCapture | { readonly problem: stri
 
 /** The files about gossip in a `cockroach debug zip`, extracted or not. */
 const gossipFile =
-  /(?:^|\/)nodes\/\d+\/(?:gossip|status)(?:\.json)?$|(?:^|\/)nodes\.json$|(?:^|\/)crdb_internal\.(?:gossip_nodes|gossip_network|kv_node_status|kv_store_status)\.\w+$/;
+  /(?:^|\/)nodes\/\d+\/(?:gossip|status)(?:\.json)?$|(?:^|\/)(?:nodes|liveness)\.json$|(?:^|\/)crdb_internal\.(?:gossip_nodes|gossip_network|gossip_liveness|kv_node_liveness|kv_node_status|kv_store_status)\.\w+$/;
 
 /** Where a bundle has no such file. */
 const anyText = /(?:^|\/)[^./]+$|\.(?:json|txt|log|csv|tsv|pcap|pcapng|cap|gz)$/i;
@@ -79,9 +79,19 @@ async function* readArchive(path: string, shown: string): AsyncGenerator<BundleP
   }
 }
 
-async function* readFiles(files: readonly BundledFile[]): AsyncGenerator<BundlePart, undefined> {
+/** Logs are large, so they are read only where no node's own status has the connections; of a node with a health log, only that. */
+function wantedAmong(files: readonly BundledFile[]): BundledFile[] {
   const known = files.filter(({ name }) => gossipFile.test(name));
-  const wanted = known.length > 0 ? known : files.filter(({ name }) => anyText.test(name));
+  if (known.length === 0) return files.filter(({ name }) => anyText.test(name));
+  if (known.some(({ name }) => /\/gossip(?:\.json)?$/.test(name))) return known;
+  const logs = files.filter(({ name }) => /\.log(?:\.gz)?$/i.test(name));
+  const isHealth = ({ name }: BundledFile) => basename(name).includes("health");
+  const withHealth = new Set(logs.filter(isHealth).map(({ name }) => dirname(name)));
+  return [...known, ...logs.filter((log) => isHealth(log) || !withHealth.has(dirname(log.name)))];
+}
+
+async function* readFiles(files: readonly BundledFile[]): AsyncGenerator<BundlePart, undefined> {
+  const wanted = wantedAmong(files);
   let total = 0;
   for (const [index, { name, read }] of wanted.entries()) {
     if (total > maxTotal) {

@@ -5,14 +5,18 @@ import { formatCount } from "../kernel/units.ts";
 import { maxNodes } from "../scenario/cluster/node-fields.ts";
 import { show } from "../scenario/written.ts";
 import type { ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import { liveNodes, type NodeStates, nodesInWords } from "./live-nodes.ts";
+import { isRedacted } from "./localities.ts";
 import { decodeLiveness, decodeRange, decodeStore, uuidOf } from "./stored-values.ts";
 import { tidied } from "./tidied.ts";
 
 /** The data that a `ClusterObserver` has collected. */
-export interface Heard {
+export interface Heard extends NodeStates {
   readonly infos: readonly ObservedInfo[];
   /** Nodes reported by other nodes, by id. */
   readonly told: ReadonlyMap<number, Pick<ObservedNode, "address"> & Partial<ObservedNode>>;
+  /** The builds that logs name, by node; 0 for an unknown one. */
+  readonly buildTags: ReadonlyMap<number, string>;
   /** How many nodes there are at least. */
   readonly nodeCount: number;
   /** By "client server". */
@@ -45,7 +49,17 @@ export function assembledCluster(heard: Heard): ObservedCluster {
     (key) => nodeIdOfKey(key) !== null,
     ({ value }) => decodeNodeDescriptor(value),
   );
-  const { nodes, assumed } = allNodes({ ...heard, descriptors, stores, connections: connections });
+  const all = allNodes({ ...heard, descriptors, stores, connections });
+  const expirations = new Map(heard.expirations);
+  for (const { nodeId, expiration } of decoded(
+    (key) => key.startsWith("liveness:"),
+    ({ value }) => decodeLiveness(value),
+  )) {
+    const seconds = Number(expiration / 1_000_000_000n);
+    if (seconds > (expirations.get(nodeId) ?? 0)) expirations.set(nodeId, seconds);
+  }
+  const live = liveNodes(all.nodes, { absent: heard.absent, expirations });
+  const ids = new Set(live.nodes.map(({ id }) => id));
   const [clusterId = null] = decoded(
     (key) => key === clusterIdKey,
     ({ value }) => uuidOf(value),
@@ -57,16 +71,24 @@ export function assembledCluster(heard: Heard): ObservedCluster {
   const leases = decoded((key) => key.startsWith("liveness:"), leaseOf);
   return {
     clusterId,
-    nodes,
+    nodes: live.nodes.map((node) => ({ ...node, locality: node.locality.filter(({ value }) => !isRedacted(value)) })),
     infos,
-    connections,
-    roundTrips: heard.roundTrips,
+    connections: connections.filter(({ client, server }) => ids.has(client) && ids.has(server)),
+    roundTrips: heard.roundTrips.filter(({ from, to }) => ids.has(from) && ids.has(to)),
     rangeReplicas,
     leaseDuration: leases.find((duration) => duration !== null && duration > 0) ?? null,
     isContinuous: heard.isContinuous,
-    skipped: [...skipped],
-    assumed,
+    skipped: [...live.skipped, ...skipped],
+    assumed: [...all.assumed, ...live.assumed, ...redaction(live.nodes)],
   };
+}
+
+function redaction(nodes: readonly ObservedNode[]): string[] {
+  const hidden = ({ locality }: ObservedNode) =>
+    locality.filter(({ value }) => isRedacted(value)).map(({ key }) => show(key));
+  const ids = nodes.filter((node) => hidden(node).length > 0).map(({ id }) => id);
+  const keys = [...new Set(nodes.flatMap(hidden))].slice(0, 5).join(" and ");
+  return ids.length === 0 ? [] : [`no difference in ${keys} among ${nodesInWords(ids)}: the source is redacted there`];
 }
 
 /** A record is published as soon as it is renewed. */
@@ -91,7 +113,7 @@ function allConnections({ connections, infos }: Heard): ObservedConnection[] {
   return [...found.values()].sort((a, b) => a.client - b.client || a.server - b.server);
 }
 
-interface Known extends Pick<Heard, "told" | "nodeCount"> {
+interface Known extends Pick<Heard, "told" | "nodeCount" | "buildTags"> {
   readonly descriptors: readonly NodeDescriptor[];
   readonly stores: readonly { readonly storeId: number; readonly nodeId: number }[];
   readonly connections: readonly ObservedConnection[];
@@ -111,12 +133,15 @@ function allNodes(known: Known): Pick<ObservedCluster, "nodes" | "assumed"> {
     .sort((a, b) => a - b)
     .map((id): ObservedNode => {
       const [descriptor, other] = [described.get(id), told.get(id)];
+      const version = descriptor?.serverVersion ?? other?.version ?? null;
+      // A log may be from before an upgrade.
+      const logged = version?.major ? "" : (known.buildTags.get(id) ?? known.buildTags.get(0) ?? "");
       return {
         id,
         address: descriptor?.address ?? other?.address ?? "",
         locality: descriptor?.locality ?? other?.locality ?? [],
-        version: descriptor?.serverVersion ?? other?.version ?? null,
-        buildTag: descriptor?.buildTag ?? other?.buildTag ?? "",
+        version,
+        buildTag: descriptor?.buildTag || other?.buildTag || logged,
         stores: (storesOf.get(id) ?? [...(other?.stores ?? [])]).sort((a, b) => a - b),
       };
     });

@@ -5,7 +5,7 @@ import type { Duration } from "../kernel/time.ts";
 export interface ObservedCluster {
   /** A UUID; null if unknown. */
   readonly clusterId: string | null;
-  /** By id. Nodes that were removed are not among them, though their infos may be. */
+  /** By id. Nodes that were removed or are not live are not among them, though their infos may be. */
   readonly nodes: readonly ObservedNode[];
   /** In the order of their keys. */
   readonly infos: readonly ObservedInfo[];
@@ -38,6 +38,9 @@ export interface ObservedNode {
   /** Ids in ascending order. */
   readonly stores: readonly number[];
 }
+
+/** Why a node that a source names is no part of the cluster. */
+export type Absence = "decommissioned" | "not live";
 
 export interface ObservedInfo {
   readonly key: string;

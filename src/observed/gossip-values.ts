@@ -2,6 +2,8 @@ import { encodeValue } from "../gossip/checksum.ts";
 import { encodeNodeDescriptor, encodeStoreDescriptor, type NodeDescriptor } from "../gossip/descriptors.ts";
 import { lookupMessage, toInt64 } from "../gossip/proto.ts";
 import { releases } from "../gossip/versions.ts";
+import { versionIn } from "./cluster-rows.ts";
+import { tiersIn } from "./localities.ts";
 import type { ClusterObserver, HeardInfo } from "./observer.ts";
 import { releaseOf } from "./release.ts";
 
@@ -90,27 +92,14 @@ function numberOf(text: string): number {
 }
 
 function nodeIn(text: string): NodeDescriptor {
-  const [, major, minor, patch, unstable] =
-    /^(\d{1,7})\.(\d{1,3})(?:\.(\d{1,3}))?(?:-(\d{1,4}))?/.exec(fieldIn(text, "ServerVersion")) ?? [];
-  const tiers = fieldIn(text, "Locality")
-    .split(",")
-    .filter((tier) => tier.includes("="));
   return {
     nodeId: numberOf(fieldIn(text, "NodeID")),
     address: fieldIn(text, "AddressField") || fieldIn(text, "Address"),
     attrs: fieldIn(text, "Attrs")
       .split(",")
       .filter((attribute) => attribute !== ""),
-    locality: tiers.map((tier) => ({
-      key: tier.slice(0, tier.indexOf("=")),
-      value: tier.slice(tier.indexOf("=") + 1),
-    })),
-    serverVersion: {
-      major: Number(major ?? 0),
-      minor: Number(minor ?? 0),
-      patch: Number(patch ?? 0),
-      unstable: Number(unstable ?? 0),
-    },
+    locality: tiersIn(fieldIn(text, "Locality")),
+    serverVersion: versionIn(fieldIn(text, "ServerVersion")) ?? { major: 0, minor: 0, patch: 0, unstable: 0 },
     buildTag: fieldIn(text, "BuildTag"),
     startedAt: /^\d{1,18}$|^[1-8]\d{18}$/.test(fieldIn(text, "StartedAt")) ? BigInt(fieldIn(text, "StartedAt")) : 0n,
     localityAddresses: [],
@@ -159,14 +148,16 @@ function bytesIn(text = ""): number {
 
 const units: readonly string[] = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
 
+/** `{NodeID:1 Epoch:7 Expiration:1600000000.5,0 Draining:true}`, or in short `liveness(nid:1 epo:7 exp:1600000000.5,0 drain:true)` */
 function livenessBytes(text: string): Uint8Array {
-  const [, seconds = "0", fraction = ""] = /Expiration:(\d{1,10})(?:\.(\d{1,9}))?/.exec(text) ?? [];
+  const [, seconds = "0", fraction = ""] = /\b(?:Expiration|exp):(\d{1,10})(?:\.(\d{1,9}))?/.exec(text) ?? [];
+  const number = (names: string) => numberOf(new RegExp(`\\b(?:${names}):(\\d+)`).exec(text)?.[1] ?? "");
   return encode("cockroach.storage.Liveness", {
-    node_id: numberOf(fieldIn(text, "NodeID")),
-    epoch: toInt64(BigInt(numberOf(fieldIn(text, "Epoch")))),
+    node_id: number("NodeID|nid"),
+    epoch: toInt64(BigInt(number("Epoch|epo"))),
     expiration: { wall_time: toInt64(BigInt(seconds) * 1_000_000_000n + BigInt(fraction.padEnd(9, "0"))), logical: 0 },
-    draining: /Draining:true/.test(text),
-    decommissioning: /Decommissioning:true|Membership:decommission/.test(text),
+    draining: /\b(?:Draining|drain):true/.test(text),
+    decommissioning: /\b(?:Decommissioning|decom):true|membership:decommission/i.test(text),
   });
 }
 

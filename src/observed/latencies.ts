@@ -1,5 +1,6 @@
 import { millisecond } from "../kernel/time.ts";
 import type { ObservedCluster } from "./cluster.ts";
+import { regionOf } from "./localities.ts";
 import type { Places } from "./places.ts";
 import { comment } from "./yaml-text.ts";
 
@@ -64,7 +65,7 @@ function sourceOfLatencies(guessed: ReadonlySet<Distance>, isMeasured: boolean):
 function distanceOf({ localities }: Places, from: number, to: number): Distance {
   if (from === to) return "near";
   const [a, b] = [localities[from] ?? [], localities[to] ?? []];
-  return a.length > 1 && a[0]?.key === b[0]?.key && a[0]?.value === b[0]?.value ? "region" : "far";
+  return regionOf(a) === regionOf(b) ? "region" : "far";
 }
 
 /** There and back take the same time. */

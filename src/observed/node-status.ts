@@ -1,7 +1,7 @@
-import type { Tier } from "../gossip/descriptors.ts";
 import { second } from "../kernel/time.ts";
-import type { ObservedNode } from "./cluster.ts";
+import type { Absence, ObservedNode } from "./cluster.ts";
 import { idIn, isRecord, listIn, numberIn, recordIn, textIn } from "./json-values.ts";
+import { tierOf } from "./localities.ts";
 import type { ClusterObserver } from "./observer.ts";
 
 /**
@@ -9,6 +9,8 @@ import type { ClusterObserver } from "./observer.ts";
  * Returns how many nodes there are; null when it is something else.
  */
 export function observeNodeStatus(status: unknown, observer: ClusterObserver): number | null {
+  const states = observeLiveness(status, observer);
+  if (states > 0 && listIn(status, "nodes").length === 0) return states;
   const nodes = listIn(status, "nodes");
   if (nodes.length > 0) {
     const found = nodes.map((node) => observeNodeStatus(node, observer) ?? 0).reduce((sum, count) => sum + count, 0);
@@ -30,6 +32,26 @@ export function observeNodeStatus(status: unknown, observer: ClusterObserver): n
   return 1;
 }
 
+/** `NodeLivenessStatus`, by name or by number, as `/_status/nodes` and `/_admin/v1/liveness` have it for each node. Returns of how many nodes. */
+function observeLiveness(status: unknown, observer: ClusterObserver): number {
+  const ofAdmin = listIn(status, "livenesses").length > 0 ? recordIn(status, "statuses") : null;
+  const states = Object.entries(recordIn(status, "livenessByNodeId") ?? ofAdmin ?? {});
+  for (const [id, state] of states) {
+    const absence = absences.get(String(state).replace("NODE_STATUS_", ""));
+    if (absence !== undefined && /^\d{1,9}$/.test(id)) observer.absent(Number(id), absence);
+  }
+  return states.length;
+}
+
+const absences = new Map<string, Absence>([
+  ["1", "not live"],
+  ["DEAD", "not live"],
+  ["2", "not live"],
+  ["UNAVAILABLE", "not live"],
+  ["5", "decommissioned"],
+  ["DECOMMISSIONED", "decommissioned"],
+]);
+
 /** What node `from` has measured, in nanoseconds by the id of the other: `{"2": 30000000}`, or since 2.1 `{"2": {"latency": 30000000, …}}`. */
 export function observeRoundTrips(from: number, measured: unknown, observer: ClusterObserver): void {
   if (!isRecord(measured)) return;
@@ -43,10 +65,6 @@ export function observeRoundTrips(from: number, measured: unknown, observer: Clu
 
 /** Longer times are not measurements. */
 const maxRoundTrip = 60 * second;
-
-function tierOf(tier: unknown): Tier {
-  return { key: textIn(tier, "key"), value: textIn(tier, "value") };
-}
 
 /** This field has kept the name that it has in Go. */
 function versionOf(descriptor: Readonly<Record<string, unknown>>): ObservedNode["version"] {

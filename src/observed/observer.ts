@@ -3,7 +3,8 @@ import { compareUtf8 } from "../gossip/varint.ts";
 import type { Duration } from "../kernel/time.ts";
 import { show } from "../scenario/written.ts";
 import { assembledCluster } from "./assembled-cluster.ts";
-import type { ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import type { Absence, ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import { LoggedGossip } from "./logged-gossip.ts";
 import { tidied } from "./tidied.ts";
 
 /** An info as sent or reported by a node. Times are in nanoseconds since 1970. */
@@ -41,6 +42,7 @@ interface Entry {
  * Keeps the last version of each info, and the stamps of all. What cannot be decoded is noted in `skipped` and never throws.
  */
 export class ClusterObserver {
+  readonly logs = new LoggedGossip();
   readonly #isContinuous: boolean;
   readonly #entries = new Map<string, Entry>();
   readonly #told = new Map<number, HeardNode>();
@@ -49,7 +51,10 @@ export class ClusterObserver {
   /** By "from to". */
   readonly #roundTrips = new Map<string, RoundTrip>();
   readonly #skipped = new Set<string>();
-  #nodeCount = 0;
+  readonly #absent = new Map<number, Absence>();
+  readonly #expirations = new Map<number, number>();
+  /** By node; 0 for one that is unknown. */
+  readonly #buildTags = new Map<number, string>();
 
   /** `isContinuous`: whether every published version is reported. */
   constructor({ isContinuous }: { readonly isContinuous: boolean }) {
@@ -76,15 +81,21 @@ export class ClusterObserver {
 
   /** The node's own gossip takes precedence over this. */
   node(node: HeardNode): void {
-    if (node.id <= 0) return;
-    const known = this.#told.get(node.id);
-    const stores = [...new Set([...(known?.stores ?? []), ...(node.stores ?? [])])];
-    this.#told.set(node.id, { ...known, ...node, stores, address: node.address || (known?.address ?? "") });
+    addNode(this.#told, node);
   }
 
-  /** How many nodes there are, where not all of them are named. */
-  nodeCount(count: number): void {
-    this.#nodeCount = Math.max(this.#nodeCount, count);
+  absent(id: number, absence: Absence): void {
+    if (this.#absent.get(id) !== "decommissioned") this.#absent.set(id, absence);
+  }
+
+  /** When a node's liveness record expires, in seconds since 1970. */
+  liveUntil(id: number, expiration: number): void {
+    this.#expirations.set(id, Math.max(expiration, this.#expirations.get(id) ?? 0));
+  }
+
+  /** The build that a log names; `id` is 0 where it does not say whose log it is. What nodes say of themselves takes precedence. */
+  release(id: number, buildTag: string): void {
+    this.#buildTags.set(id, buildTag);
   }
 
   roundTrip({ from, to, duration }: RoundTrip): void {
@@ -92,8 +103,8 @@ export class ClusterObserver {
       this.#roundTrips.set(`${from} ${to}`, { from, to, duration });
   }
 
-  connection({ client, server }: ObservedConnection): void {
-    if (client > 0 && server > 0 && client !== server) this.#connections.set(`${client} ${server}`, { client, server });
+  connection(connection: ObservedConnection): void {
+    addConnection(this.#connections, connection);
   }
 
   /** Records, in one line, data that could not be used, and why. */
@@ -104,19 +115,45 @@ export class ClusterObserver {
   /** Everything observed so far. */
   cluster(): ObservedCluster {
     const skipped = new Set(this.#skipped);
+    const logged = this.logs.lists();
+    const connections = new Map(this.#connections);
+    for (const connection of logged.flatMap((list) => list.connections)) addConnection(connections, connection);
+    const told = new Map<number, HeardNode>();
+    for (const node of [...logged.flatMap(({ nodes }) => nodes), ...this.#told.values()]) addNode(told, node);
     const infos = [...this.#entries.entries()]
       .sort(([a], [b]) => compareUtf8(a, b))
       .map(([key, entry]) => observedInfo(key, entry, skipped));
     return assembledCluster({
       infos,
-      told: this.#told,
-      nodeCount: this.#nodeCount,
-      connections: this.#connections,
+      told,
+      nodeCount: logged.reduce((most, { count }) => Math.max(most, count), 0),
+      connections,
+      absent: this.#absent,
+      expirations: this.#expirations,
+      buildTags: this.#buildTags,
       roundTrips: [...this.#roundTrips.values()],
       isContinuous: this.#isContinuous,
       skipped,
     });
   }
+}
+
+/** What the new report leaves empty stays as it was. */
+function addNode(told: Map<number, HeardNode>, node: HeardNode): void {
+  if (node.id <= 0) return;
+  const known = told.get(node.id);
+  told.set(node.id, {
+    id: node.id,
+    address: node.address || (known?.address ?? ""),
+    buildTag: node.buildTag || (known?.buildTag ?? ""),
+    version: node.version ?? known?.version ?? null,
+    locality: node.locality?.length ? node.locality : (known?.locality ?? []),
+    stores: [...new Set([...(known?.stores ?? []), ...(node.stores ?? [])])],
+  });
+}
+
+function addConnection(connections: Map<string, ObservedConnection>, { client, server }: ObservedConnection): void {
+  if (client > 0 && server > 0 && client !== server) connections.set(`${client} ${server}`, { client, server });
 }
 
 const int64Max = (1n << 63n) - 1n;

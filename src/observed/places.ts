@@ -1,5 +1,6 @@
 import type { Tier } from "../gossip/descriptors.ts";
 import { reservedNames } from "../scenario/sites/site-names.ts";
+import { nameFinder, plainName } from "../scenario/spelling.ts";
 import type { ObservedNode } from "./cluster.ts";
 
 /** Measured round-trip times that the scenario shall use: a file of its own. */
@@ -46,16 +47,40 @@ export function placesOf(nodes: readonly ObservedNode[]): Places {
   };
 }
 
-/** Puts each node on the site that one of its tiers names, the narrowest first. Returns the ids of those that fit nowhere. */
+/** Puts each node on the site that is called like it, or like its tiers, the narrowest first. Returns the ids of those that fit nowhere. */
 export function measuredPlacesOf(
   nodes: readonly ObservedNode[],
   { names }: MeasuredSites,
 ): Places | { readonly homeless: readonly number[] } {
-  const indexOf = new Map(names.map((name, index) => [name.toLowerCase(), index]));
-  const siteOf = nodes.map(({ locality }) => {
-    const values = locality.map(({ value }) => value.toLowerCase());
-    const known = [values.join("-"), ...[...values].reverse()].find((name) => indexOf.has(name));
-    return known === undefined ? -1 : (indexOf.get(known) ?? -1);
+  const find = nameFinder(names);
+  // "US East (N. Virginia) us-east-1"
+  const words = names.map((name) => name.split(/[\s()[\],/:]+/).map(plainName));
+  const within = (name: string) => {
+    const found = words.flatMap((each, site) => (each.includes(plainName(name)) ? site : []));
+    return found.length === 1 && name.length > 2 ? (found[0] ?? -1) : -1;
+  };
+  const siteOf = nodes.map(({ id, address, locality }) => {
+    const values = locality.slice(0, 10).map(({ value }) => value);
+    const runs = values
+      .flatMap((_, last) =>
+        values
+          .slice(0, last + 1)
+          .map((_, first) => values.slice(first, last + 1).join("-"))
+          .reverse(),
+      )
+      .reverse();
+    const own = [`n${id}`, `node-${id}`, `site-${id}`, address, address.replace(/:\d+$/, "")].filter(
+      (name) => name !== "",
+    );
+    const candidates = [locality.map(({ key, value }) => `${key}=${value}`).join(), ...runs, ...own];
+    return (
+      candidates.map(find).find((site) => site >= 0) ??
+      values
+        .toReversed()
+        .map(within)
+        .find((site) => site >= 0) ??
+      -1
+    );
   });
   if (names.length === 1) siteOf.fill(0);
   const homeless = nodes.filter((_, index) => siteOf[index] === -1).map(({ id }) => id);

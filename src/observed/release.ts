@@ -12,6 +12,13 @@ export function releaseOf({ version, buildTag }: Pick<ObservedNode, "version" | 
   return releaseNames.find((name) => name !== "greatdb" && firstCovered(name) <= number) ?? "cockroach-1.0";
 }
 
+/** The node's release, such as "26.3", if no preset covers it yet; otherwise null. */
+export function newerThanKnown({ version, buildTag }: Pick<ObservedNode, "version" | "buildTag">): string | null {
+  const number = builtAs(buildTag) ?? stated(version) ?? 0;
+  const last = Object.values(steps).at(-1)?.covers.split(" ").at(-1) ?? "";
+  return number > (builtAs(last) ?? 0) ? `${Math.floor(number / 100)}.${number % 100}` : null;
+}
+
 /** The release whose timers fit best, the newest one among equals; null if no info shows any timer. */
 export function releaseByTimers({
   infos,

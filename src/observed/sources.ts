@@ -1,9 +1,9 @@
 import { formatCount } from "../kernel/units.ts";
 import { ObservationError } from "./cluster.ts";
-import { areClusterColumns, observeRow } from "./cluster-rows.ts";
+import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
 import { GossipValues } from "./gossip-values.ts";
 import { observeInfoStatus } from "./info-status.ts";
-import { isRecord, parseExactJson, recordIn, textIn } from "./json-values.ts";
+import { idIn, isRecord, parseExactJson, recordIn, textIn } from "./json-values.ts";
 import { observeNodeStatus } from "./node-status.ts";
 import { NodeTable } from "./node-table.ts";
 import type { ClusterObserver } from "./observer.ts";
@@ -19,7 +19,7 @@ export function observeText(text: string, observer: ClusterObserver): string | n
   const found = new Findings();
   const lines = new LineReader(observer, found);
   const problems: string[] = [];
-  for (const part of partsOf(unquoted(text))) {
+  for (const part of partsOf(unwrapped(text))) {
     if (typeof part === "string") lines.read(part);
     else if ("problem" in part) problems.push(part.problem);
     else observeJson(part.json, { observer, found, lines });
@@ -31,10 +31,14 @@ export function observeText(text: string, observer: ClusterObserver): string | n
   return words;
 }
 
-/** Without the quote marks of mails and issues. */
-function unquoted(text: string): string {
-  return /^> ?[{["\d]/m.test(text) ? text.replace(/^(?:> ?)+/gm, "") : text;
+/** Without the quote marks of mails and issues, the colours of terminals, and what kubectl, Docker and journalctl put before the lines of a log in JSON. */
+function unwrapped(text: string): string {
+  const unquoted = /^> ?[{["\d]/m.test(text) ? text.replace(/^(?:> ?)+/gm, "") : text;
+  return unquoted.replace(colours, "").replace(/^[^\s{"][^\n{"]{0,300}\s(?=\{"(?:[^\n]*")?message": ?")/gm, "");
 }
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they begin with the escape character
+const colours = /\u001b\[[\d;]*m/g;
 
 class Findings {
   readonly #counts = new Map<string, number>();
@@ -73,18 +77,25 @@ function observeJson(json: unknown, reading: Reading, depth = 0): void {
     found.add("table row");
     return;
   }
-  // A log in JSON.
-  const message = textIn(json, "message");
-  const node = textIn(recordIn(json, "tags"), "n");
-  if (message !== "") lines.read(node === "" ? message : `[n${node}] ${message}`);
+  const message = logLineIn(json);
+  if (message !== "") lines.read(message);
   else if (isRecord(json) && depth < maxDepth) observeJson(Object.values(json), reading, depth + 1);
+}
+
+/** An entry of a log in JSON, the compact one too, or a line as Docker keeps it: as the text of a plain log. Empty for other JSON. */
+function logLineIn(json: unknown): string {
+  const message = textIn(json, "message");
+  if (message === "") return textIn(json, "stream") === "" ? "" : textIn(json, "log");
+  const node = textIn(recordIn(json, "tags"), "n") || idIn(json, "nodeId") || idIn(json, "N");
+  const version = textIn(json, "version") || textIn(json, "v");
+  return [...(version === "" ? [] : [`CockroachDB ${version}\n`]), ...(node ? [`[n${node}] `] : []), message].join("");
 }
 
 /** A row of a table as the SQL shell writes it with `--format=json`. */
 function observeJsonRow(json: unknown, observer: ClusterObserver): boolean {
-  if (!isRecord(json) || !areClusterColumns(Object.keys(json))) return false;
+  if (!isRecord(json) || !areClusterColumns(Object.keys(json).map(columnName))) return false;
   const cells = Object.entries(json).map(([column, value]): [string, string] => [
-    column,
+    columnName(column),
     typeof value === "string" ? value : (JSON.stringify(value) ?? ""),
   ]);
   return observeRow(new Map(cells), observer);
@@ -109,12 +120,17 @@ class LineReader {
       const values = this.#values.read(line);
       if (values > 0) this.#found.add("gossip value", values);
       else if (this.#log.read(line)) this.#found.add("log line");
-      else if (this.#table.read(line)) this.#found.add("table row");
+      else this.#addRows(this.#table.read(line));
     }
   }
 
   end(): void {
     this.#log.end();
+    this.#addRows(this.#table.end());
+  }
+
+  #addRows(count: number): void {
+    if (count > 0) this.#found.add("table row", count);
   }
 }
 

@@ -1,25 +1,26 @@
-import type { ObservedConnection } from "./cluster.ts";
+import { isRedacted } from "./localities.ts";
+import type { LoggedList } from "./logged-gossip.ts";
 import type { ClusterObserver } from "./observer.ts";
 
-type Section = "client" | "server" | "connectivity" | null;
+type Section = "client" | "server" | "connectivity";
 
 /**
- * Reads what nodes log about their gossip, in whatever log it stands: the status once a minute, the connectivity when it changes, and refusals.
+ * Reads what nodes log about their gossip, in whatever log it stands: the status once a minute, the connectivity when it changes, and refusals; and the
+ * release that they name when they start.
  *
  *     I261219 00:00:01.000001 57 gossip/gossip.go:567  [n1] gossip status (ok, 3 nodes)
  *     gossip client (1/3 cur/max conns)
  *       2: 10.0.0.2:26257 (5m0s: infos 9/9 sent/received, bytes 99B/99B sent/received)
- *
- * Connections change: what a node said last replaces what it said before.
  */
 export class StatusLog {
   readonly #observer: ClusterObserver;
-  readonly #connections = new Map<string, readonly ObservedConnection[]>();
-  #current: ObservedConnection[] = [];
-  #section: Section = null;
+  #current: { readonly section: Section; readonly list: LoggedList } | null = null;
   /** The node that logs; 0 while unknown. */
   #own = 0;
+  #time = "";
   #hasStatus = false;
+  /** A release that was named, until it is known whose it is. */
+  #buildTag = "";
 
   constructor(observer: ClusterObserver) {
     this.#observer = observer;
@@ -29,50 +30,68 @@ export class StatusLog {
   read(line: string): boolean {
     // Newer releases mark what may be redacted.
     const text = line.replace(/[‹›]/g, "");
+    this.#time = /\b[IWEF](\d{6} \d\d:\d\d:\d\d)/.exec(text)?.[1] ?? this.#time;
+    this.#readRelease(text);
     const tag = /\[(?:[\w/.=-]+,)*n(\d{1,9})[\],]/.exec(text)?.[1];
-    if (tag !== undefined && Number(tag) !== this.#own) {
-      this.#own = Number(tag);
-      this.#section = null;
-    }
+    if (tag !== undefined) this.#loggedBy(Number(tag));
     return this.#readStatus(text) || this.#readConnection(text) || this.#readEdges(text) || this.#readRefusal(text);
   }
 
-  /** Hands over the connections; to be called after the last line. */
+  /** To be called after the last line. */
   end(): void {
-    for (const connections of this.#connections.values()) {
-      for (const connection of connections) this.#observer.connection(connection);
-    }
+    if (this.#buildTag !== "") this.#observer.release(this.#own, this.#buildTag);
+  }
+
+  #loggedBy(id: number): void {
+    if (id !== this.#own) this.#current = null;
+    this.#own = id;
+    this.end();
+    this.#buildTag = "";
+  }
+
+  /** `binary: CockroachDB CCL v19.1.5 (…)`, `build: CCL v23.1.2 @ …`, `Build Tag: v23.1.2` */
+  #readRelease(text: string): void {
+    const pattern =
+      /(?:\bCockroachDB (?:CCL |OSS )?|\bbuild: +(?:CCL|OSS) |\bBuild Tag: +)(v\d{1,3}\.\d{1,2}\.\d{1,3}(?:-[\w.-]{1,60})?)/;
+    this.#buildTag = pattern.exec(text)?.[1] ?? this.#buildTag;
   }
 
   #readStatus(text: string): boolean {
     const [, count] = /\bgossip status \([^()]*?(\d{1,7}) nodes?\)/.exec(text) ?? [];
     if (count !== undefined) {
-      this.#observer.nodeCount(Number(count));
-      if (this.#own > 0) this.#observer.node({ id: this.#own, address: "" });
+      const { nodes } = this.#observer.logs.begin(`status of ${this.#own}`, this.#time, Number(count));
+      nodes.push({ id: this.#own, address: "" });
       this.#hasStatus = true;
       return true;
     }
     const [, section] = /\bgossip (client|server|connectivity)(?: \(\d+\/\d+ cur\/max conns|\s*$)/.exec(text) ?? [];
-    if (section === undefined) return false;
-    this.#section = section as Section;
-    this.#current = [];
-    this.#connections.set(section === "connectivity" ? section : `${section} of ${this.#own}`, this.#current);
-    return true;
+    if (section !== undefined) this.#begin(section as Section);
+    return section !== undefined;
   }
 
-  /** `  2: 10.0.0.2:26257 (5m0s…)` */
+  #begin(section: Section): LoggedList {
+    const list = this.#observer.logs.begin(
+      section === "connectivity" ? section : `${section} of ${this.#own}`,
+      this.#time,
+    );
+    this.#current = { section, list };
+    return list;
+  }
+
+  /** `  2: 10.0.0.2:26257 (5m0s…)`, the address perhaps redacted. */
   #readConnection(text: string): boolean {
-    const [, id, address] =
-      /(?:^|[\s+|])(\d{1,9}): ([^\s()]+:\d{1,5}) \((?:\d+h)?(?:\d+m)?\d+(?:\.\d+)?m?s[:)]/.exec(text) ?? [];
-    if (id === undefined || address === undefined || (this.#section !== "client" && this.#section !== "server"))
-      return false;
+    if (this.#current === null || this.#current.section === "connectivity") return false;
+    const [, id, address = ""] =
+      /(?:^|[\s+|])(\d{1,9}): ([^\s()]+) \((?:\d+h)?(?:\d+m)?\d+(?:\.\d+)?m?s[:)]/.exec(text) ?? [];
+    if (id === undefined || !(/:(?:\d{1,5}|×)$/.test(address) || isRedacted(address))) return false;
+    const { section, list } = this.#current;
     const peer = Number(id);
-    this.#observer.node({ id: peer, address });
+    list.nodes.push({ id: peer, address: isRedacted(address) ? "" : address });
     if (this.#own === 0 && this.#hasStatus) {
       this.#observer.skip(`a connection with node ${peer}: no tag such as [n1] tells whose log it is`);
     }
-    this.#current.push(
-      this.#section === "client" ? { client: this.#own, server: peer } : { client: peer, server: this.#own },
+    list.connections.push(
+      section === "client" ? { client: this.#own, server: peer } : { client: peer, server: this.#own },
     );
     return true;
   }
@@ -80,13 +99,10 @@ export class StatusLog {
   /** `n2 -> n1; n3 -> n1;`, or each on a line of its own. */
   #readEdges(text: string): boolean {
     if (!/(?:^|[\s+])n\d{1,9} (?:-> n\d{1,9}|\[sentinel\]);?\s*$/.test(text)) return false;
-    if (this.#section !== "connectivity") {
-      this.#section = "connectivity";
-      this.#current = [];
-      this.#connections.set("connectivity", this.#current);
-    }
+    const { connections } =
+      this.#current?.section === "connectivity" ? this.#current.list : this.#begin("connectivity");
     for (const [, client, server] of text.matchAll(/\bn(\d{1,9}) -> n(\d{1,9})\b/g)) {
-      this.#current.push({ client: Number(client), server: Number(server) });
+      connections.push({ client: Number(client), server: Number(server) });
     }
     return true;
   }
@@ -97,9 +113,9 @@ export class StatusLog {
       /refusing gossip from (?:node |n)(\d{1,9}) .*forwarding to (?:node |n)?(\d{1,9}) \(\{?(?:tcp )?([^\s{}()]+)/;
     const [, refused, other, address] = pattern.exec(text) ?? [];
     if (refused === undefined || other === undefined || address === undefined) return false;
-    this.#observer.node({ id: Number(refused), address: "" });
-    this.#observer.node({ id: Number(other), address });
-    if (this.#own > 0) this.#observer.node({ id: this.#own, address: "" });
+    const { nodes } = this.#observer.logs.begin(`refusal of ${refused} by ${this.#own} for ${other}`, this.#time);
+    nodes.push({ id: Number(refused), address: "" }, { id: this.#own, address: "" });
+    nodes.push({ id: Number(other), address: isRedacted(address) ? "" : address });
     return true;
   }
 }

@@ -4,6 +4,7 @@ import { keyProblems } from "../scenario/workload/key-problems.ts";
 import { show } from "../scenario/written.ts";
 import { observedBackground } from "./background.ts";
 import { type ObservedCluster, type ObservedInfo, publishingInterval } from "./cluster.ts";
+import type { WrittenOptions } from "./patches.ts";
 import { tidied } from "./tidied.ts";
 import { comment, inline, scalar } from "./yaml-text.ts";
 
@@ -11,6 +12,8 @@ import { comment, inline, scalar } from "./yaml-text.ts";
 export interface WorkloadContext {
   readonly cluster: ObservedCluster;
   readonly release: Release;
+  /** Options of `use` in which the nodes' build differs from its release. */
+  readonly patched: WrittenOptions;
   /** Ids in the scenario by those in the cluster. */
   readonly idOf: ReadonlyMap<number, number>;
 }
@@ -19,8 +22,13 @@ export interface WorkloadContext {
 export function workloadLines(context: WorkloadContext): string[] {
   const { cluster, release, idOf } = context;
   const background = observedBackground({ cluster, release, hasNode: (id) => idOf.has(id) });
-  const { options, assumptions, leftOver } = background;
-  const use = Object.keys(options).length === 0 ? release : inline({ version: release, ...options });
+  const { assumptions, leftOver } = background;
+  // What was seen counts more than what the build suggests.
+  const hasSentinel = cluster.infos.some(({ key, ttl }) => key === "sentinel" && ttl !== null);
+  const patched = Object.entries(context.patched).filter(([name]) => name !== "sentinelTtl" || !hasSentinel);
+  const options = { ...Object.fromEntries(patched), ...background.options };
+  // A mapping even without options, so that `--set workload.0.use.storeInterval=1min` keeps the release.
+  const use = inline({ version: release, ...options });
   return [
     ...assumptions.map((line) => comment(`assumed: ${line}`)),
     `- use: ${use}`,

@@ -5,6 +5,7 @@ import { fileReader } from "../files/load-scenario.ts";
 import { writeReportFile } from "../files/report-file.ts";
 import { SystemError, UserError } from "../files/user-error.ts";
 import { gossipIn } from "../grpc/capture/gossip-in.ts";
+import { parseDuration } from "../kernel/units.ts";
 import { ObservationError, type ObservedCluster } from "../observed/cluster.ts";
 import { ClusterObserver } from "../observed/observer.ts";
 import type { MeasuredSites } from "../observed/places.ts";
@@ -12,6 +13,8 @@ import { scenarioText } from "../observed/scenario.ts";
 import { observeText } from "../observed/sources.ts";
 import { clusterJson } from "../report/cluster/json.ts";
 import { clusterInFull, clusterSummary } from "../report/cluster/terminal.ts";
+import { visibleText } from "../report/safe-text.ts";
+import { defaults } from "../scenario/defaults.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import { parseLatencyTable } from "../scenario/sites/latency-table.ts";
 import { exitCode } from "./exit-code.ts";
@@ -41,15 +44,12 @@ export async function importCluster(request: ImportRequest, io: Io): Promise<num
   }
   const path = resolve(io.cwd, out);
   if (!force && existsSync(path)) throw new UserError(`${out} exists already; --force overwrites it`);
-  const text = asUserError(null, () =>
-    scenarioText(cluster, {
-      name: scenarioName(out),
-      source: request.files.map((file) => basename(file)).join(", "),
-      rtt: request.rtt === null ? null : measuredSites(request.rtt, path, io),
-    }),
-  );
+  const rtt = asUserError(null, () => (request.rtt === null ? null : measuredSites(request.rtt, path, io)));
+  const source = request.files.map((file) => basename(file)).join(", ");
+  const text = asUserError(null, () => scenarioText(cluster, { name: scenarioName(out), source, rtt }));
   writeReportFile(path, out, text);
   io.out(clusterSummary(cluster));
+  if (rtt !== null) io.out(visibleText(`\nread ${rtt.reading.join("\n  ")}\n`));
   const assumptions = text.split("\n").filter((line) => /^\s*# assumed:/.test(line)).length;
   const hint = assumptions === 0 ? "" : `; what it assumes is in its comments`;
   io.out(`\nwrote ${out}${hint}; run it with: ${shellCommand(["npx", "gossipsim", "run", out])}\n`);
@@ -61,7 +61,9 @@ async function readCluster(files: readonly string[], io: Io): Promise<ObservedCl
   for (const file of files) await readInto(observer, file, io);
   const cluster = observer.cluster();
   if (cluster.nodes.length === 0 && cluster.infos.length === 0)
-    throw new UserError(`${files.join(", ")}: no node and no info in it`);
+    throw new UserError(
+      [`${files.join(", ")}: no node and no info in it`, ...cluster.skipped.slice(0, 1)].join("; not used: "),
+    );
   return cluster;
 }
 
@@ -117,7 +119,11 @@ function asUserError<T>(file: string | null, action: () => T): T {
 }
 
 /** The scenario refers to the table by its path relative to the scenario's folder. */
-function measuredSites(file: string, scenario: string, io: Io): MeasuredSites {
+function measuredSites(
+  file: string,
+  scenario: string,
+  io: Io,
+): MeasuredSites & { readonly reading: readonly string[] } {
   let text: string;
   try {
     text = fileReader(io)(file);
@@ -125,6 +131,10 @@ function measuredSites(file: string, scenario: string, io: Io): MeasuredSites {
     if (error instanceof SystemError) throw error;
     throw new UserError(`${file}: ${error instanceof Error ? error.message : error}`);
   }
-  const { names } = parseLatencyTable(file, text, { within: 0 });
-  return { file: relative(dirname(scenario), resolve(io.cwd, file)).replaceAll("\\", "/"), names };
+  const { names, reading = file, remarks } = parseLatencyTable(file, text, { within: parseDuration(defaults.within) });
+  return {
+    file: relative(dirname(scenario), resolve(io.cwd, file)).replaceAll("\\", "/"),
+    names,
+    reading: [reading, ...remarks],
+  };
 }

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { descriptorOf, heard, infosOfNode, statusJson } from "../observed/cluster-of.ts";
 import { folderWith, gossipsim } from "./support.ts";
@@ -43,6 +44,17 @@ describe("import", () => {
     expect(code).toBe(0);
     expect(readFileSync(join(folder, "new/prod.yaml"), "utf8")).toContain('rtt: "../rtt.csv"');
     expect((await gossipsim(folder, ["validate", "new/prod.yaml"])).code).toBe(0);
+  });
+
+  test("reads the logs of a bundle that has no status of gossip", async () => {
+    const nodes = [1, 2].map((nodeId) => ({ desc: { nodeId } }));
+    const log = "[n2] gossip status (ok, 2 nodes)\ngossip client (1/3 cur/max conns)\n  1: ‹×› (5m0s: infos 9/4)\n";
+    const zip = zipSync({
+      "debug/nodes.json": Buffer.from(JSON.stringify({ nodes })),
+      "debug/nodes/2/logs/cockroach-health.log": Buffer.from(log),
+    });
+    const { out } = await gossipsim(folderWith({ "debug.zip": zip }), ["import", "debug.zip", "--show"]);
+    expect(out).toContain("n2 -> n1");
   });
 
   test("reports a node that is missing from the table", async () => {

@@ -8,15 +8,16 @@ import { columns, width, wrap } from "../text-layout.ts";
 
 /** A real cluster in a few lines: its size, and what it publishes. Ends with a newline. */
 export function clusterSummary(cluster: ObservedCluster): string {
-  const { nodes, infos, connections, skipped } = cluster;
+  const { nodes, infos, connections, skipped, assumed } = cluster;
   const size = [
     countOf(nodes.length, "node"),
     countOf(infos.length, "info"),
     countOf(connections.length, "connection"),
   ];
+  const notes = [...skipped.map((line) => `not used: ${line}`), ...assumed.map((line) => `assumed: ${line}`)];
   return textOf([
     size.join(", "),
-    ...skipped.flatMap((line) => wrap(`not used: ${visibleLine(line, 300)}`, width - 2).map((part) => `  ${part}`)),
+    ...notes.flatMap((line) => wrap(visibleLine(line, 310), width - 2).map((part) => `  ${part}`)),
     ...kindLines(cluster),
   ]);
 }
