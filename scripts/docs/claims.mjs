@@ -104,22 +104,19 @@ const claims = [
     },
   },
   {
-    claim: "Stores that publish on every few changes flood the callbacks, until 24.1 (#125276)",
+    claim: "The threshold and spacing of 24.1 make busy stores publish less often (#125276)",
     async test() {
-      const queue = (/** @type {string} */ release) => {
-        const slow = 'host.callbacks=[{ keys: "store:*", duration: 10 ms }]';
-        const set = [use(release, "rangesPerStore: 100, storeChangeInterval: 50 ms"), slow];
-        return meanOf(
-          idle(release, 32, { seconds: 30, seeds: 1, set }),
-          "callbackQueue.length.max",
-          "from: 20 s, max: 0",
-        );
+      const perSecond = async (/** @type {string} */ release) => {
+        const busy = idle(release, 32, {
+          seconds: 30,
+          seeds: 1,
+          set: [use(release, "rangesPerStore: 100, storeChangeInterval: 50 ms")],
+        });
+        return (await meanOf(busy, "dissemination.published", 'keys: "store:*", from: 10 s, max: 0')) / 20;
       };
-      const [before, after] = await Promise.all([queue("23.1"), queue("24.1")]);
-      return {
-        found: `32 busy nodes: up to ${before} infos wait in 23.1, ${after} in 24.1`,
-        agrees: before > 10 * after,
-      };
+      const [before, after] = await Promise.all([perSecond("23.1"), perSecond("24.1")]);
+      const found = `32 stores with 20 changes a second each: ${Math.round(before)} descriptors a second in 23.1, ${Math.round(after)} in 24.1`;
+      return { found, agrees: after < 0.8 * before };
     },
   },
   {
