@@ -1,40 +1,41 @@
 // Makes the page that interactive reports are filled into: src/web in one file, dist/web/report.html.
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 
 const root = fileURLToPath(new URL("../src/web/", import.meta.url));
-const { output } = (
-  await build({
-    configFile: false,
-    root,
-    logLevel: "warn",
-    build: {
-      write: false,
-      target: "es2022",
-      cssCodeSplit: false,
-      modulePreload: false,
-      lib: { entry: `${root}main.ts`, formats: ["iife"], name: "report", cssFileName: "style" },
-    },
-  })
-).at(0);
-// An import that reaches far would make every page larger.
-const foreign = output
-  .flatMap(({ modules = {} }) => Object.keys(modules))
-  .filter((id) => id.includes("node_modules") && !/node_modules\/(chart\.js|@kurkle|fflate)\//.test(id));
-if (foreign.length > 0) throw new Error(`the page does not need ${foreign[0]}: import less of what leads to it`);
-const text = (ending) => {
-  const file = output.find(({ fileName }) => fileName.endsWith(ending));
-  return String(file.code ?? file.source).trim();
-};
-// An end of a script or a comment in a string would end the element.
-const script = text(".js").replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
-const hash = createHash("sha256").update(script).digest("base64");
-const page = readFileSync(`${root}template.html`, "utf8")
-  .replace("{{script-hash}}", `sha256-${hash}`)
-  .replace("<style></style>", () => `<style>${text(".css")}</style>`)
-  .replace("<script></script>", () => `<script>${script}</script>`);
-const folder = fileURLToPath(new URL("../dist/web/", import.meta.url));
-mkdirSync(folder, { recursive: true });
-writeFileSync(`${folder}report.html`, page);
+
+/** @returns {Promise<string>} */
+export async function buildPage() {
+  const { output } = (
+    await build({
+      configFile: false,
+      root,
+      logLevel: "warn",
+      build: {
+        write: false,
+        target: "es2022",
+        cssCodeSplit: false,
+        modulePreload: false,
+        lib: { entry: `${root}main.ts`, formats: ["iife"], name: "report", cssFileName: "style" },
+      },
+    })
+  ).at(0);
+  // An import that reaches far would make every page larger.
+  const foreign = output
+    .flatMap(({ modules = {} }) => Object.keys(modules))
+    .filter((id) => id.includes("node_modules") && !/node_modules\/(chart\.js|@kurkle|fflate)\//.test(id));
+  if (foreign.length > 0) throw new Error(`the page does not need ${foreign[0]}: import less of what leads to it`);
+  const text = (ending) => {
+    const file = output.find(({ fileName }) => fileName.endsWith(ending));
+    return String(file.code ?? file.source).trim();
+  };
+  // An end of a script or a comment in a string would end the element.
+  const script = text(".js").replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
+  const hash = createHash("sha256").update(script).digest("base64");
+  return readFileSync(`${root}template.html`, "utf8")
+    .replace("{{script-hash}}", `sha256-${hash}`)
+    .replace("<style></style>", () => `<style>${text(".css")}</style>`)
+    .replace("<script></script>", () => `<script>${script}</script>`);
+}

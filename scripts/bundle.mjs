@@ -1,13 +1,9 @@
 // Bundles the program and the library, which load in two thirds of the time that their hundreds of modules take one by one, and install without
 // the packages that are in the bundle.
-import { createHash } from "node:crypto";
-import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
-
-const root = fileURLToPath(new URL("../", import.meta.url));
-const folder = `${root}dist/bundle`;
+import { digestOf, root, sourceFiles } from "./sources.mjs";
 
 /** What is loaded in one go by nearly everybody. */
 const stages = {
@@ -22,40 +18,61 @@ const shared = /[\\/](?:columns\.ts|digest-trail\.ts|crc32\.js)$/;
 /** The modules of each stage. */
 let modulesOf;
 
-rmSync(folder, { recursive: true, force: true });
-const { output } = await build({
-  cwd: root,
-  input: {
-    gossipsim: "src/cli/main.ts",
-    index: "src/index.ts",
-    "simulation-worker": "src/runner/simulation-worker.ts",
-    "format-worker": "src/runner/format-worker.ts",
-    "grpc-worker": "src/runner/real/grpc-worker.ts",
-  },
-  preserveEntrySignatures: "allow-extension",
-  platform: "node",
-  // Native code, packages that look for files of their own, and what is optional.
-  external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
-  plugins: [{ name: "canvas", transform: withPrebuiltCanvas }],
-  transform: { define: { bundledEngine: JSON.stringify(digestOf(`${root}src/`)) } },
-  output: {
-    dir: folder,
-    entryFileNames: "[name].js",
-    chunkFileNames: "[name].js",
-    comments: false,
-    codeSplitting: { groups: [{ name: chunkOf, debugName: "stages", includeDependenciesRecursively: false }] },
-  },
-});
-// A bundle of its own, or the node would load the files that it shares with the simulation.
-await build({
-  cwd: root,
-  input: { gossip: "src/real-node/index.ts" },
-  platform: "node",
-  external: ["snappy"],
-  output: { dir: folder, comments: false },
-});
-chmodSync(`${folder}/gossipsim.js`, 0o755);
-writeFileSync(`${folder}/LICENSES.txt`, licences(output.flatMap(({ moduleIds = [] }) => moduleIds)));
+/**
+ * The files of dist/bundle by name. All but the entry points of package.json have `digest`, that of the sources, in their names.
+ *
+ * @param {string} digest
+ * @returns {Promise<Map<string, string>>}
+ */
+export async function bundle(digest) {
+  modulesOf = undefined;
+  const common = { cwd: root, platform: /** @type {const} */ ("node"), write: false, onLog: refuseMissingPackages };
+  // The engine is a digest of the code alone, so that it is the same wherever the package is built.
+  const engine = digestOf(sourceFiles().filter((file) => file.endsWith(".ts")));
+  const program = await build({
+    ...common,
+    input: {
+      gossipsim: "src/cli/main.ts",
+      index: "src/index.ts",
+      "simulation-worker": "src/runner/simulation-worker.ts",
+      "format-worker": "src/runner/format-worker.ts",
+      "grpc-worker": "src/runner/real/grpc-worker.ts",
+    },
+    preserveEntrySignatures: "allow-extension",
+    // Native code, packages that look for files of their own, and what is optional.
+    external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
+    plugins: [
+      { name: "canvas", transform: withPrebuiltCanvas },
+      { name: "workers", renderChunk: (code) => code.replace(/(?<="\.\/\w+-worker)\.js"/g, `.${digest}.js"`) },
+    ],
+    transform: { define: { bundledEngine: JSON.stringify(engine), bundledSources: JSON.stringify(digest) } },
+    output: {
+      entryFileNames: ({ name }) => (name.endsWith("-worker") ? `[name].${digest}.js` : "[name].js"),
+      chunkFileNames: `[name].${digest}.js`,
+      comments: false,
+      codeSplitting: { groups: [{ name: chunkOf, debugName: "stages", includeDependenciesRecursively: false }] },
+    },
+  });
+  // A bundle of its own, or the node would load the files that it shares with the simulation.
+  const node = await build({
+    ...common,
+    input: { gossip: "src/real-node/index.ts" },
+    external: ["snappy"],
+    output: { chunkFileNames: `gossip-[name].${digest}.js`, comments: false },
+  });
+  const chunks = [...program.output, ...node.output].filter((file) => file.type === "chunk");
+  const files = new Map(chunks.map(({ fileName, code }) => [fileName, code]));
+  return files.set("LICENSES.txt", licences(chunks.flatMap(({ moduleIds }) => moduleIds)));
+}
+
+/**
+ * The bundler would only warn, and the bundle would pass for a good one until the package is needed.
+ *
+ * @type {NonNullable<import("rolldown").InputOptions["onLog"]>}
+ */
+function refuseMissingPackages(level, log, report) {
+  report(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log);
+}
 
 /**
  * Modules that the same stages need share a file. Left to itself the bundler also tells apart what each of the rarer commands needs, and a run would load
@@ -85,15 +102,6 @@ function withPrebuiltCanvas(code, id) {
   const request = "(0, freshRequire_1.freshRequire)('canvas')";
   if (!code.includes(request)) throw new Error(`${id} no longer loads canvas with ${request}`);
   return code.replace(request, "require('@napi-rs/canvas')");
-}
-
-/** Of all sources, so that builds of different code never pass for the same engine. */
-function digestOf(sources) {
-  const hash = createHash("sha256");
-  const names = readdirSync(sources, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
-  for (const name of names.filter((name) => name.endsWith(".ts")).sort())
-    hash.update(`${name}\n`).update(readFileSync(sources + name));
-  return hash.digest("hex").slice(0, 12);
 }
 
 /** The licences of the packages that are in the bundle, which ask for this. */

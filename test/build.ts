@@ -1,11 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { readdirSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { sourcesDigest } from "../scripts/sources.mjs";
 
 const repository = fileURLToPath(new URL("../", import.meta.url));
 
-/** Builds the program once, before any test file: those that start it would otherwise see it half written by another's build. */
+/** Builds the program once, before any test file: each that starts it would otherwise rebuild it. */
 export default function build(): void {
   // Only the long tests start the program from single modules, which take most of the time.
   const script = process.env.TEST_ALL === "1" ? "build" : "build:program";
@@ -19,10 +20,6 @@ export default function build(): void {
 
 /** Installing builds the program too. */
 function isBuilt(): boolean {
-  const timeOf = (path: string) => statSync(join(repository, path), { throwIfNoEntry: false })?.mtimeMs;
-  const builtAt = timeOf("dist/bundle/gossipsim.js") ?? 0;
-  const sources = ["src", "scripts"].flatMap((folder) =>
-    readdirSync(join(repository, folder), { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
-  );
-  return [...sources, "package-lock.json"].every((path) => (timeOf(path) ?? 0) < builtAt);
+  const program = join(repository, "dist/bundle/gossipsim.js");
+  return existsSync(program) && readFileSync(program, "utf8").includes(sourcesDigest());
 }

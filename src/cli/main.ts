@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { existsSync } from "node:fs";
 import * as nodeModule from "node:module";
 
 // Node.js 22.1 and newer cache compiled code: before anything else is loaded.
@@ -10,13 +11,32 @@ process.on("uncaughtException", (error: unknown) => {
   process.exit(3);
 });
 
-try {
-  const { processIo } = await import("./process-io.ts");
-  const io = processIo();
-  const { main } = await import("./cli.ts");
-  process.exitCode = await main(process.argv.slice(2), io);
-} catch (error) {
-  if (!(error instanceof Error) || error.name !== "SystemError") throw error;
-  process.stderr.write(`gossipsim: ${error.message}\n`);
-  process.exitCode = 4;
+/** The digest of the sources, which scripts/bundle.mjs puts into the bundle. */
+declare const bundledSources: string | undefined;
+
+const build = await checkBuild();
+if (build === "current") await runCommand();
+else if (build === "failed") process.exitCode = 3;
+// This file has been replaced, and under another address it is loaded anew.
+else await import(new URL(`?${process.hrtime.bigint()}`, import.meta.url).href);
+
+/** A checkout never runs a bundle that differs from its sources. An installed package has no such script. */
+async function checkBuild(): Promise<"current" | "rebuilt" | "failed"> {
+  const script = new URL("../../scripts/rebuild.mjs", import.meta.url);
+  if (typeof bundledSources === "undefined" || !existsSync(script)) return "current";
+  const { rebuildIfStale } = await import(script.href);
+  return rebuildIfStale(bundledSources);
+}
+
+async function runCommand(): Promise<void> {
+  try {
+    const { processIo } = await import("./process-io.ts");
+    const io = processIo();
+    const { main } = await import("./cli.ts");
+    process.exitCode = await main(process.argv.slice(2), io);
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== "SystemError") throw error;
+    process.stderr.write(`gossipsim: ${error.message}\n`);
+    process.exitCode = 4;
+  }
 }

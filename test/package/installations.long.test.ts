@@ -1,0 +1,78 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { repository } from "../cli/support.ts";
+import { filesUnder, pack, run } from "./support.ts";
+
+// Installing from git installs all of gossipsim's tools, and pnpm has to be fetched, so these run only before a release. package.long.test.ts
+// always tests the tarball with npm.
+
+/** The last major version that runs on Node.js 20. */
+const pnpm = ["npx", "--yes", "pnpm@10.34.9"];
+const npm = ["npm", "install", "--prefer-offline", "--no-audit", "--no-fund"];
+
+const program = `
+  import { defineScenario, figureOf, metricOf, type Run, simulate } from "gossipsim";
+  const run: Run = simulate(
+    defineScenario({
+      name: "two", duration: "1 s", cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } },
+      workload: [{ use: "cockroach-2.1", storesPerNode: 2 }], sweep: { "cluster.nodes": [2, 3], figures: ["bytes.total"] },
+    }),
+  );
+  if (metricOf(run, "bytes.total") !== figureOf(run, "bytes.total")) throw new Error("the two differ");
+  // @ts-expect-error: the types are there, and none of them is any
+  export const nodes: string = run.measurements.nodes;
+  // @ts-expect-error: nor are those that zod derives
+  export const wrong = () => defineScenario({ name: "a", duration: 1, cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } });
+`;
+
+async function succeeds(cwd: string, [command, ...args]: readonly string[]): Promise<void> {
+  const { code, out, err } = await run(cwd, command!, args);
+  expect(code, `${command} ${args.join(" ")}\n${out}${err}`).toBe(0);
+}
+
+describe.runIf(process.env.TEST_FULL === "1")("an installation", () => {
+  let folder: string;
+  let tarball: string;
+  let gitUrl: string;
+
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), "gossipsim-installations-"));
+    tarball = await pack(folder);
+    const copy = join(folder, "repository");
+    const git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"];
+    for (const args of [["init"], ["add", "."], ["commit", "--message", "all"]])
+      await succeeds(copy, [...git, ...args]);
+    gitUrl = `git+${pathToFileURL(copy)}`;
+  });
+
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  test.each([
+    ["from the tarball", () => [...npm, tarball]],
+    ["from a git URL", () => [...npm, gitUrl]],
+    ["with pnpm", () => [...pnpm, "add", tarball]],
+  ])("%s runs init, draws charts, finds a built-in scenario, and has types", async (name, install) => {
+    const project = join(folder, name.replaceAll(" ", "-"));
+    mkdirSync(project);
+    writeFileSync(join(project, "package.json"), '{ "type": "module" }');
+    await succeeds(project, install());
+
+    const gossipsim = ["npx", "--no-install", "gossipsim"];
+    await succeeds(project, [...gossipsim, "init"]);
+    await succeeds(project, [...gossipsim, "run", "scenario.yaml", "--seed", "1", "--set", "name=own"]);
+    await succeeds(project, [...gossipsim, "run", "quickstart", "--seed", "1"]);
+    expect(filesUnder(join(project, "reports"))).toEqual(
+      expect.arrayContaining(["own/bandwidth.png", "quickstart/report.html"]),
+    );
+    expect(readFileSync(join(project, "reports/own/bandwidth.png")).toString("latin1", 1, 4)).toBe("PNG");
+
+    const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2023", types: [] };
+    writeFileSync(join(project, "program.ts"), program);
+    writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, files: ["program.ts"] }));
+    await succeeds(project, ["node", join(repository, "node_modules/typescript/bin/tsc"), "-p", "."]);
+    await succeeds(project, ["node", "program.js"]);
+  });
+});
