@@ -268,6 +268,18 @@ const timeMetrics = metrics
     ),
   );
 
+/** The same versions are published whatever happens. */
+function openLoop(nodes: number, preset: string) {
+  return {
+    cluster: { nodes, start: { ids: "at-start" } },
+    protocol: { preset, clientsInterval: "off" },
+    workload: [
+      { key: "sentinel", from: 1, every: "2 s", ttl: "5 s", size: "1 B" },
+      { key: "x:{node}", from: "all", every: "1 s", size: "1 B" },
+    ],
+  };
+}
+
 test("making a partition permanent never turns a violated limit on time into a met one", { tags: "slow" }, () => {
   const world = fc.record({
     seed: fc.nat(1000),
@@ -278,9 +290,10 @@ test("making a partition permanent never turns a violated limit on time into a m
     lasts: fc.integer({ min: 1, max: 10 }),
     restartAt: fc.option(fc.integer({ min: 2, max: 22 })),
     window: fc.constantFrom({}, { from: "2 s" }, { to: "20 s" }),
+    isOpenLoop: fc.boolean(),
   });
   fc.assert(
-    fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window }) => {
+    fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window, isOpenLoop }) => {
       const ids = Array.from({ length: nodes }, (_, index) => index + 1);
       const cut = Math.min(side, nodes - 1);
       const fieldsWith = (end: object) => ({
@@ -289,6 +302,7 @@ test("making a partition permanent never turns a violated limit on time into a m
         cluster: { nodes },
         network: { sites: { latency: "10 ms" } },
         protocol: { preset },
+        ...(isOpenLoop ? openLoop(nodes, preset) : {}),
         measure: window,
         faults: [
           { partition: [ids.slice(0, cut), ids.slice(cut)], at: `${at} s`, ...end },
@@ -296,7 +310,8 @@ test("making a partition permanent never turns a violated limit on time into a m
         ],
       });
       const [healed, permanent] = [reportOf(fieldsWith({ for: `${lasts} s` })), reportOf(fieldsWith({}))];
-      for (const name of timeMetrics) {
+      // A release publishes less while it is cut off, so its quantiles are of other versions.
+      for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.p\d+$/.test(name))) {
         const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
         // Without a value, or with a lower bound, no limit is met.
         if (is === null || permanent.censored?.includes(name)) continue;
@@ -305,5 +320,35 @@ test("making a partition permanent never turns a violated limit on time into a m
       }
     }),
     { numRuns: process.env.TEST_FULL === "1" ? 300 : 15 },
+  );
+});
+
+test("a run without faults has nothing censored, whenever it ends", { tags: "slow" }, () => {
+  const world = fc.record({
+    seed: fc.nat(1000),
+    end: fc.integer({ min: 8000, max: 12_000 }),
+    nodes: fc.integer({ min: 2, max: 8 }),
+    preset: fc.constantFrom("cockroach-1.0", "cockroach-2.1", "cockroach-23.1", "cockroach-25.4"),
+    latency: fc.constantFrom("0.1 ms", "150 ms"),
+    loss: fc.constantFrom("0 %", "3 %"),
+    key: fc.constantFrom("x", "x:{node}"),
+  });
+  fc.assert(
+    fc.property(world, ({ seed, end, nodes, preset, latency, loss, key }) => {
+      const { metrics, censored } = reportOf({
+        seed,
+        duration: `${end} ms`,
+        cluster: { nodes },
+        network: { sites: { latency }, loss },
+        protocol: { preset },
+        workload: [{ use: preset }, { key, from: "all", every: "500 ms", size: "20 B" }],
+      });
+      expect([metrics["dissemination.incomplete"], metrics["dissemination.delivered"], censored]).toEqual([
+        0,
+        1,
+        undefined,
+      ]);
+    }),
+    { numRuns: process.env.TEST_FULL === "1" ? 200 : 10 },
   );
 });

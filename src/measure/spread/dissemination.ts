@@ -79,7 +79,7 @@ export class DisseminationProbe implements Probe {
         if (!this.#audience.awaits(node, version)) continue;
         version.audience--;
         if ((key.held[key.heldAt + node] ?? 0) >= version.index) version.reached--;
-        else if (time > version.publishedAt && !version.isOutranked) version.wasAwaited = true;
+        else if (!version.isOutranked) this.#giveUp(time, node, version);
         this.#cross(time, version);
       }
       this.#close(key);
@@ -213,6 +213,14 @@ export class DisseminationProbe implements Probe {
     if (info.hops === 0 || version.group === null) return;
     this.#samples.arrivals.add(time - publishedAt);
     if (isExact && writer === origin && time < this.#part.to) this.#samples.deliveredBytes += version.length;
+  }
+
+  /** The node goes down without the version, which has taken this long at least. */
+  #giveUp(time: Time, node: number, version: SpreadVersion): void {
+    const waited = time - version.publishedAt;
+    if (waited > 0) version.wasAwaited = true;
+    const least = this.#options.bound(version.origin, node);
+    if (least <= waited && least > version.bound) version.bound = least;
   }
 
   /** Notes the thresholds that the version has crossed; true when it is complete. */

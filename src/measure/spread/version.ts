@@ -40,7 +40,7 @@ export interface SpreadVersion {
   wasAwaited: boolean;
   /** Whether a node got it that started after the publication. */
   reachedLateNode: boolean;
-  /** The least time in which it could have reached the nodes that it did. */
+  /** The least time in which it could have reached the nodes that it did, and those that went down when it could have. */
   bound: Duration;
 }
 
