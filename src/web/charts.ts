@@ -48,6 +48,8 @@ export interface TimePanel {
   readonly format: (value: number) => string;
   readonly look: "steps" | "stacked" | "points";
   readonly max?: number;
+  /** Its steps are not those of the report, so values at the cursor would contradict the others. */
+  readonly hidesValues?: boolean;
   /** Ticks at round numbers of KiB, MiB and so on. */
   readonly isInBytes?: boolean;
 }
@@ -115,7 +117,7 @@ export class PanelChart {
 
   /** The values at the cursor. */
   showValues(): void {
-    if (this.#drawn === null || this.#panel.look === "points") return;
+    if (this.#drawn === null || this.#panel.look === "points" || this.#panel.hidesValues) return;
     for (const [index, points] of this.#drawn.points.entries()) {
       const value = valueAt(points, this.#view.time);
       const shown = this.#values[index];

@@ -17,8 +17,6 @@ import { spreadPoints } from "./spread-points.ts";
 export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   const isOne = models.length === 1;
   const rate = (bytes: number) => `${formatBytes(bytes)}/s`;
-  const inSteps = (width: (model: ReportedModel) => number) =>
-    `, in steps of ${models.map((model) => formatDuration(width(model))).join()}`;
   const each = (points: (model: ReportedModel) => Points, label: string): Series[] =>
     models.map((model, index) => ({
       points: () => points(model),
@@ -38,8 +36,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
         }
       : null,
     {
-      title: isOne ? `Traffic by component${inSteps(({ data }) => data.header.bin)}` : "Traffic",
-      about: "protobuf bytes per second",
+      title: isOne ? "Traffic by component" : "Traffic",
+      about: `protobuf bytes per second, in steps of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
       look: isOne ? "stacked" : "steps",
       format: rate,
       isInBytes: true,
@@ -47,8 +45,9 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     },
     isOne
       ? {
-          title: `Traffic by kind of message${inSteps(({ run }) => run.header.frame)}`,
-          about: "protobuf bytes per second",
+          title: "Bursts by kind of message",
+          about: `protobuf bytes per second, in steps of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
+          hidesValues: true,
           look: "stacked",
           format: rate,
           isInBytes: true,
@@ -143,8 +142,12 @@ function disseminationSeries({ name, run }: ReportedModel, index: number, runs: 
     return found;
   };
   return [
-    { label: name || "time to 99 %", colour: index, points: () => points().reached },
-    { label: `${name} never, age at the end`.trim(), colour: index + runs, points: () => points().missing },
+    { label: runs === 1 ? "time to 99 %" : name, colour: index, points: () => points().reached },
+    {
+      label: runs === 1 ? "never: age at the end" : `${name}, never`,
+      colour: index + runs,
+      points: () => points().missing,
+    },
   ];
 }
 

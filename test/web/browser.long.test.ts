@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { formatBytes, formatPercent } from "../../src/kernel/units.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import { isTrueInFirefox } from "./firefox.ts";
@@ -76,7 +77,8 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     const { page: file, report } = await reportOf(smallScenario, "small");
     const page = await open(file);
     const run = report.runs[0];
-    // It begins when membership is complete.
+    // It begins at the first fault.
+    expect(await page.locator(".clock").inputValue()).toBe("3.000 s");
     expect(await shownValue(page, "membership known")).toBe("100 %");
 
     await page.locator(".slider").focus();
@@ -101,6 +103,46 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
 
     const again = await open(file, "#t=3.5s&node=2&key=hello:1");
     expect(await again.locator(".inspector").textContent()).toContain("Node 2");
+    expect(problems).toEqual([]);
+  });
+
+  test("shows the numbers of series.csv, report.json and the terminal during and after faults, also on a phone", async () => {
+    const faults = "faults: [{ at: 6 s, powerOff: [west], restart: 12 s }, { at: 24 s, powerOff: [1, 2] }]";
+    const text = smallScenario.replace("duration: 6 s", "duration: 40 s").replace(/^faults:.*/ms, faults);
+    const folder = folderWith({ "small.yaml": text });
+    const { out } = await gossipsim(folder, ["run", "small.yaml", "--out", ".", "--no-charts", "--verbose"]);
+    const read = (name: string) => readFileSync(join(folder, "small", name), "utf8");
+    const { metrics } = (JSON.parse(read("report.json")) as Report).runs[0]!;
+    const rows = read("series.csv")
+      .trimEnd()
+      .split("\n")
+      .slice(1)
+      .map((line) => line.split(",").map(Number));
+    const page = await open(join(folder, "small", "report.html"));
+    await page.setViewportSize({ width: 390, height: 800 });
+    const legend = (title: string) =>
+      page.locator(`.panel:has(figcaption:text-is("${title}")) .value`).first().textContent();
+    const shown = () =>
+      Promise.all([
+        ...["membership known", "traffic", "connections open"].map((term) => shownValue(page, term)),
+        ...["Membership", "Traffic by component", "Connections"].map(legend),
+        page.locator(".phase-open .value").textContent(),
+      ]);
+    for (const second of [6, 7, 15, 18, 19, 24, 26, 35, 40]) {
+      const [, , infos = 0, stamps = 0, identity = 0, envelope = 0, , share = 0, connections] = rows[second - 1]!;
+      const [known, all, open] = [formatPercent(share), infos + stamps + identity + envelope, String(connections)];
+      await page.evaluate(`location.replace("#t=${second}s")`);
+      await expect
+        .poll(shown, { timeout: 30_000, message: `at ${second} s` })
+        .toEqual([known, `${formatBytes(all)}/s`, open, known, `${formatBytes(infos)}/s`, open, open]);
+    }
+    expect(rows.at(-1)?.slice(7, 9)).toEqual([metrics["membership.share"], metrics["overlay.edges"]]);
+    const terminal = out.replace(/\s+/g, " ");
+    expect(terminal).toContain(`${metrics["overlay.edges"]} open at the end`);
+    const said = await page.locator(".faults > ul strong, .faults > ul span").allTextContents();
+    expect(said.length).toBeGreaterThan(8);
+    for (const part of said) expect(terminal).toContain(part);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
     expect(problems).toEqual([]);
   });
 

@@ -2,6 +2,7 @@ import { isMeant, type MetricName } from "../../metrics/catalog.ts";
 import { absentMetric } from "../format.ts";
 import { typicalInWords } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
+import { windowInWords } from "../run/rows.ts";
 import { html, type Markup } from "./markup.ts";
 
 /** A key metric. `bound` is the lower bound for any protocol. */
@@ -29,7 +30,8 @@ export function keyFigures(report: Report): Markup {
     const value = typicalInWords(report, metric);
     if (value === absentMetric("") || !isMeant(metric, report.scenario)) return [];
     const best = bound === undefined ? "" : `${bound.words} ${typicalInWords(report, bound.metric)}`;
-    return html`<div><dt>${title}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
+    const heading = (metric === "bytes.total" ? windowInWords(report.scenario) : null) ?? title;
+    return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });
   return html`<dl class="figures">${shown}</dl>`;
 }

@@ -2,9 +2,10 @@ import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { isMeant, metrics } from "../../metrics/catalog.ts";
 import { countOf, metricInWords } from "../format.ts";
+import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
-import { meaningOf } from "../run/meaning.ts";
+import { observationsOf } from "../run/meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "../run/real-time.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { refusalsOf, windowInWords } from "../run/rows.ts";
@@ -40,6 +41,7 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
   const [first] = runs;
   if (first === undefined) throw new RangeError("a report without runs");
   const [lag, late] = [lagInWords(first), lateRunsInWords(report)];
+  const cause = causesOf(report).at(-1) ?? null;
   const data = new Map<string, Uint8Array>(
     recording === null ? [] : [["run", packRunData(scenario.name, first)], ...recordingBlocks("recording", recording)],
   );
@@ -52,6 +54,7 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
 ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}">${sweep.name}: sweep</a> › ${sweep.point}</p>`}
 <h1>${scenario.name} <small>${conditions(report, first)}</small></h1>
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
+${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
 <p class="answer">${answer(report, first)}</p>
 ${incomplete(report)}
 ${late === null ? null : html`<p class="warning" role="note"><strong>Does not count:</strong> ${late}.</p>`}
@@ -91,15 +94,21 @@ function conditions({ runs, scenario }: Report, { seed, measurements }: Reported
 /** The interpretation of the metrics, in sentences. */
 function answer(report: Report, { measurements }: ReportedRun): Markup {
   const { descriptors } = report.scenario.cluster;
-  // If membership was never complete, the last sentence says so, and why.
+  // If membership was never complete, the cause above says so.
   const isWorthSaying = descriptors && measurements.membership.time !== null && report.runs.length === 1;
   const membership = isWorthSaying ? [`Membership ${membershipInWords(measurements)}.`] : [];
-  return codeInText([...membership, ...meaningOf(report)].join(" "));
+  return codeInText([...membership, ...observationsOf(report)].join(" "));
 }
 
 /** Text in which backticks enclose code. */
 function codeInText(text: string): Markup {
-  return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? part : html`<code>${part}</code>`))}`;
+  return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? unbroken(part) : html`<code>${part}</code>`))}`;
+}
+
+/** Text in which no line breaks between a number and its unit. */
+function unbroken(text: string): Markup {
+  const parts = text.split(/((?:> )?\d[\d.,]* (?:[%×]|(?:[nµm]?s|min|h|(?:[KMGT]i)?B(?:\/s)?)\b))/);
+  return html`${parts.map((part, index) => (index % 2 === 0 ? part : html`<span class="quantity">${part}</span>`))}`;
 }
 
 function incomplete({ failed = [] }: Report): Markup | null {
@@ -143,7 +152,7 @@ function expectationList({ verdicts }: Report): Markup | null {
   const violated = verdicts.filter(({ met }) => !met);
   const met = verdicts.filter(({ met }) => met);
   const list = (shown: typeof verdicts) =>
-    html`<ul>${shown.map(({ label, subject, finding }) => html`<li>${label}: ${finding} <code>${subject}</code></li>`)}</ul>`;
+    html`<ul>${shown.map(({ label, subject, finding }) => html`<li>${label}: ${unbroken(finding)} <code>${subject}</code></li>`)}</ul>`;
   return html`<div class="expectations">
 ${violated.length === 0 ? null : html`<p class="violated"><strong>${violated.length} of ${countOf(verdicts.length, "expectation")} violated</strong></p>${list(violated)}`}
 ${met.length === 0 ? null : html`<details><summary>${countOf(met.length, "expectation")} met</summary>${list(met)}</details>`}

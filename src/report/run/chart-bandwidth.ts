@@ -30,7 +30,7 @@ export function bandwidthPictures(report: Report): Picture[] {
       x: timeAxis,
       y: { title: "sent", quantity: "B/s" },
       curves: curvesOf(rates).map((curve) => ({ ...curve, points: curve.points.filter(isShown) })),
-      bands: faultBands(runs).filter((band) => band.to >= from),
+      bands: faultBands(runs).flatMap((band) => (band.to < from ? [] : { ...band, from: Math.max(band.from, from) })),
       marks: (runs.length > 1 || from > 0 ? [] : runs).flatMap(({ membership, settled }) => [
         ...markAt([membership.time], "membership complete"),
         ...markAt([settled.time], "settled"),

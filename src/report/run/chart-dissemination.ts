@@ -11,15 +11,15 @@ export function disseminationPicture(report: Report): Picture | null {
   if (runs.length === 0) return null;
   const x = delayAxis(runs);
   const title = "how long infos take to arrive";
-  const sum = (of: "published" | "complete" | "overtaken") =>
-    formatCount(runs.reduce((total, { dissemination }) => total + dissemination[of], 0));
+  const sum = (of: "published" | "complete" | "incomplete" | "overtaken") =>
+    formatCount(runs.reduce((total, { dissemination }) => total + (dissemination[of] ?? 0), 0));
   return {
     file: "dissemination",
     title,
     heading: headingOf(report, title),
     notes: [
       runConditions(report),
-      `${sum("published")} info versions published, ${sum("complete")} reached every node, ${sum("overtaken")} overtaken on the way`,
+      `${sum("published")} info versions published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} never did, `}${sum("overtaken")} overtaken on the way`,
     ],
     panels: [
       {

@@ -11,7 +11,9 @@ export function membershipPicture(report: Report): Picture | null {
   const end = Math.max(...runs.map(endOfInterest));
   const title = "membership known over time";
   const notes = [
-    ...(end < Math.max(...runs.map(({ endTime }) => endTime)) ? [`nothing changes after ${formatDuration(end)}`] : []),
+    ...(end < Math.max(...runs.map(({ endTime }) => endTime))
+      ? [`the share does not change after ${formatDuration(end)}`]
+      : []),
     ...(runs.every(({ membership }) => membership.time === null) ? ["membership was never complete"] : []),
   ];
   return {
@@ -22,12 +24,12 @@ export function membershipPicture(report: Report): Picture | null {
     panels: [
       {
         x: timeAxis,
-        y: shareAxis("(holder, subject) pairs known"),
+        y: shareAxis("membership known"),
         curves: seedCurves(
           runs.map((run) => membershipCurve(run, Math.min(end, run.endTime))),
           "share known",
         ),
-        bands: faultBands(runs),
+        bands: faultBands(runs, end),
         marks: marksOf(runs),
       },
     ],

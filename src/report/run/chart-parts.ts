@@ -80,14 +80,14 @@ export function markAt(times: readonly (number | null)[], what: string, look: Pa
 /** More than these are named together. */
 const maxNamed = 4;
 
-/** The faults that hit every run alike; one that lasted to the end of the run is marked where it began. */
-export function faultBands([first, ...others]: readonly Measurements[]): Band[] {
+/** The faults that hit every run alike; one that never ended reaches to `end`. */
+export function faultBands([first, ...others]: readonly Measurements[], end = first?.endTime ?? 0): Band[] {
   const shared = (first?.faults ?? []).filter(({ from, words }) =>
     others.every(({ faults }) => faults.some((fault) => fault.from === from && fault.words === words)),
   );
   return shared.map(({ from, to, words }, index) => ({
     from,
-    to: to ?? from,
+    to: to ?? Math.max(from, end),
     label:
       shared.length > maxNamed ? (index === 0 ? `${shared.length} faults, first: ${words}` : "") : nameOf(words, to),
   }));

@@ -9,8 +9,11 @@ import type { Report } from "./report.ts";
 
 /** What the metrics of a run say, in a few sentences; the last one says why the cluster did not converge, if it did not. */
 export function meaningOf(report: Report): string[] {
-  const runs = measurementsOf(report);
-  return [...bytesInWords(report), ...spreadInWords(report), ...recoveryInWords(runs), ...causesOf(report)];
+  return [...observationsOf(report), ...causesOf(report)];
+}
+
+export function observationsOf(report: Report): string[] {
+  return [...bytesInWords(report), ...spreadInWords(report), ...recoveryInWords(measurementsOf(report))];
 }
 
 const components = {
