@@ -1,4 +1,5 @@
 import { readPiped } from "../files/piped.ts";
+import { inertOutput } from "../report/safe-text.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
 import { reportFailure } from "../runner/report-failure.ts";
@@ -45,7 +46,8 @@ export async function main(argv: readonly string[], io: Io): Promise<number> {
     const read = readArguments(argv, commands);
     if (read.kind === "action") {
       const piped = await readPiped(read.files, io.interrupted);
-      return await read.action(piped.size === 0 ? io : { ...io, piped });
+      const guarded = { ...io, out: (text: string) => io.out(inertOutput(text)), annotate: io.out };
+      return await read.action(piped.size === 0 ? guarded : { ...guarded, piped });
     }
     if (read.asked) io.out(read.text);
     else io.err(read.text);
