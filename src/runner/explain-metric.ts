@@ -6,6 +6,7 @@ import type { MetricName } from "../metrics/catalog.ts";
 import { connectionText } from "../report/explain/connection-text.ts";
 import { decidingCaseText } from "../report/explain/deciding-case-text.ts";
 import { arrivalText, spreadText } from "../report/explain/spread-text.ts";
+import { visibleLine } from "../report/safe-text.ts";
 import { nodeSitesOf, nodeWords } from "../scenario/cluster/node-words.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Answer, Question } from "./explain.ts";
@@ -28,7 +29,7 @@ export async function explainMetric(
 ): Promise<ExplainedMetric | null> {
   const decided = await ask({ about: "metric", metric });
   if (decided === null) return null;
-  const head = decidingCaseText(decided);
+  const head = visibleLine(decidingCaseText(decided));
   const { what } = decided.case;
   if (what.type === "connection") {
     const history = await ask({ about: "connection", nodes: what.nodes });

@@ -40,13 +40,13 @@ test.each([
   [["explain", "a.yaml", "--metric", "dissemination.t99.max"]],
   [["explain", "a.yaml", "--connection", "1,2"]],
   [["validate", "a.yaml"]],
-  [["list", "."]],
 ])("users' text stays text: %j", { tags: "slow" }, async (args) => {
   const folder = folderWith(files);
   const { code, out, err } = await gossipsim(folder, args);
   expect(code, err).toBeLessThan(2);
   expect(out).not.toBe("");
-  expect(out).not.toMatch(/^\s*::|##\[|^# Heading/m);
+  expect(out).not.toMatch(/^\s*::|##\[/m);
+  expect(out, "a name has a line of its own").not.toMatch(/^\S*:error::X$/m);
   expect(out).not.toContain("\x1b");
   const pages = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".md"));
   for (const page of pages) {

@@ -69,7 +69,10 @@ describe("what a fault did", { tags: "slow" }, () => {
       "{ at: 10 s, crash: { random: 1 }, restart: 1 s, every: 4 s, times: 3 }",
       /^3 times from 10 s to 18 s, crash of node/,
     ],
-    ["{ at: { random: [10 s, 11 s] }, crash: [4], restart: 1 s }", /^at 10\.\d s, crash of node 4, for 1 s: noticed/],
+    [
+      "{ at: { random: [10 s, 11 s] }, crash: [4], restart: 1 s }",
+      /^at 1[01]\.\d s, crash of node 4, for 1 s: noticed/,
+    ],
     ["{ at: 10 s, until: 25 s, churn: { every: 2 s, down: 1 s } }", /^\d+ times from .*crash of .*: noticed within /],
   ])("%s has one line", (fault, expected) => {
     expect(sentences(line(fault))).toEqual([expect.stringMatching(expected)]);

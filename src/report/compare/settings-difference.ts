@@ -1,6 +1,7 @@
 import { formatDuration } from "../../kernel/units.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
+import { visibleLine } from "../safe-text.ts";
 
 /** One setting in which two scenarios differ, as report.json writes it. */
 export interface SettingsDifference {
@@ -21,7 +22,7 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
 }
 
 /** Names, expectations, remarks, and lists of node ids that follow from the groups. */
-const decidesNothing = /^(?:name|description|seeds|expect|tolerances|remarks|network\.remarks)\b/;
+const decidesNothing = /^(?:name|description|seeds|expect|tolerances|faultTargets|remarks|network\.remarks)\b/;
 
 /** Every single value by its path, as text; lists of plain values count as one. */
 function leavesOf(value: unknown, path = "", leaves = new Map<string, string>()): Map<string, string> {
@@ -37,7 +38,7 @@ function leavesOf(value: unknown, path = "", leaves = new Map<string, string>())
 
 /** As report.json writes it, but times with their unit. */
 function shown(path: string, value: unknown): string {
-  if (typeof value === "string") return shortened(value);
+  if (typeof value === "string") return shortened(visibleLine(value));
   if (typeof value === "number" && Number.isFinite(value) && times.test(path)) return formatDuration(value);
   const text = writeJson({ [path.slice(path.lastIndexOf(".") + 1)]: value }).replace(
     /^\{ "(?:[^"\\]|\\.)*": ([\s\S]*) \}\n$/,

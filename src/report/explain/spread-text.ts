@@ -3,6 +3,7 @@ import { type DelayCause, type Delays, delayCauses, sumOfDelays } from "../../me
 import type { Arrival, Spread } from "../../measure/explain/spread.ts";
 import { formatIds, type NodeWords } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
+import { visibleLine } from "../safe-text.ts";
 import { aligned, columns } from "../text-layout.ts";
 import { causeWords } from "./cause-words.ts";
 import { pathFinder, pathTo } from "./paths.ts";
@@ -14,7 +15,7 @@ export function arrivalText(spread: Spread, node: number): string {
   if (last === undefined) throw new RangeError(`node ${node} did not receive ${spread.key}`);
   const delay = last.time - spread.publishedAt;
   return lines([
-    `${spread.key} at node ${node}`,
+    `${visibleLine(spread.key)} at node ${node}`,
     ...aligned([
       ["published", `at ${exactTime(spread.publishedAt)} by node ${spread.publisher}`],
       ["arrived", `at ${exactTime(last.time)}, ${formatDuration(delay)} later, over ${countOf(path.length, "hop")}`],
@@ -36,7 +37,7 @@ export function arrivalText(spread: Spread, node: number): string {
 export function spreadText(spread: Spread, words: NodeWords): string {
   const { key, publisher, publishedAt, arrivals, copies } = spread;
   const last = arrivals.at(-1);
-  const head = `${key}, published at ${exactTime(publishedAt)} by node ${publisher}`;
+  const head = `${visibleLine(key)}, published at ${exactTime(publishedAt)} by node ${publisher}`;
   if (last === undefined)
     return lines([head, ...aligned([["reached", "no other node"], ...missingRows(spread, words)])]);
   const path = pathTo(spread, last.node);
