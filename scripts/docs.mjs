@@ -9,6 +9,7 @@ import { pictures, screenshot } from "./docs/pictures.mjs";
 import { reference } from "./docs/reference.mjs";
 import { releases } from "./docs/releases.mjs";
 import { samples } from "./docs/samples.mjs";
+import { transcripts } from "./docs/transcripts.mjs";
 
 /**
  * @typedef {object} Part
@@ -23,6 +24,7 @@ const parts = {
   reference: { make: reference, runsAlone: true },
   costs: { make: costs, runsAlone: true, dependsOnMachine: true },
   samples: { make: samples },
+  transcripts: { make: transcripts },
   pictures: { make: pictures },
   screenshot: { make: screenshot, dependsOnMachine: true },
   fidelity: { make: fidelity },

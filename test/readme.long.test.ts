@@ -1,41 +1,27 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { withBlock } from "../scripts/docs/blocks.mjs";
+import { follow } from "../scripts/docs/transcripts.mjs";
 import { steps } from "../src/gossip/versions.ts";
-import { folderWith, gossipsim, repository } from "./cli/support.ts";
+import { folderWith, repository } from "./cli/support.ts";
 
-const readme = readFileSync(join(repository, "README.md"), "utf8");
+const read = (page: string) => readFileSync(join(repository, page), "utf8");
+const readme = read("README.md");
 
-const shown = [...readme.matchAll(/^```sh\nnpx gossipsim (.*)\n```\n\n```text\n([\s\S]*?)^```$/gm)];
-
-test("the output of its commands is current", () => expect(shown.length).toBeGreaterThan(1));
-
-test.each(shown.map(([, command, text]) => [command!, text!] as const))(
-  "gossipsim %s prints what is shown",
-  async (command, text) => {
-    const out = folderWith();
-    const outcome = await gossipsim(repository, [...command.split(" "), "--no-charts", "--out", out]);
-    const printed = outcome.out.split("\n").map(withoutColumns);
-    const lines = text.trimEnd().split("\n").map(withoutColumns);
-    expect(
-      lines.filter((line) => !printed.includes(line)),
-      outcome.out,
-    ).toEqual([]);
+test.each(["README.md", "docs/tutorial.md"])(
+  "the commands of %s work in an empty folder, and print what is shown (npm run docs -- transcripts)",
+  async (page) => {
+    const outputs = await follow(page, folderWith());
+    expect(outputs.length).toBe(read(page).match(/^```text$/gm)!.length);
+    for (const { block, text } of outputs) expect(withBlock(read(page), block, text)).toBe(read(page));
   },
 );
 
-test("its scenario is valid and meets its expectations", async () => {
-  const [, scenario] = /^```yaml\n([\s\S]*?)^```$/m.exec(readme)!;
-  const folder = folderWith({ "two-regions.yaml": scenario! });
-  expect(await gossipsim(folder, ["run", "two-regions.yaml", "--no-charts"])).toMatchObject({ code: 0 });
-});
-
 test("the figures on fidelity are those of docs/fidelity.md", () => {
-  const page = readFileSync(join(repository, "docs/fidelity.md"), "utf8");
-  const [, metrics, clusters, median] = /Over (\d+) metrics of (\d+) clusters, the simulation is (.+? %) off/.exec(
-    page,
-  )!;
-  expect(readme).toContain(`${median} off in the median over ${metrics} metrics of ${clusters} clusters`);
+  const figures = /^Against .*/m.exec(readme)![0].match(/\d+ (?:%|recorded clusters|to \d+ nodes)/g)!;
+  expect(figures.length).toBe(6);
+  for (const figure of figures) expect(read("docs/fidelity.md")).toContain(figure);
 });
 
 test("it names the first and the last supported release", () => {
@@ -44,8 +30,3 @@ test("it names the first and the last supported release", () => {
 });
 
 test("it has at most 110 lines", () => expect(readme.split("\n").length).toBeLessThanOrEqual(110));
-
-/** Columns are as wide as their widest value. */
-function withoutColumns(line: string): string {
-  return line.trim().replaceAll(/ +/g, " ");
-}

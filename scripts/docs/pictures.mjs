@@ -15,10 +15,8 @@ import { gossipsim, inTemporaryFolder } from "./command-line.mjs";
 export function pictures() {
   return inTemporaryFolder(async (out) => {
     const options = ["--no-html", "--out", out];
-    await gossipsim(["run", "scenarios/partition.yaml", ...options]);
     await gossipsim(["compare", "scenarios/quickstart.yaml", "--set", "protocol.batchDelay=10ms", ...options]);
     return [
-      { image: "partition-bandwidth.png", bytes: readFileSync(join(out, "partition/bandwidth.png")) },
       {
         image: "comparison.png",
         bytes: readFileSync(join(out, "quickstart-vs-protocol.batchDelay=10ms/comparison.png")),

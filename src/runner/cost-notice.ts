@@ -1,5 +1,5 @@
 import type { Scenario } from "../scenario/scenario.ts";
-import { extrapolate, type Sample } from "./extrapolate.ts";
+import { extrapolate, type RunMoment } from "./extrapolate.ts";
 import { costInWords, type TimeCost, untriedCost } from "./run-cost.ts";
 import type { OnProgress } from "./simulator.ts";
 
@@ -20,7 +20,7 @@ export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estim
   if (untried !== null) judge(untried);
   let isJudged = untried !== null;
   const startedAt = now();
-  const samples: Sample[] = [{ passed: 0, time: 0, membership: 0 }];
+  const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
   return (time, membership) => {
     if (isJudged) return;
     const passed = now() - startedAt;

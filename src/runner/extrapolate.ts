@@ -5,8 +5,8 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { endEstimate } from "./end-estimate.ts";
 import type { RunEstimate } from "./simulator.ts";
 
-/** A moment of a run. */
-export interface Sample {
+/** How far a run had come at some moment. */
+export interface RunMoment {
   /** Milliseconds since the start. */
   readonly passed: number;
   /** Virtual time. */
@@ -31,7 +31,7 @@ const redialling = { pauses: 1.4, cost: 12 };
  * Extrapolates from samples of a run, the first at its start. A cluster first gets to know itself at the recent pace, and has far less to do from then
  * on, which a trial rarely lives to see.
  */
-export function extrapolate(scenario: Scenario, samples: readonly Sample[]): RunEstimate {
+export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): RunEstimate {
   const { duration, stop, protocol, cluster } = scenario;
   const endOf = endEstimate(scenario);
   for (const { time, membership } of samples) endOf(time, membership);

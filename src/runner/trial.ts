@@ -2,7 +2,7 @@ import { measure } from "../measure/measure.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
 import { runnable } from "./code/app-code.ts";
-import { extrapolate, type Sample } from "./extrapolate.ts";
+import { extrapolate, type RunMoment } from "./extrapolate.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import { type TimeCost, untriedCost } from "./run-cost.ts";
 import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
@@ -47,7 +47,7 @@ function processorTime(): number {
 /** Runs until the end or `deadline`. */
 function trial({ scenario, seed, wire }: SimulationJob, deadline: number, clock: StopWatch): RunEstimate {
   const startedAt = clock();
-  const samples: Sample[] = [{ passed: 0, time: 0, membership: 0 }];
+  const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
   const { probes } = measure(scenario);
   const onProgress: OnProgress = (time, membership) => {
     const now = clock();
