@@ -46,3 +46,11 @@ export function wrap(text: string, room: number): string[] {
   }
   return [...lines, line];
 }
+
+/** For a browser, which wraps by itself: a number and its unit are tied by a no-break space. */
+export function withUnitsTied(text: string): string {
+  return text
+    .split(breaks)
+    .map((word) => word.replaceAll(" ", "\u00A0"))
+    .join(" ");
+}

@@ -1,6 +1,7 @@
 import { Chart, type ChartDataset } from "chart.js";
 import { formatMetric } from "../report/format.ts";
 import type { CurvesData } from "../report/html/convergence-block.ts";
+import { decadeTicks } from "./decade-ticks.ts";
 import { make } from "./dom.ts";
 import { onThemeChange, theme } from "./theme.ts";
 import { binaryTicks } from "./ticks.ts";
@@ -128,11 +129,8 @@ function datasetsOf({
 function scaleOf({ title, quantity, logarithmic }: Panel["x"]) {
   const { muted, line } = theme();
   const callback = (value: number | string) => formatMetric(Number(value), quantity as "ns");
-  const decades = (scale: { ticks: { value: number }[] }) => {
-    scale.ticks = scale.ticks.filter(({ value }) => value.toExponential().startsWith("1e"));
-  };
   return {
-    ...(logarithmic ? { type: "logarithmic" as const, afterBuildTicks: decades } : { type: "linear" as const }),
+    ...(logarithmic ? { type: "logarithmic" as const, ...decadeTicks } : { type: "linear" as const }),
     title: { display: true, text: title, color: muted },
     ticks: { color: muted, maxTicksLimit: 6, maxRotation: 0, includeBounds: false, callback },
     grid: { color: line },

@@ -4,6 +4,7 @@ import type { SweepData, SweepPoint } from "../report/html/sweep-data.ts";
 import { isWide } from "../report/sweep/chart-bounds.ts";
 import { paretoFront } from "../report/sweep/pareto-front.ts";
 import { copyableCommand } from "./command-block.ts";
+import { decadeTicks } from "./decade-ticks.ts";
 import { make } from "./dom.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
 import { onThemeChange, theme } from "./theme.ts";
@@ -225,9 +226,14 @@ function scaleOf({ metrics }: SweepData, metric: number, values: readonly number
     type: isLogarithmic ? ("logarithmic" as const) : ("linear" as const),
     ...(isLogarithmic ? {} : { min: 0 }),
     title: { display: true, text: label, color: muted },
-    ticks: { color: muted, maxTicksLimit: 8, callback: (value: number | string) => formatMetric(Number(value), unit) },
+    ticks: {
+      color: muted,
+      maxTicksLimit: 8,
+      maxRotation: 0,
+      callback: (value: number | string) => formatMetric(Number(value), unit),
+    },
     grid: { color: line },
-    ...(isInBytes ? ofBytes : {}),
+    ...(isInBytes ? ofBytes : isLogarithmic ? decadeTicks : {}),
   };
 }
 

@@ -35,7 +35,7 @@ test("its commands for getting started, reading and accepting changes work", { t
       "",
     ].join("\n"),
   );
-  expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok {8}cold-start/) });
+  expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok +cold-start/m) });
 
   const [ask] = blocks("Reading a change", "sh");
   const answer = bash(folder, ask!);

@@ -149,7 +149,8 @@ network: { sites: { latency: 5 ms } }
     const args = ["compare", "tiny.yaml", "reports/three", "four.yaml"];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny, three, four: seed 1\n[\s\S]*\n {2}tiny .*KiB\n {2}three .*KiB\n {2}four .*KiB\n/);
+    expect(out).toMatch(/^tiny, three, four: seed 1\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/);
+    expect(out).toMatch(/fewest bytes: tiny, .*\n {2}but tiny delivered less than three: /);
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",

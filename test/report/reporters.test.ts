@@ -105,7 +105,7 @@ describe("the overview", () => {
 
 describe("a run that is cheaper because it delivered less", () => {
   const all = [madeChecks.split!()];
-  const page = () => checkPage(all, { recording: "none", commandOf: () => "" }).body.text;
+  const page = () => checkPage(all, { recording: "none", commandOf: () => "" }).body.text.replaceAll("\u00A0", " ");
 
   test.each([
     ["text", () => checkedText(all, "none")],

@@ -87,24 +87,33 @@ export function winnersOf({ columns, sides }: SideBySide, metric: string): SideF
   return sides.some(isBeaten) ? winners : [];
 }
 
-/** `fewest bytes: tree, 1.2 MiB; ring takes 1.4 × as much`, for each contest that has a winner. */
+/** `fewest bytes: tree, 1.2 MiB (ring +40 %)`, for each contest that has a winner; then which winners had less to deliver. */
 export function rankingInWords(table: SideBySide): string[] {
-  return contests.flatMap(({ metric, title }) => {
-    const column = table.columns.findIndex((column) => column.metric === metric);
-    const winners = winnersOf(table, metric);
-    const [first] = winners;
-    const best = first?.figures[column];
-    if (first === undefined || best?.value == null) return [];
-    const costOf = ({ figures }: SideFigures) => figures[column]?.value ?? 0;
-    const others = table.sides.filter((side) => side.loss === null && costOf(side) > costOf(first));
-    const behind = others
-      .toSorted((a, b) => costOf(a) - costOf(b))
-      .map((side) => `${side.name} ${leadInWords(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
-    const less = others.map(({ runs }) => deliveryGapOf(first.runs, runs)).find((shortfall) => shortfall !== null);
-    const against = behind.length === 0 || best.value === 0 ? "" : ` (${behind.join(", ")})`;
-    const names = winners.map(({ name }) => name).join(" and ");
-    return [`${title}: ${names}, ${best.words}${against}${less ? `, but it ${deliveredLessInWords(less)}` : ""}`];
+  const results = contests.flatMap((contest) => resultOf(table, contest) ?? []);
+  return [...results.map(({ words }) => words), ...new Set(results.flatMap(({ caveat }) => caveat ?? []))];
+}
+
+function resultOf(table: SideBySide, { metric, title }: (typeof contests)[number]) {
+  const column = table.columns.findIndex((column) => column.metric === metric);
+  const winners = winnersOf(table, metric);
+  const [first] = winners;
+  if (first === undefined) return null;
+  const costOf = ({ figures }: SideFigures) => figures[column]?.value ?? Number.NaN;
+  const others = table.sides.filter((side) => side.loss === null && costOf(side) > costOf(first));
+  const behind = others
+    .toSorted((a, b) => costOf(a) - costOf(b))
+    .map((side) => `${side.name} ${leadInWords(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
+  const against = behind.length === 0 || costOf(first) === 0 ? "" : ` (${behind.join(", ")})`;
+  const isUndercut = table.sides.some((side) => side.loss !== null && costOf(side) < costOf(first));
+  const names = winners.map(({ name }) => name).join(" and ");
+  const caveats = others.flatMap(({ name, runs }) => {
+    const gap = deliveryGapOf(first.runs, runs);
+    return gap === null ? [] : [`but ${first.name} delivered less than ${name}: ${gap.words}`];
   });
+  return {
+    words: `${title}${isUndercut ? " without delivering less" : ""}: ${names}, ${first.figures[column]?.words}${against}`,
+    caveat: caveats[0],
+  };
 }
 
 function leadInWords(factor: number, isCensored = false): string {
@@ -115,11 +124,11 @@ function leadInWords(factor: number, isCensored = false): string {
 export function warningsInWords({ sides }: SideBySide): string[] {
   return sides.flatMap(({ name, runs, loss, report }) => {
     const lost = lossInWords(runs);
+    const [first, ...more] = report.verdicts.filter(({ met }) => !met);
+    const others = more.length === 0 ? "" : `; also ${more.map(({ subject }) => subject).join(", ")}`;
     return [
       ...(loss !== null ? [`${name} ${deliveredLessInWords(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
-      ...report.verdicts
-        .filter(({ met }) => !met)
-        .map(({ subject, finding }) => `${name} violates ${subject}: ${finding}`),
+      ...(first === undefined ? [] : [`${name} violates ${first.subject}: ${first.finding}${others}`]),
     ];
   });
 }

@@ -11,6 +11,7 @@ import {
 } from "../check/overview.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
+import { withUnitsTied } from "../text-layout.ts";
 import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -33,17 +34,17 @@ export function checkPage(
     data: new Map(),
     body: html`
 <header class="intro"><h1>${title}</h1>
-${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${bandwidth}</p></div>`}
+${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, commandOf))}</div>
-<p class="note">Upper bar: the baseline; lower bar: now. Bytes are protobuf bytes of the whole run; dissemination is the time in which the median version reaches 99 % of the nodes.</p>`,
+<p class="note">Upper bar: the baseline; lower bar: now. Bytes are protobuf bytes of the whole run; dissemination is the time in which the median version reaches 99 % of the nodes.</p>
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, commandOf))}</div>`,
   };
 }
 
 function entry(row: OverviewRow, id: string, commandOf: CommandOf): Markup {
   const { checked, state, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}">
-<summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note">${note}</span>`}</span>
+<summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${hasDeliveredLess(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
 ${details(checked, id, commandOf)}
 </details>\n`;
@@ -77,11 +78,11 @@ function details(checked: CheckedScenario, id: string, commandOf: CommandOf): Ma
     ),
     ...expectations.map(({ label, met, words }) => {
       const state = met ? "met" : "violated";
-      return html`<li class="${state}"><strong>${state}</strong> ${label}: ${words}</li>`;
+      return html`<li class="${state}"><strong>${state}</strong> ${label}: ${withUnitsTied(words)}</li>`;
     }),
     ...(comparison?.sameSettings === false ? [html`<li>${otherSettings}</li>`] : []),
   ];
-  return html`<p>${headline(checked)} <code>${file}</code></p>
+  return html`<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
 ${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
 ${comparison === null ? null : changeTables(id, comparison.changes)}
 ${

@@ -13,6 +13,7 @@ import {
 } from "../compare/comparison-report.ts";
 import { figuresNote, type SideBySide, winnersOf } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
+import { withUnitsTied } from "../text-layout.ts";
 import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { convergenceBlock } from "./convergence-block.ts";
@@ -46,8 +47,8 @@ export function comparePage(
     body: html`
 <header class="intro">
 <h1>${comparisonName(compared)} <small>${seedsInWords(table)}</small></h1>
-<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${line}</p>`)}</div>
-${warningLines(compared).map((line) => html`<p class="warning">${line}</p>`)}
+<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
+${warningLines(compared).map((line) => html`<p class="warning">${withUnitsTied(line)}</p>`)}
 </header>
 ${sideCards(table)}
 <p class="note">${figuresNote(table)}</p>
@@ -81,7 +82,7 @@ function sideCards(table: SideBySide): Markup {
       const isBad =
         isCensored || words.startsWith("never") || (metric === "dissemination.delivered" && (value ?? 1) < 1);
       const tone = isBad ? "worse" : winners[column]?.includes(side) ? "better" : "";
-      return html`<dt title="${metric}">${title}</dt><dd class="${tone}">${words}</dd>`;
+      return html`<dt title="${metric}">${title}</dt><dd class="${tone}">${withUnitsTied(words)}</dd>`;
     });
     return html`<li style="border-top-color: ${looks[index]?.colour ?? ""}"><h2>${side.name}</h2><dl>${figures}</dl></li>\n`;
   });
@@ -90,7 +91,7 @@ function sideCards(table: SideBySide): Markup {
 
 function alternative({ after, comparison, settings }: ComparedPair): Markup {
   const words = comparison.verdict === "same" ? "nothing differs" : changeInWords(comparison);
-  return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${words}</summary>
+  return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
 ${settingsChanged(settings)}${changeTables("changes", comparison.changes)}</details>`;
 }
 

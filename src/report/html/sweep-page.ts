@@ -13,6 +13,7 @@ import {
   pointInWords,
   sizeInWords,
 } from "../sweep/words.ts";
+import { withUnitsTied } from "../text-layout.ts";
 import { commandBlock } from "./command-block.ts";
 import { convergenceBlock } from "./convergence-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -39,11 +40,12 @@ ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</stro
 ${verdict(analysis, options.setLine)}
 ${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
 </header>
-<div id="plane"></div>
 ${curves.markup}
+<h2>Trade-offs</h2>
+<div id="plane"></div>
 ${picturesOf(options.pictures, true)}
 <section><h2>Findings</h2>
-<ul class="findings">${findings(analysis).map((finding) => html`<li>${finding}</li>`)}</ul>
+<ul class="findings">${findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`)}</ul>
 </section>
 ${pointTable(analysis)}
 <section><h2>Axes</h2>
@@ -56,7 +58,8 @@ function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
   const { best } = analysis;
   if (best === null) return null;
   const lines = bestInWords(analysis, best).map(
-    ({ words, settings }) => html`<p>${words}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
+    ({ words, settings }) =>
+      html`<p>${withUnitsTied(words)}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
   );
   return html`<div class="verdict is-${best.meeting.length > 0 ? "better" : "worse"}">${lines}</div>`;
 }
