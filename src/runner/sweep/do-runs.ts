@@ -8,7 +8,6 @@ import { engineVersion } from "./engine-version.ts";
 import type { SweepEstimate } from "./estimate.ts";
 import type { JournalWriter } from "./journal.ts";
 import { expectingScenarioOf, type PlannedRun, type SeededStudy } from "./plan.ts";
-import { measuredExpectations } from "./run-expectations.ts";
 import type { JournalEntry } from "./sweep-journal.ts";
 import { createSweepProgress } from "./sweep-progress.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
@@ -108,9 +107,7 @@ export async function doRuns(
 function cachingLast(study: Study): (point: number) => Scenario {
   let last: { readonly point: number; readonly scenario: Scenario } | null = null;
   return (point) => {
-    if (last?.point === point) return last.scenario;
-    const scenario = expectingScenarioOf(study, point);
-    last = { point, scenario: { ...scenario, expect: measuredExpectations(scenario) } };
+    if (last?.point !== point) last = { point, scenario: expectingScenarioOf(study, point) };
     return last.scenario;
   };
 }

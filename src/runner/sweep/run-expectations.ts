@@ -47,6 +47,7 @@ export function expectedById(
   { expected, invariants }: Measurements,
 ): Record<string, ExpectedValue> {
   const values = scenario.expect.flatMap((expectation, index) => {
+    if (!isMeasuredApart(expectation, scenario)) return [];
     const found = expected[index] ?? nothing;
     // JSON has no infinity.
     return [
