@@ -31,6 +31,7 @@ export class NodeTable {
       if (name !== "") this.#record?.set(columnName(name), value.trim());
       return 0;
     }
+    if (/^\s*\(\d+ rows?\)\s*$/.test(line)) return this.end();
     const rows = this.#endRecord();
     if (this.#open.length === 0 && (isDecoration(line) || isComment(line) || this.#readHeader(line))) return rows;
     return rows + this.#readRow(line);
@@ -82,9 +83,12 @@ export class NodeTable {
       ? fields.map(({ text }) => text)
       : line.split(separator).map((cell) => cell.trim());
     if (observeRow(rowOf(columns, cells), this.#observer)) return 1;
-    // Rows without an id go on with a long cell of the row above, or are empty; any other line ends the table.
+    // A row without an id goes on with a long cell of the row above, or is empty. What has other cells, or no digit, is no row.
     const id = cells[columns.findIndex((name) => /^(?:node_|source_)?id$/.test(name))];
-    if (cells.length < 2 || id !== "") this.#table = null;
+    if (cells.length > 1 && id === "") return 0;
+    if (cells.length === columns.length && /\d/.test(line) && separator !== " ")
+      this.#observer.skip(`the row ${show(line.trim())}: it has no id`);
+    else this.#table = null;
     return 0;
   }
 }

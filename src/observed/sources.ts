@@ -115,7 +115,7 @@ class LineReader {
   }
 
   read(text: string): void {
-    for (const line of text.split(/\r\n|\n|\r/)) {
+    for (const line of text.replace(/[\u00a0\u202f]/g, " ").split(/\r\n|\n|\r/)) {
       if (line === "" || line.length > maxLine) continue;
       const values = this.#values.read(line);
       if (values > 0) this.#found.add("gossip value", values);

@@ -17,13 +17,15 @@ import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written } from "./written.ts";
 
 /**
- * Reads one YAML document, keeping the place of every value. `placeAt` turns a line and column of `text` into a place.
+ * Reads one YAML document, keeping the place of every value. `placeAt` turns a line and column of `written` into a place.
  * Returns undefined for a text that holds no value. Throws `ScenarioError`.
  */
 export function readDocument(
-  text: string,
+  written: string,
   placeAt: (line: number, column: number) => SourcePosition,
 ): Written | undefined {
+  // The parser does not take a carriage return alone for the end of a line.
+  const text = written.replace(/\r(?!\n)/g, "\n");
   const lines = new LineCounter();
   const at = (offset: number): SourcePosition => {
     const { line, col } = lines.linePos(offset);
@@ -37,6 +39,8 @@ export function readDocument(
     throw new ScenarioError(placeAt(1, 1), `more than ${formatCount(maxNodes)} keys and values; ${moveHint}`);
   // Duplicate keys are found below, where the key and both its places are at hand.
   const options = { lineCounter: lines, prettyErrors: false, uniqueKeys: false } as const;
+  if (text.startsWith("```"))
+    throw new ScenarioError(placeAt(1, 1), "a code fence of Markdown; remove it here and at the end");
   const document = parseDocument(text, options);
   const space = misplacedSpace(text, document);
   const [problem] = [...document.errors, ...document.warnings].sort((a, b) => a.pos[0] - b.pos[0]);

@@ -187,6 +187,12 @@ test.each([
   expect(imported(table).network.sites).toEqual(["a-1", "b"]);
 });
 
+test("a row without an id is reported, and a table ends with its count of rows", () => {
+  const { ids, observed } = imported("node_id,locality\n1,a=b\n#N/A 2,a=b\n3,a=b\n(3 rows)\n7,other\n");
+  expect(ids).toEqual([1, 3]);
+  expect(observed.skipped).toEqual(['the row "#N/A 2,a=b": it has no id']);
+});
+
 test("the version in a table names the release", () => {
   expect(imported("node_id | address | server_version\n1 | a:1 | 2.0\n").protocol.preset).toBe("cockroach-2.0");
 });

@@ -181,6 +181,8 @@ describe("jitter", () => {
   test.each([
     ["# measured\nms\n30\n10\n20\n", quantiles([0, 0.5], [0.5, 1], [1, 1.5])],
     ["factor\n1.5\n.5e0\n1\n", quantiles([0, 0.5], [0.5, 1], [1, 1.5])],
+    ["RTT (ms),note\n30,a\n-1,lost\n10,\n20,b\n", quantiles([0, 0.5], [0.5, 1], [1, 1.5])],
+    ["ms\n1,5\n0,5\n", quantiles([0, 0.5], [1, 1.5])],
     ["ms\n7\n", quantiles([0, 1], [1, 1])],
     ["quantile,ms\n0,2\n0.5,2\n1,6\n", quantiles([0, 2 / 3], [0.5, 2 / 3], [1, 2])],
   ])("measured: %j is divided by its mean", (csv, expected) => {

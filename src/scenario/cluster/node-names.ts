@@ -21,10 +21,10 @@ export interface NodeNames {
   regions(): string[];
 }
 
-/** The id in a cell of a table: `3`, `n3`, or `3.0` as data frames write it. */
+/** The id in a cell of a table: `3`, `n3`, or `3.0` and `3E+00` as data frames and spreadsheets write it. */
 export function nodeIdIn(text: string): number | undefined {
-  const [, digits] = /^n?(\d{1,9})(?:\.0+)?$/.exec(text) ?? [];
-  return digits === undefined ? undefined : Number(digits);
+  const [, digits] = /^n?(\d{1,9}(?:\.0+|(?:\.\d+)?E\+\d\d)?)$/.exec(text.normalize("NFKC")) ?? [];
+  return Number.isSafeInteger(Number(digits)) ? Number(digits) : undefined;
 }
 
 /** `knownSites` is null where mistakes leave them unknown: then any text may be the name of one, and means no node. */

@@ -1,4 +1,5 @@
 import { present } from "../../kernel/assert.ts";
+import { nodeIdIn } from "../cluster/node-names.ts";
 import type { NamedFile } from "../named-file.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { parseGraphFile } from "../sites/graph-file.ts";
@@ -46,14 +47,16 @@ function edgeListIn(file: string, text: string): NamedGraph {
   const names: string[] = [];
   const indices = new Map<string, number>();
   const indexOf = (row: TableRow, column: number): number => {
-    const name = cellText(row, column);
+    const name = cellText(row, column).replace(/^\d[\d.E+]*$/, (digits) => `${nodeIdIn(digits) ?? digits}`);
     if (name === "") failAt(row, column, "expected the two nodes of a connection");
     if (!indices.has(plainName(name))) indices.set(plainName(name), names.push(name) - 1);
     return present(indices.get(plainName(name)));
   };
   const separator = separatorOf(text, (rows) => rows.filter((cells) => cells.length > 1).length);
   const { body, from, to } = belowHeader([...readRows({ file, text }, separator)]);
-  const edges = body.map((row): Edge => [indexOf(row, from), indexOf(row, to)]);
+  const edges = body
+    .filter((row) => !row.fields.every(({ text }) => /^[-–—]?$/.test(text)))
+    .map((row): Edge => [indexOf(row, from), indexOf(row, to)]);
   return { names, edges };
 }
 

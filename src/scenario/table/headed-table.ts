@@ -54,8 +54,11 @@ export class HeadedTable<Column extends string> {
     this.#kind = kind;
     const comments = commentsAbove(source.text).slice(-1);
     this.#separator = separatorOf(source.text, (rows, separator) => {
+      // "ms,note" as one cell is the name of a column, too.
+      const rating = (cells: readonly string[]) =>
+        this.#knownAmong(cells) * (cells.length > 1 && !separator.includes(" ") ? 1.1 : 1);
       const commented = comments.map(({ text }) => cellsOf(text, separator));
-      return Math.max(0, ...[...rows, ...commented].map((cells) => this.#knownAmong(cells)));
+      return Math.max(0, ...[...rows, ...commented].map(rating));
     });
     const top = firstOf(readRows(source, this.#separator, kind.text !== undefined), sampleSize);
     this.header = this.#findHeader(top);
