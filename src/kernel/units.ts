@@ -176,6 +176,8 @@ export const durationPart = "(\\d+(?:\\.\\d+)?)(?:\\s*(ns|us|µs|μs|ms|s|min|h|
 
 /** The sum of parts whose units get smaller and smaller; undefined for other text. */
 function durationInParts(text: string): Duration | undefined {
+  // Recordings have a million plain durations.
+  if (!/\dm\b|[a-z]\s*\d/.test(text)) return undefined;
   const part = new RegExp(`\\s*${durationPart}(?![a-z])\\s*`, "y");
   let [sum, larger] = [0, Number.POSITIVE_INFINITY];
   do {

@@ -7,6 +7,9 @@ export type DecimalMark = "point" | "comma";
 /** A number with separators of thousands or a decimal comma, and what follows it. */
 const written = /^([+-]?)(\d[\d.,' ’]*\d|\d|[.,]\d+)((?:e[+-]?\d+)?\s*[\p{L}%]*)$/iu;
 
+/** What most cells are, and needs no rewriting. */
+const usual = /^\d+(?:\.\d+)?(?: ?[a-zA-Z]+)?$/;
+
 /** Either a fraction with three digits, or thousands. */
 const ambiguous = /^[1-9]\d{0,2}[.,]\d{3}$/;
 
@@ -22,7 +25,7 @@ function ascii(text: string): string {
 
 /** A cell as a program would write it: `1.234,5 ms` → `1234.5 ms`. `mark` decides where both readings are possible. Other text stays as it is. */
 export function plainNumber(cell: string, mark: DecimalMark = "point"): string {
-  if (/^\d+$/.test(cell)) return cell;
+  if (mark === "point" ? usual.test(cell) : /^\d+$/.test(cell)) return cell;
   const text = ascii(cell);
   const [, sign, digits, rest] = written.exec(text) ?? [];
   if (digits === undefined) return text;
@@ -62,6 +65,8 @@ export class NumberReader {
   /** The cell as `plainNumber` writes it. `isWhole`: its column counts bytes or nanoseconds. Throws `ScenarioError`. */
   read(row: TableRow, index: number, isWhole = false): string {
     const cell = row.fields[index]?.text ?? "";
+    if (usual.test(cell) && (!/\.\d{3}(?!\d)/.test(cell) || (this.#context.stated ?? this.#shown()) === "point"))
+      return cell;
     const [, , digits = "", rest = ""] = written.exec(ascii(cell)) ?? [];
     if (!ambiguous.test(digits) || /^e/i.test(rest)) return plainNumber(cell);
     const own = digits.includes(",") ? "comma" : "point";
@@ -77,8 +82,8 @@ export class NumberReader {
 
   #shown(): DecimalMark | undefined {
     this.#evidence ??= evidenceOf(this.#context.cells());
-    const [only, ...others] = this.#evidence.marks;
-    return others.length === 0 ? only : undefined;
+    const { marks } = this.#evidence;
+    return marks.size !== 1 ? undefined : marks.has("point") ? "point" : "comma";
   }
 
   /** Counts have no fractions, unless a program printed them. */
