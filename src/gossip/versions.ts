@@ -190,7 +190,7 @@ export const steps = {
   "cockroach-24.1": {
     covers: "24.1 to 24.2",
     protocol: { dialBreaker: ["probe", "A", "#110892, rpc/peer.go; its effect was not observed"] },
-    note: "Patches since November 2024, also of 23.1 and 23.2, have `stallInterval: 1 s` and `sentinelTtl: 3 s` (#134600).",
+    note: "Patches from 23.1.30, 23.2.17, 24.1.8 and 24.2.6 on have `stallInterval: 1 s` and `sentinelTtl: 3 s` (#134600).",
     background: {
       storeChangeShare: [0.1, "B", "#125276"],
       storeSpacing: [2 * second, "B", "#125276"],
@@ -198,7 +198,7 @@ export const steps = {
   },
   "cockroach-24.3": {
     covers: "24.3 to 25.2",
-    note: "Patches from 25.2.6 on have `batchDelay: 10 ms` (#152456).",
+    note: "24.3.0 still has `stallInterval: 2 s` and `sentinelTtl: 6 s`. Patches from 25.2.6 on have `batchDelay: 10 ms` (#152456).",
     protocol: {
       highWaterStamps: ["delta", "C", "#126892"],
       stallInterval: [second, "B", "#133300"],

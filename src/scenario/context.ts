@@ -5,6 +5,8 @@ import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.
 /** State that the checks of one scenario share. */
 export interface Context {
   readonly problems: Problems;
+  /** What is accepted and does nothing, for the scenario's remarks. */
+  readonly remarks: string[];
   /** Of the run. */
   readonly duration: Duration;
   /** The value at a path as its author wrote it, for messages; `nothing` for one that is not written. */
@@ -16,7 +18,7 @@ export function createContext(tree: WrittenMapping, duration: Duration, problems
     const node = writtenAt(tree, path);
     return show(node?.kind === "scalar" ? node.value : undefined);
   };
-  return { problems, duration, written };
+  return { problems, remarks: [], duration, written };
 }
 
 /** Nothing happens at or after the end of the run. */

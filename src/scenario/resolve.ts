@@ -120,7 +120,12 @@ export function resolve(
   const exploration = resolveExploration(declared.explore, tree, problems);
   problems.throwIfAny();
   return {
-    scenario: { ...scenario, remarks: [...(sites.warnings ?? []), ...remarksOn(scenario)], expect, invariants },
+    scenario: {
+      ...scenario,
+      remarks: [...(sites.warnings ?? []), ...context.remarks, ...remarksOn(scenario)],
+      expect,
+      invariants,
+    },
     sweep,
     exploration,
     readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],

@@ -95,6 +95,7 @@ describe("validate", () => {
     expect((await gossipsim(folder, ["validate", "tiny.yaml", "--set", sites])).out).toBe(
       [
         "tiny.yaml: ok (2 nodes, 2 sites, 3 s)",
+        '  read two.graphml: GraphML with 1 edge, latencies from distances; 2 sites ("a", "b"); a round trip of 10 ms ("a" and "b")',
         "  1 of 1 edge without a speed: unlimited",
         "  2 of 2 nodes without coordinates: 5 ms for each of their links",
         "  a run takes a few seconds and less than 256 MiB\n",

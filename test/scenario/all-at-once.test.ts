@@ -25,7 +25,7 @@ test("mistakes in the sites do not hide others", () => {
     ...others,
   ]);
   expect(lines("rtt: m.csv")).toEqual(["x.yaml:4:26: cannot read m.csv: no such file", ...others]);
-  expect(lines("rtt: m.csv", { "m.csv": ",west,east\nwest,1,-1\neast,-2,1" })).toEqual([
+  expect(lines("rtt: m.csv", { "m.csv": ",west,east\nwest,1,-3\neast,-2,1" })).toEqual([
     ...others,
     expect.stringContaining("m.csv:2:8: "),
     expect.stringContaining("m.csv:3:6: "),

@@ -166,10 +166,6 @@ test.each([
   ],
   ["use: {}", '11:10: workload.0.use: missing key "version": expected a release such as cockroach-25.4'],
   [
-    "use: { version: cockroach-22.1, systemConfig: 1 KiB }",
-    "11:51: workload.0.use.systemConfig: cockroach-22.1 does not gossip this: cockroach-1.0 to cockroach-21.2 do",
-  ],
-  [
     "use: { version: cockroach-25.4, maxStoreChanges: 2 }",
     "11:54: workload.0.use.maxStoreChanges: the minimum of 5 changes is more than the maximum of 2",
   ],
@@ -192,4 +188,13 @@ test("a group takes precedence over a site of the same name", () => {
   const text = base.replace("name: both, nodes: 3, site: even", "name: dallas, nodes: 1, site: frankfurt");
   const [item] = parse(`${text}workload: [{ key: k, from: dallas, size: 1 B }]\n`).workload;
   expect(item).toMatchObject({ from: [7] });
+});
+
+test("an option that another release lacks lapses with a remark, so that an imported cluster can be upgraded", () => {
+  const text = `${base}workload: [{ use: { version: cockroach-2.1, systemConfig: 1 KiB } }]\n`;
+  const { workload, remarks } = parse(text, { overrides: ["workload.0.use.version=cockroach-22.1"] });
+  expect(workload).toMatchObject([{ use: "cockroach-22.1", systemConfig: null }]);
+  expect(remarks).toEqual([
+    '"systemConfig" of `use` does nothing, since cockroach-22.1 does not gossip this: cockroach-1.0 to cockroach-21.2 do',
+  ]);
 });

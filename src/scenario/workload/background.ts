@@ -5,12 +5,14 @@ import type { FieldPath } from "../written.ts";
 import type { DeclaredUse } from "./background-schema.ts";
 import type { BackgroundSettings } from "./settings.ts";
 
-/** Fills in the options that the scenario leaves to the release, and finds those that the release does not have. */
-export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems }: Context): BackgroundSettings {
-  const { version: use, ...own } = typeof declared === "string" ? { version: declared } : declared;
-  for (const name of Object.keys(own) as (keyof BackgroundOptions)[]) {
-    if (backgrounds[use][name] === null)
-      problems.add([...path, name], `${use} does not gossip this: ${releasesWith(name)}`);
+/** Fills in the options that the scenario leaves to the release. Those that the release does not have lapse, so that any scenario can try another one. */
+export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems, remarks }: Context): BackgroundSettings {
+  const { version: use, ...written } = typeof declared === "string" ? { version: declared } : declared;
+  const own = { ...written };
+  for (const name of Object.keys(own) as (keyof typeof own & keyof BackgroundOptions)[]) {
+    if (backgrounds[use][name] !== null) continue;
+    remarks.push(`"${name}" of \`use\` does nothing, since ${use} does not gossip this: ${releasesWith(name)}`);
+    delete own[name];
   }
   const settings = { ...backgrounds[use], ...own, use };
   if (settings.minStoreChanges > settings.maxStoreChanges) {
