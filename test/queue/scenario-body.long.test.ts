@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { millisecond } from "../../src/kernel/time.ts";
 import { encodeScenario, readScenario } from "../../src/runner/queue/scenario-body.ts";
 import { summarizeRun } from "../../src/runner/simulate.ts";
+import { measuredExpectations } from "../../src/runner/sweep/run-expectations.ts";
 import { runKeys } from "../../src/runner/sweep/run-key.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -27,7 +28,14 @@ describe("a serialized scenario", () => {
   test.each(files)("%s survives a round trip, except for fields that do not affect the run", (file) => {
     const scenario = load(file);
     const back = readScenario(encodeScenario(scenario));
-    const undecisive = { name: "", description: "", seeds: [], expect: [], tolerances: [], remarks: [] };
+    const undecisive = {
+      name: "",
+      description: "",
+      seeds: [],
+      expect: measuredExpectations(scenario),
+      tolerances: [],
+      remarks: [],
+    };
     expect(back).toStrictEqual({ ...scenario, ...undecisive });
     expect(runKeys(back)(7)).toBe(runKeys(scenario)(7));
     expect(encodeScenario(back).hash).toBe(encodeScenario(scenario).hash);
