@@ -6,6 +6,7 @@ import { deliveredLessInWords, deliveryGapOf, lossInWords } from "../compare/del
 import { countOf, formatMetric } from "../format.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { isClear, type LevelDifference } from "./differences.ts";
+import { levelAt, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import type { FrontGroup } from "./pareto.ts";
 import type { PowerLaw } from "./power-law.ts";
@@ -160,10 +161,14 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
     const over = points[point]?.metrics.get(name)?.over;
     return over ? formatMetric(over.mean, metricByName.get(name)?.unit ?? "count") : "";
   };
+  // With several, their names are given once.
+  const choices = variedAxes(sweep.axes).filter((axis) => front.groups[0]?.levels[axis] === null);
+  const key = choices.length < 2 ? "" : ` (${choices.map((axis) => sweep.axes[axis]?.name).join(" · ")})`;
   const listOf = ({ levels, points: best, equals }: FrontGroup, max: number) => {
     const nameOf = (point: number) => {
       const chosen = (sweep.points[point] ?? []).map((level, axis) => (levels[axis] === null ? level : null));
-      return someLevelsInWords(sweep, chosen);
+      if (choices.length < 2) return someLevelsInWords(sweep, chosen);
+      return choices.map((axis) => levelAt(sweep.axes, sweep.points[point] ?? [], axis).label).join(" · ");
     };
     const list = best.slice(0, max).map((point) => {
       const others = equals.filter(({ to }) => to === point).map((equal) => nameOf(equal.point));
@@ -172,7 +177,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
     });
     return `${list.join("; ")}${best.length > max ? `; and ${best.length - max} more` : ""}`;
   };
-  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}`;
+  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}${key}`;
   const [only] = front.groups;
   if (only !== undefined && front.groups.length === 1) return [`${optimal}: ${listOf(only, maxOnFront)}`];
   const lists = front.groups
