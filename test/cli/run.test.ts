@@ -259,6 +259,9 @@ describe("ending early", () => {
     expect({ code, out }).toEqual({ code: 3, out: "" });
     expect(err).toMatch(/^Error: an invariant is broken\n {4}at /);
     expect(err).toContain("\n  npx gossipsim run 'my tiny.yaml' --seed 7 --set cluster.nodes=3 --wire encoded\n");
+    const exported = ["--export", "e.jsonl", "--window", "500ms-2s", "--nodes", "1,2", "--keys", "sentinel"];
+    const again = await gossipsim(folder, ["run", "my tiny.yaml", ...exported], { createSimulator });
+    expect(again.err).toContain(`--seed 1 ${exported.join(" ")}\n`);
     expect(existsSync(join(folder, "reports"))).toBe(false);
   });
 });

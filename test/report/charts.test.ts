@@ -67,7 +67,7 @@ describe("the charts of a run", () => {
     const made = makeMeasurements({ faults: [fault, forGood] }, { endTime: 10 * second, bin: second });
     const expected = [
       { from: 2 * second, to: 5 * second, label: "partition of eu from us" },
-      { from: 7 * second, to: 7 * second, label: "crash of node 3, for good" },
+      { from: 7 * second, to: 10 * second, label: "crash of node 3, for good" },
     ];
     for (const file of ["convergence", "bandwidth"])
       expect(pictureOf(reportOf(made), file).panels[0]!.bands).toEqual(expected);
