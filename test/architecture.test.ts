@@ -9,6 +9,7 @@ const src = fileURLToPath(new URL("../src/", import.meta.url));
 const allowed: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
   metrics: [],
+  protocol: ["kernel", "metrics"],
   gossip: ["protobufjs", "crc-32", "long"],
   // Old names and formats, as plain data. Every layer that reads or writes one may import it.
   compat: ["kernel", "type:scenario"],

@@ -1,0 +1,141 @@
+/**
+ * What a gossip protocol is to the simulator. Times and durations are in nanoseconds, sizes in bytes, and nodes are numbered from 1.
+ *
+ * @experimental It may change in any release.
+ */
+import type { Duration, Time } from "../kernel/time.ts";
+import type { MetricUnit } from "../metrics/catalog.ts";
+import type { OptionSpecs } from "./options.ts";
+
+/** @experimental */
+export interface Protocol<
+  Options = Record<string, unknown>,
+  Message = unknown,
+  State extends Node<Message> = Node<Message>,
+> {
+  readonly name: string;
+  /** What a scenario may set. `start` gets every option, in base units. */
+  readonly options?: OptionSpecs<Options>;
+  /** Kinds of message. Each has the metrics `messages.KIND` and `bytes.KIND`. Default: the one kind `message`. */
+  readonly kinds?: readonly string[];
+  /** Parts of a message besides `infos` (its items) and `envelope` (the rest). Each has the metric `bytes.PART`. */
+  readonly parts?: readonly string[];
+  /** Counters for `host.count`. Each is the metric `protocol.NAME`. */
+  readonly metrics?: Readonly<Record<string, CounterSpec>>;
+  /** Whether nodes report their views with `host.sees`. Without that, a run has no metrics of membership and failure detection. */
+  readonly membership?: boolean;
+  /** Checked for each running node once per bin, under `expect.invariants`. Each returns what is wrong, or nothing. */
+  readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
+  /** Starts one life of one node, with empty memory. */
+  start(host: Host<Message>, options: Options): State;
+}
+
+export interface CounterSpec {
+  readonly label: string;
+  /** Default: `count`. */
+  readonly unit?: MetricUnit;
+  /** Default: `higher`. */
+  readonly worse?: "higher" | "lower" | "neither";
+}
+
+/** One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. */
+export interface Node<Message = unknown> {
+  /** The workload publishes an item here. The node holds it from now on, without a call of `deliver`. */
+  publish(item: Item): void;
+  /** A datagram has arrived. */
+  receive?(from: number, message: Message): void;
+  /** A peer has connected, and its first message follows. */
+  accept?(stream: Stream<Message>): StreamListener<Message>;
+  /** The node is about to be stopped gracefully. */
+  leave?(): void;
+}
+
+/** All that a node can do. */
+export interface Host<Message = unknown> {
+  readonly id: number;
+  /** How many nodes the scenario has, running or not. */
+  readonly nodes: number;
+  /** The nodes that `cluster.join` gives it, or its neighbours in `cluster.overlay`. */
+  readonly seeds: readonly number[];
+  readonly site: string;
+  /** The monotonic clock: the time since the start of the run. */
+  now(): Time;
+  /** Uniform in [0, 1), from the seeded stream of this life. */
+  random(): number;
+  /** The delay is rounded to nanoseconds. A timer that falls into a pause fires after it. */
+  after(delay: Duration, fire: () => void): Cancellable;
+  /** Sends a datagram. The receiver gets the same object, which must not change any more. A number is a size of the first kind. */
+  send(to: number, message: Message, size: Size | number): void;
+  /** Opens a TCP connection. Messages can be sent at once, and leave after the handshake. */
+  connect(to: number, listener: StreamListener<Message>): Stream<Message>;
+  /** Reports an item that has arrived from a peer. One that is not newer than what the node holds counts as a duplicate. */
+  deliver(item: Item, from: number): void;
+  /** Reports a change in this node's view of a peer. */
+  sees(peer: number, state: PeerState): void;
+  /** Adds to one of the protocol's `metrics`; 1 by default. */
+  count(metric: string, amount?: number): void;
+}
+
+export type PeerState = "alive" | "suspect" | "dead" | "left";
+
+export interface Cancellable {
+  cancel(): void;
+}
+
+/** One version of one key. Only the simulator makes items: pass on the object itself. */
+export interface Item {
+  readonly key: string;
+  /** Unique in the run; higher is newer. */
+  readonly version: number;
+  /** The node that published it. */
+  readonly origin: number;
+  /** The length of its value. */
+  readonly bytes: number;
+  /** When it expires; Infinity for never. */
+  readonly expires: Time;
+}
+
+/** What a message weighs. The network adds its own headers. */
+export interface Size {
+  /** One of the protocol's `kinds`; by default the first. */
+  readonly kind?: string;
+  /** The whole encoded message, before compression. */
+  readonly bytes: number;
+  /** The items in it, whose `bytes` are its part `infos`. */
+  readonly items?: readonly Item[];
+  /** Bytes for each of the protocol's `parts`. What is left of `bytes` is the part `envelope`. */
+  readonly parts?: Readonly<Record<string, number>>;
+  /** Its length after compression; by default `bytes`. */
+  readonly compressed?: number;
+}
+
+/** One end of a TCP connection, which carries whole messages in order. */
+export interface Stream<Message = unknown> {
+  readonly peer: number;
+  /** No effect once it is closed. */
+  send(message: Message, size: Size | number): void;
+  /** The peer still gets what was sent before. This end's listener hears nothing more. */
+  close(): void;
+}
+
+export interface StreamListener<Message = unknown> {
+  receive(message: Message): void;
+  /** The peer has closed it (null), or the connection was refused, reset or timed out. */
+  closed?(reason: string | null): void;
+}
+
+/** A protocol that ships with the simulator, and the names under which scenarios choose it. */
+export interface ShippedProtocol<Options = Record<string, unknown>> {
+  readonly protocol: Protocol<Options>;
+  readonly presets: Readonly<Record<string, Preset<Options>>>;
+  /** Options that contradict each other. */
+  problems?(options: Options): readonly { readonly option: string; readonly message: string }[];
+}
+
+export interface Preset<Options> {
+  readonly description: string;
+  /** Every option, in base units. */
+  readonly options: Options;
+  /** Printed with each result, such as that the preset was not compared with recordings. */
+  readonly remark?: string;
+}
