@@ -1,7 +1,7 @@
 import { present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { leastLatencies } from "../scenario/network/least-latencies.ts";
-import type { OverlayEdge } from "../scenario/overlay/settings.ts";
+import type { FixedConnection } from "../scenario/overlay/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** The least time in which any protocol could bring an info from one node to another. */
@@ -40,7 +40,7 @@ function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
 }
 
 /** Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the bound 0. */
-function overConnections(siteOf: readonly number[], connections: readonly OverlayEdge[], hop: SiteHop): PathBound {
+function overConnections(siteOf: readonly number[], connections: readonly FixedConnection[], hop: SiteHop): PathBound {
   const peers = Array.from({ length: siteOf.length + 1 }, (): number[] => []);
   for (const [a, b] of connections) {
     peers[a]?.push(b);

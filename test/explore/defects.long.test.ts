@@ -3,8 +3,8 @@ import { DefectivePrograms } from "./defective-program.ts";
 import { defects } from "./defects.ts";
 import type * as hunting from "./hunt.ts";
 
-/** Random worlds in which each defect is looked for. */
-const worlds = 20;
+/** Random worlds in which each defect is looked for: the first ones, and small ones whose nodes cull, refuse and tighten. */
+const worlds = [...Array.from({ length: 16 }, (_, index) => index + 1), 1148, 1188, 1077, 2615];
 
 /** No invariant covers these: the cluster converges all the same. */
 const unnoticed = [

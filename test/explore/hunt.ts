@@ -17,9 +17,9 @@ export interface Trophy {
 
 const read = () => "";
 
-/** Tries so many random worlds; null when nothing goes wrong in them. */
-export async function hunt(worlds: number): Promise<Trophy | null> {
-  for (let world = 1; world <= worlds; world++) {
+/** Tries the random worlds of these seeds; null when nothing goes wrong in them. */
+export async function hunt(worlds: readonly number[]): Promise<Trophy | null> {
+  for (const world of worlds) {
     const { text, wire } = randomWorld(world);
     const source = { file: "world", text, read };
     const failuresOf = (scenario: ReturnType<typeof parseScenario>) =>

@@ -6,7 +6,7 @@ import type { Edge } from "../sites/graph-shapes.ts";
 import { walkOverlay } from "./graph.ts";
 import { edgesInFile } from "./overlay-file.ts";
 import { type DeclaredOverlay, shapeOf } from "./schema.ts";
-import type { FixedOverlay, OverlayEdge } from "./settings.ts";
+import type { FixedConnection, FixedOverlay } from "./settings.ts";
 import { generateShape } from "./shapes.ts";
 
 const path = ["cluster", "overlay"];
@@ -35,9 +35,9 @@ export function resolveOverlay(
 }
 
 /** Each pair once. Nodes dial towards node 1, so that a node without an id finds the cluster by its own dials. */
-function connectionsOf(edges: readonly Edge[], count: number): OverlayEdge[] {
+function connectionsOf(edges: readonly Edge[], count: number): FixedConnection[] {
   const { depths } = walkOverlay(count, edges);
-  const connections = new Map<number, OverlayEdge>();
+  const connections = new Map<number, FixedConnection>();
   for (const [a, b] of edges) {
     if (a === b) continue;
     const [from, to] = (present(depths[a]) - present(depths[b]) || a - b) > 0 ? [a, b] : [b, a];

@@ -2,10 +2,10 @@
 export interface FixedOverlay {
   readonly shape: OverlayShape;
   /** Node ids: the node that dials, then the one that it dials, which is no farther from node 1. */
-  readonly connections: readonly OverlayEdge[];
+  readonly connections: readonly FixedConnection[];
 }
 
-export type OverlayEdge = readonly [from: number, to: number];
+export type FixedConnection = readonly [from: number, to: number];
 
 export type OverlayShape =
   | { readonly kind: "line" | "ring" | "star" | "full-mesh" }
