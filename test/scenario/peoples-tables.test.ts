@@ -45,6 +45,9 @@ describe("round trips of 30, 40 and 60 ms between three sites", () => {
     ["names of the ends behind the value", "rtt,x,y\n30,a,b\n40,b,c\n60,a,c\n"],
     ["names of groups of columns", `Route,,Values\n${list("from,to,rtt")}`],
     ["details of an export", `Report,,,\nExported,2024-03-01,,\nSamples,100,,\n,,,\n${matrix}`],
+    ["a title between spaces", "Latency from site to site\na b 30\nb c 40\na c 60\n"],
+    ["the number of rows on top", "3\na 0 30 60\nb 30 0 40\nc 60 40 0\n"],
+    ["the index of a data frame", ",x,y,value\n0,a,b,30.0\n1,b,c,40.0\n2,a,c,60.0\n"],
     ["a total", `${list("from,to,rtt")}Total,,130\n`],
     ["a row of means and a source", `${matrix}Average,45,35,50\nSource: ping,,,\n`],
     ["a repeated header", "from,to,rtt\na,b,30\nfrom,to,rtt\nb,c,40\na,c,60\n"],
@@ -123,6 +126,10 @@ describe("the column of latencies", () => {
     );
   });
 
+  test("is blamed where none of its cells is right", () => {
+    expect(refused("from,to,rtt\na,b,10 ± 2\nb,c,<1\n")).toMatch(/f:2:5: .*found "10 ± 2"\n.*f:3:5: .*found "<1"/);
+  });
+
   test("is never one of losses", () => {
     expect(refused("from,to,loss_pct\na,b,1\n")).toContain('which column has the latencies? Say "column: loss_pct"');
   });
@@ -161,6 +168,13 @@ describe("names of sites", () => {
     ["names with numbers between tabs", "ms\tUS 1\tUS 2\tUS 3\nUS 1\t\t2\t4\nUS 2\t2\t\t6\nUS 3\t4\t6\t\n"],
   ])("values are no names: %s", (_, text) => {
     expect(read(text).rows[2]).toEqual([2, 3, 0.1]);
+  });
+
+  test("a triangle that may lack its diagonal gets a remark", () => {
+    expect(read(",,\n56,,\n25,90,\n").remarks[0]).toContain("the edge of the triangle is taken for latencies within");
+    expect(read("1\n56,1\n25,90,1\n").remarks).toEqual([
+      "3 of 3 pairs with a latency one way only: the same for the other",
+    ]);
   });
 
   test("spellings of one name are one site", () => {

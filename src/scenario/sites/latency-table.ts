@@ -4,7 +4,7 @@ import { failAt } from "../table/rows.ts";
 import { separatorNames } from "../table/split-line.ts";
 import { isNumberCell, isValueCell, LatencyCells, type LatencyTableOptions } from "./latencies/cells.ts";
 import { withoutGaps } from "./latencies/gaps.ts";
-import { readGrid } from "./latencies/grid.ts";
+import { namesEnds, readGrid } from "./latencies/grid.ts";
 import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
@@ -36,7 +36,8 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
     failAt(first, 0, "expected latencies below the names, found none");
   }
   // The file is not a latency table, and may be confidential, so its contents are not quoted.
-  if (!rows.some(({ fields }) => fields.some((field) => isNumberCell(field.text)))) {
+  const isList = namesEnds(first.fields.map((field) => field.text)) && separator !== " ";
+  if (!isList && !rows.some(({ fields }) => fields.some((field) => isNumberCell(field.text)))) {
     failAt(first, 0, "expected latencies between sites, found none");
   }
   const decimal = options.decimal ?? statedMark(text);

@@ -21,7 +21,8 @@ export function readGrid(source: NamedFile): Grid {
   const hasTabs = /\S\t/.test(source.text.slice(0, 65_536));
   const separator = separatorOf(source.text, (rows, each) => sense(rows, each, hasTabs));
   const written = [...readRows(source, separator)];
-  const start = startOf(written);
+  const above = separator === " " ? countProse(written) : 0;
+  const start = above + startOf(written.slice(above));
   const titles = [
     ...commentsAbove(source.text).map(({ text }) => text),
     ...written.slice(0, start).map(({ fields }) => fields.map(({ text }) => text).join(" ")),
@@ -47,7 +48,10 @@ function sense(rows: readonly string[][], separator: Separator, hasTabs: boolean
   const isPadded = (cell: string) => /^\||[,;|]$/.test(cell) && !/\p{L} /u.test(cell);
   const clean = rows.filter((cells) => cells.length > 1 && !cells.some(isPadded));
   const data = clean.filter((cells) => cells.some(isNumberCell));
-  if (separator !== " " && separator !== "  ") return data.length === 0 ? clean.length / 1000 : data.length;
+  const hasHeader = clean.some((cells) => namesEnds(cells) && !cells.some(isNumberCell));
+  if (separator !== " " && separator !== "  ") {
+    return data.length > 0 ? data.length : clean.length / (hasHeader && clean.length === rows.length ? 1 : 1000);
+  }
   // Spaces count where other separators fail in most rows, or all commas are in numbers.
   const others = data.flat().filter((cell) => /[,;|]/.test(cell));
   const rating = data.length * (others.length > 0 && others.every(isNumberCell) && !hasTabs ? 1.01 : 0.4);
@@ -56,10 +60,25 @@ function sense(rows: readonly string[][], separator: Separator, hasTabs: boolean
   return isAligned && data.flat().some((cell) => /\p{L}\S* \p{L}/u.test(cell)) ? 1.01 * rating : 0;
 }
 
+/** Between spaces a title has cells too: more than any header of the rows below could have. */
+function countProse(rows: readonly TableRow[]): number {
+  const width = rows.reduce(
+    (most, row) => (row.fields.length > most && !hasNoNumbers(row) ? row.fields.length : most),
+    0,
+  );
+  const isProse = (row: TableRow) => hasNoNumbers(row) && row.fields.length > width + 1;
+  return Math.max(
+    0,
+    rows.findIndex((row) => !isProse(row)),
+  );
+}
+
 /** The row with which the table begins. Titles, details of an export and names of groups of columns have fewer cells than the header below them. */
 function startOf(rows: readonly TableRow[]): number {
   const top = rows.slice(0, sampleSize);
-  const pairs = top.findIndex((row) => namesEnds(row) && hasNoNumbers(row));
+  // Data sets begin with the number of their rows.
+  if (rows.length > 2 && rows[0]?.fields.length === 1 && cellText(rows[0], 0) === `${rows.length - 1}`) return 1;
+  const pairs = top.findIndex((row) => namesEnds(row.fields.map(({ text }) => text)) && hasNoNumbers(row));
   if (pairs >= 0) return pairs;
   let start = 0;
   for (const [index, row] of top.entries()) {
@@ -85,12 +104,12 @@ function commentedHeader({ file, text }: NamedFile, separator: Separator, first:
   const fields = splitLine(comment?.text ?? "", separator);
   if (comment === undefined || first === undefined || !Array.isArray(fields) || hasNoNumbers(first)) return [];
   const row = { file, line: comment.number, fields };
-  return fields.length === first.fields.length && namesEnds(row) ? [row] : [];
+  return fields.length === first.fields.length && namesEnds(fields.map((field) => field.text)) ? [row] : [];
 }
 
-function namesEnds({ fields }: TableRow): boolean {
-  const ends = fields.map(({ text }) => endIn(text));
-  return fields.length > 2 && ends.includes("from") && ends.includes("to");
+export function namesEnds(cells: readonly string[]): boolean {
+  const ends = cells.map(endIn);
+  return cells.length > 2 && ends.includes("from") && ends.includes("to");
 }
 
 /** Between spaces an empty corner is nothing, and R writes none: the names above are one less than the fields below. */

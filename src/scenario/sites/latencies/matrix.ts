@@ -49,7 +49,23 @@ export function readMatrix(
       });
     }
   }
+  if (header === null && side === null && mayLackDiagonal(latency, size)) {
+    cells.remark(
+      "the edge of the triangle is taken for latencies within sites; if it is none, add a diagonal of zeros",
+    );
+  }
   return { place: first, names, latency, layout: "a matrix" };
+}
+
+/** A triangle without its diagonal looks like one of a site less, in which sites are far from themselves. */
+function mayLackDiagonal(latency: readonly (Duration | undefined)[], size: number): boolean {
+  const isWithin = (index: number) => index % (size + 1) === 0;
+  const farthest = latency.reduce(
+    (most: number, value = 0, index) => (isWithin(index) ? Math.max(most, value) : most),
+    0,
+  );
+  const isTriangle = latency.filter((value) => value === undefined).length === (size * (size - 1)) / 2;
+  return isTriangle && latency.some((value, index) => value !== undefined && !isWithin(index) && value < 2 * farthest);
 }
 
 /** `Oslo (ms)` */
@@ -77,7 +93,9 @@ function valueColumns({ header, body, side }: MatrixLayout, cells: LatencyCells)
   const notes = all.filter(isNote);
   const [note] = notes;
   if (note === undefined || notes.length === all.length || notes.length > maxNotes) return all;
-  cells.remark(`the column ${show(cellText(header, note))} has no latencies between sites: left out`);
+  cells.remark(
+    `the column ${cellText(header, note) === "" ? "without a name" : show(cellText(header, note))} has no latencies between sites: left out`,
+  );
   return all.filter((index) => !notes.includes(index));
 }
 

@@ -109,7 +109,11 @@ function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, c
   }
   const numeric = columns.filter((index) => body.some((row) => isNumberCell(cellText(row, index))));
   const clean = numeric.filter((index) => body.every((row) => isValueCell(cellText(row, index))));
-  const unnamed = (clean.length > 0 ? clean : numeric).filter((index) => !isOtherMeasure(nameOf(index)));
+  // Data frames number their rows in a first column without a name.
+  const isIndex = (index: number) => index === 0 && /^(?:|#|index|unnamed: 0)$/i.test(nameOf(index));
+  const unnamed = (clean.length > 0 ? clean : numeric).filter(
+    (index) => !isOtherMeasure(nameOf(index)) && !isIndex(index),
+  );
   const [only, ...others] = bestNamed(numeric, nameOf) ?? bestNamed(columns, nameOf) ?? unnamed;
   if (only === undefined && numeric.length === 0) failAt(first, width, "expected a column with latencies, found none");
   if (only === undefined || others.length > 0) {
