@@ -23,7 +23,17 @@ test("a healthy run answers in a few lines", { tags: "slow" }, () => {
 });
 
 test("a number is never parted from its unit", () => {
-  const quantities = ["> 55 s", "2 min 5 s", "3.71 KiB/s", "99 %", "4.43 ×", "60 µs", "node 3"];
+  const quantities = [
+    "> 55 s",
+    "2 min 5 s",
+    "3.71 KiB/s",
+    "99 %",
+    "4.43 ×",
+    "60 µs",
+    "node 3",
+    "a: { b: c, d: e }",
+    "b ::error::",
+  ];
   for (let room = 1; room < 60; room++) {
     const text = wrap(quantities.join(", and "), room).join("\n");
     for (const quantity of quantities) expect(text).toContain(quantity);
