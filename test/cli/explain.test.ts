@@ -22,7 +22,7 @@ describe("explain", () => {
       /^load:2, published at 2\.\d{6} s by node 2\n {2}reached +3 other nodes, the last one \(node \d\) after /,
     );
     expect(out).toMatch(/\n {2}hop +arrived +delay .*latency/);
-    expect(out).toMatch(/\n {2}because +the shortest path takes that long \(5 ms, /);
+    expect(out).toMatch(/\n {2}because +the shortest path takes that long \(5\.13 ms, /);
   });
 
   test("shows how it reached one node, as text, as JSON and as a chart", { tags: "slow" }, async () => {
