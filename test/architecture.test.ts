@@ -170,17 +170,29 @@ describe("circular imports", () => {
   });
 });
 
+/** The files and packages that are loaded with a file. */
+function loadedBy(entry: string): string[] {
+  const texts = new Map(files.map(({ file, text }) => [file, text]));
+  const loaded = new Set([entry]);
+  for (const file of loaded) {
+    const imported = importsOf(texts.get(file) ?? "").filter(({ typeOnly, isDynamic }) => !typeOnly && !isDynamic);
+    for (const { source } of imported)
+      loaded.add(source.startsWith(".") ? new URL(source, `file:///${file}`).pathname.slice(1) : source);
+  }
+  return [...loaded];
+}
+
+test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
+  const parts = loadedBy("real-node/index.ts").map((name) => name.split(/[/:]/)[0]);
+  const own = ["app", "compression", "files", "gossip", "grpc", "kernel", "real-node"];
+  expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "node", "protobufjs"]));
+});
+
 describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
-    const texts = new Map(files.map(({ file, text }) => [file, text]));
-    const loaded = new Set(["runner/simulation-worker.ts"]);
-    for (const file of loaded) {
-      const imported = importsOf(texts.get(file) ?? "").filter(({ typeOnly, isDynamic }) => !typeOnly && !isDynamic);
-      for (const { source } of imported)
-        loaded.add(source.startsWith(".") ? new URL(source, `file:///${file}`).pathname.slice(1) : source);
-    }
-    expect(loaded.size).toBeGreaterThan(100);
-    expect([...loaded].filter((name) => /^(?:exports|report|charts)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
+    const loaded = loadedBy("runner/simulation-worker.ts");
+    expect(loaded.length).toBeGreaterThan(100);
+    expect(loaded.filter((name) => /^(?:exports|report|charts)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
   });
 });
 

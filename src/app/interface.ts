@@ -52,7 +52,7 @@ export interface GossipNode {
     value: Written,
     options: WriteOptions & { readonly codec: ValueCodec<unknown, Written> },
   ): void;
-  addInfo(key: string, value: InfoValue, options?: WriteOptions): void;
+  addInfo(key: string, value: InfoValue, options?: WriteOptions & { readonly codec?: never }): void;
   /** Removes a key on all nodes. Throws as `addInfo` does. */
   removeInfo(key: string): void;
 

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Tier } from "../gossip/descriptors.ts";
 import type { ConnectionEvent, Observer } from "../gossip/environment.ts";
 import { Gossip } from "../gossip/gossip.ts";
@@ -105,8 +105,8 @@ export class NetworkNode {
   async stop(): Promise<void> {
     this.gossip.stop();
     await this.#server.close();
-    // Sockets that were destroyed are released at the end of a turn of the event loop.
-    await sleep(1);
+    // A client's session ends in one turn of the event loop, its socket in the next, and that is released in the third.
+    for (let turn = 0; turn < 3; turn++) await nextTurn();
   }
 }
 

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import { snappy } from "../compression/snappy.ts";
+import { afterReading } from "./after-reading.ts";
 import type { Log } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
@@ -92,7 +93,7 @@ class Call implements OpenCall {
     this.#warn("call refused", status);
     if (this.#stream.headersSent || this.#stream.destroyed) return;
     this.#stream.respond({ ...this.#headers(), ":status": httpStatus, ...statusHeaders(status) }, { endStream: true });
-    this.#stream.close();
+    afterReading(() => this.#stream.close());
   }
 
   answer(method: (request: Uint8Array, peer: string) => Uint8Array): void {

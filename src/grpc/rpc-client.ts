@@ -4,6 +4,7 @@ import type { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
 import { snappy } from "../compression/snappy.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
+import { afterReading } from "./after-reading.ts";
 import type { TlsIdentity } from "./credentials.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
@@ -51,6 +52,7 @@ export class RpcClient {
   readonly #handler: ClientHandler;
   readonly #session: ClientHttp2Session | null = null;
   readonly #socket: Socket | null = null;
+  readonly #streams: ClientStreamOfMessages[] = [];
   #closed = false;
 
   constructor(address: string, options: ClientOptions, handler: ClientHandler) {
@@ -108,7 +110,7 @@ export class RpcClient {
           response ??= reader.next();
         } catch (error) {
           status ??= statusOf(error);
-          stream.close();
+          afterReading(() => stream.close());
         }
       });
       stream.on("close", () => {
@@ -123,16 +125,21 @@ export class RpcClient {
 
   /** Opens a stream of messages. */
   open(path: string, handler: RpcReplyHandler): ClientStreamOfMessages {
-    return new ClientStreamOfMessages(this.#request(path, {}), this.#options, handler);
+    const stream = new ClientStreamOfMessages(this.#request(path, {}), this.#options, handler);
+    this.#streams.push(stream);
+    return stream;
   }
 
   /** Closes the connection with all its calls and streams. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#session?.destroy();
-    // The session would wait for the socket to connect and to drain, which a silent peer never lets it.
-    setImmediate(() => this.#socket?.destroy());
+    for (const stream of this.#streams.splice(0)) stream.close();
+    afterReading(() => {
+      this.#session?.destroy();
+      // The session would wait for the socket to connect and to drain, which a silent peer never lets it.
+      setImmediate(() => this.#socket?.destroy());
+    });
   }
 
   #request(path: string, more: Readonly<Record<string, string>>): ClientHttp2Stream {
@@ -240,7 +247,7 @@ export class ClientStreamOfMessages {
     if (this.#closed) return;
     this.#closed = true;
     this.#messages.close();
-    if (!this.#stream.destroyed) this.#stream.close(cancelled);
+    afterReading(() => this.#stream.destroyed || this.#stream.close(cancelled));
   }
 }
 

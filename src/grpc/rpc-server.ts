@@ -1,5 +1,6 @@
 import { createSecureServer, createServer, type Http2Server, type ServerHttp2Session } from "node:http2";
 import type { AddressInfo, Socket } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { TLSSocket } from "node:tls";
 import { formatAddress, type HostPort } from "./address.ts";
 import { type Credentials, refusalOf } from "./credentials.ts";
@@ -46,6 +47,7 @@ export class RpcServer {
   readonly #sessions = new Set<ServerHttp2Session>();
   readonly #open = new Set<OpenCall>();
   #refused = 0;
+  #isClosing = false;
 
   constructor(options: ServerOptions) {
     const { credentials, limits, methods, log } = options;
@@ -86,6 +88,11 @@ export class RpcServer {
 
   /** Accepts no connection any more and ends the open ones, their streams with a status. Peers that do not answer are not waited for. */
   async close(): Promise<void> {
+    // A call that reaches a closed session before its GOAWAY has left is reset by Node.js from within nghttp2, which then uses freed memory
+    // (nodejs/node#64113). Once that frame is out, nghttp2 ignores new calls by itself.
+    this.#isClosing = true;
+    for (const session of this.#sessions) if (!session.destroyed) session.goaway();
+    await nextTurn();
     const closed = new Promise<void>((resolve) => {
       this.#server.close(() => resolve());
     });
@@ -112,6 +119,7 @@ export class RpcServer {
     const { socket } = session;
     const peer = peerOf(socket);
     this.#sessions.add(session);
+    if (this.#isClosing) session.goaway();
     session.on("close", () => this.#sessions.delete(session));
     const end = (reason: string) => {
       if (session.destroyed) return;

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
-import type { App } from "../app/interface.ts";
+import type { App, AppHost, GossipNode } from "../app/interface.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
@@ -13,7 +13,8 @@ import { withApplication } from "./application.ts";
 
 export interface AppSimulateOptions {
   /** Runs on every node, in each of its lives. It takes the place of the scenario's module, and gets that one's options. */
-  readonly app?: App<never>;
+  // A method, so that an application with options of its own type fits.
+  app?(node: GossipNode, host: AppHost): ReturnType<App>;
   /** Runs the module that the scenario names, with all the rights of this process. */
   readonly allowCode?: boolean;
 }
@@ -45,7 +46,7 @@ export function simulate(given: Scenario, options: SimulateOptions = {}): Public
 }
 
 function runHere(scenario: Scenario, seed: number, { app }: AppSimulateOptions): Run {
-  return simulateSeed({ scenario: runnable(scenario, app as App | undefined), seed, wire: "counted" }, () => {}).run;
+  return simulateSeed({ scenario: runnable(scenario, app), seed, wire: "counted" }, () => {}).run;
 }
 
 /**

@@ -77,6 +77,8 @@ function protocolOf(release: Release, { tick }: Timing): GossipOptions {
     ...options,
     stallInterval: Math.min(options.stallInterval, tick),
     bootstrapInterval: Math.min(options.bootstrapInterval, tick),
+    // A breaker would make the first dial after an outage fail, and the search for lost peers spaces its dials itself.
+    dialBreaker: false,
     // The descriptors of nodes that have gone should not stay for hours.
     descriptorTtl: 2.5 * descriptorInterval,
   };

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
+import { applicationBlocks, describeApplications } from "./applications.ts";
 import { filesUnder, install, namedBlocks, pack, run } from "./support.ts";
 
 /**
@@ -35,7 +36,7 @@ describe("the tarball", () => {
       "dist/bundle/LICENSES.txt",
       "dist/web/report.html",
     ]);
-    const folders = ["docs", "fonts", "proto", "scenarios", "schema", "templates"].flatMap((name) =>
+    const folders = ["docs", "examples", "fonts", "proto", "scenarios", "schema", "templates"].flatMap((name) =>
       filesUnder(join(repository, name)).map((file) => `${name}/${file}`),
     );
     const pages = [
@@ -122,9 +123,12 @@ describe("examples in the documentation", () => {
       "gossip.test.mjs",
       "gossip.test.ts",
       "jest.config.json",
+      ...applicationBlocks,
     ]);
   });
 });
+
+describeApplications(project);
 
 describe("the library", () => {
   const forever = `

@@ -1,13 +1,18 @@
 import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { mapApplication } from "../../scenario/workload/settings.ts";
 import { engineVersion } from "./engine-version.ts";
 import { measuredExpectations } from "./run-expectations.ts";
 
 /** Returns a function from seed to run key. Runs with equal keys have equal results. */
 export function runKeys(scenario: Scenario, engine = engineVersion()): (seed: number) => string {
-  // These do not affect a run, but for some expectations.
-  const { name, description, seeds, expect, tolerances, remarks, ...settings } = scenario;
+  const anywhere = mapApplication(scenario, (item) => ({
+    ...item,
+    module: item.module && { ...item.module, folder: "" },
+  }));
+  // These do not affect a run, but for some expectations. Nor does the folder of a module.
+  const { name, description, seeds, expect, tolerances, remarks, ...settings } = anywhere;
   const whole = createHash("sha256").update(`${engine}\n`).update(writeJson(settings));
   const measured = measuredExpectations(scenario);
   if (measured.length > 0) whole.update(writeJson(measured));

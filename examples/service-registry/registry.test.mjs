@@ -1,0 +1,23 @@
+// @ts-check
+import { loadScenario, metricOf, parseSize, simulateAll } from "gossipsim";
+import { expect, test } from "vitest";
+import app, { lookup } from "./registry.mjs";
+
+test("200 nodes find each other's services through crashes, within the bandwidth budget", {
+  timeout: 600_000,
+}, async () => {
+  /** The last process of each node. @type {Map<number, import("gossipsim/gossip").GossipNode>} */
+  const nodes = new Map();
+  /** @type {typeof app} */
+  const watched = (node, host) => {
+    nodes.set(node.id, node);
+    return app(node, host);
+  };
+  const { runs, verdicts } = await simulateAll(loadScenario(new URL("scenario.yaml", import.meta.url)), {
+    app: watched,
+  });
+
+  expect([...nodes.values()].map((node) => lookup(node).length)).toEqual(Array(200).fill(200));
+  expect(verdicts.filter(({ met }) => !met).map(({ subject, finding }) => `${subject}: ${finding}`)).toEqual([]);
+  for (const run of runs) expect(metricOf(run, "bytes.total")).toBeLessThan(parseSize("150 MiB"));
+});
