@@ -9,7 +9,7 @@ import { wholeNumber } from "./options.mjs";
 const { values } = parseArgs({
   options: {
     nodes: { type: "string", default: "5" },
-    infos: { type: "string", default: "50000" },
+    infos: { type: "string", default: "20000" },
     churn: { type: "string" },
   },
 });
