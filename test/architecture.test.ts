@@ -62,7 +62,7 @@ const allowed: Record<string, readonly string[]> = {
     "fflate",
     "hyparquet-writer",
   ],
-  explore: ["kernel", "metrics", "scenario", "simulation", "measure", "charts", "report"],
+  explore: ["kernel", "gossip", "metrics", "scenario", "simulation", "measure", "charts", "report"],
   // Runs in a browser.
   web: ["kernel", "measure", "report", "chart.js", "fflate"],
   files: ["compat", "kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
