@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import {
   engineOfLaterBuild,
@@ -7,11 +8,12 @@ import {
 } from "../../compat/old-journals.ts";
 import { writeReportFile } from "../../files/report-file.ts";
 import { countOf } from "../../report/format.ts";
+import { writeJson } from "../../report/json.ts";
 import { csvLines, type Table } from "../../report/tables/table.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { formatOfJournal, type JournalFormat } from "./journal.ts";
 import { withJournals } from "./open-journals.ts";
 import { type Plan, type PlannedRun, scenarioOf } from "./plan.ts";
-import { runKeys } from "./run-key.ts";
 
 /** A run in a journal of version 1. */
 export interface OlderRun extends OldJournalLine {
@@ -39,9 +41,7 @@ export async function readOlderJournals(
   cwd: string,
 ): Promise<{ readonly runs: readonly OlderRun[]; readonly dropped: number }> {
   if (journals.length === 0) return { runs: [], dropped: 0 };
-  const keys = [...plan.study.sweep.points.keys()].map((point) =>
-    runKeys(scenarioOf(plan.study, point), engineOfLaterBuild),
-  );
+  const keys = [...plan.study.sweep.points.keys()].map((point) => olderKeys(scenarioOf(plan.study, point)));
   const plannedByKey = new Map(plan.runs.map((run) => [keys[run.point]?.(run.seed), run]));
   return withJournals(journals, { format: olderFormat, cwd }, async (readers) => {
     const runs = new Map<string, OlderRun>();
@@ -51,6 +51,15 @@ export async function readOlderJournals(
     }
     return { runs: [...runs.values()], dropped: readers.reduce((sum, { dropped }) => sum + dropped, 0) };
   });
+}
+
+/** The keys that commit cbb1cd80 gave to the runs of a point, whose scenario had no expectations. They match while its defaults are unchanged. */
+function olderKeys(scenario: Scenario): (seed: number) => string {
+  const { name, description, seeds, expect, tolerances, remarks, faultTargets, ...settings } = scenario;
+  const whole = createHash("sha256")
+    .update(`${engineOfLaterBuild}\n`)
+    .update(writeJson({ ...settings, invariants: null }));
+  return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);
 }
 
 /** Writes all that the lines hold as a table beside the report's folder. Returns what to tell the user. */

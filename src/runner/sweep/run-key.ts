@@ -6,14 +6,14 @@ import { engineVersion } from "./engine-version.ts";
 import { measuredExpectations } from "./run-expectations.ts";
 
 /** Returns a function from seed to run key. Runs with equal keys have equal results. */
-export function runKeys(scenario: Scenario, engine = engineVersion()): (seed: number) => string {
+export function runKeys(scenario: Scenario): (seed: number) => string {
   const anywhere = mapApplication(scenario, (item) => ({
     ...item,
     module: item.module && { ...item.module, folder: "" },
   }));
   // These do not affect a run, but for some expectations. Nor does the folder of a module.
   const { name, description, seeds, expect, tolerances, remarks, ...settings } = anywhere;
-  const whole = createHash("sha256").update(`${engine}\n`).update(writeJson(settings));
+  const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
   const measured = measuredExpectations(scenario);
   if (measured.length > 0) whole.update(writeJson(measured));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);

@@ -29,11 +29,16 @@ export function resolveCluster(
   }
   const usual = startDefaults(overlay !== undefined);
   const { as, dialSelf, within, listen = usual.listen, order } = start;
+  const ids = as === "restart" ? "at-start" : (start.ids ?? usual.ids);
   return {
     nodes,
     join,
     ...(overlay === undefined ? {} : { overlay }),
-    start: { as, dialSelf, within, listen, order, ids: as === "restart" ? "at-start" : (start.ids ?? usual.ids) },
+    // Stored digests of the settings depend on the order of members, in which `ids` comes early only where it is written.
+    start:
+      start.ids === undefined
+        ? { as, dialSelf, within, listen, order, ids }
+        : { as, ids, dialSelf, within, listen, order },
     descriptors: declared.descriptors,
     ...localities,
   };
