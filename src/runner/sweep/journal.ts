@@ -159,7 +159,9 @@ export class JournalWriter<Entry extends Keyed> {
     this.#waiting = "";
     if (lines === "") return;
     try {
-      await this.#file.appendFile(lines);
+      // In one call: `appendFile` writes in pieces, between which another writer's lines would land.
+      const bytes = Buffer.from(lines);
+      for (let done = 0; done < bytes.length; ) done += (await this.#file.write(bytes, done)).bytesWritten;
       await this.#file.datasync();
     } catch (error) {
       throw fileError(error, `cannot write to ${this.#shown}`);
