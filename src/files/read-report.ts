@@ -2,7 +2,7 @@ import * as z from "zod";
 import { formatAge, newerFormat } from "../compat/formats.ts";
 import { migratedReport, oldReportFormat } from "../compat/old-reports.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
-import type { Report } from "../report/run/report.ts";
+import { reportFormat as format, type Report } from "../report/run/report.ts";
 import { unlimitedWord } from "../scenario/outline.ts";
 import { readTextFile, sizeLimit } from "./read-file.ts";
 import { SystemError, UserError } from "./user-error.ts";
@@ -36,8 +36,6 @@ export function readReport(path: string, shown: string): Report {
   return report;
 }
 
-const format: Report["format"] = "gossipsim-report/3";
-
 function textOf(path: string, shown: string): string {
   try {
     return readTextFile(path, sizeLimit.report);
@@ -70,8 +68,8 @@ function restoreInfinity(values: Record<string, unknown>, wordOf: (name: string)
   }
 }
 
-/** The words are those of scenarios: a key may expire `never`. */
-function restoreSettings(value: unknown): void {
+/** Puts infinity back into the settings of a parsed report. The words are those of scenarios: a key may expire `never`. */
+export function restoreSettings(value: unknown): void {
   if (typeof value !== "object" || value === null) return;
   for (const member of Object.values(value)) restoreSettings(member);
   if (!Array.isArray(value)) restoreInfinity(value as Record<string, unknown>, unlimitedWord);

@@ -1,9 +1,14 @@
 import { migratedReport } from "../compat/old-reports.ts";
+import { restoreSettings } from "../files/read-report.ts";
 import type { Report } from "../report/run/report.ts";
 import { terminalSummary as summary } from "../report/run/terminal.ts";
 import { width as usualWidth } from "../report/text-layout.ts";
 
 /** The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a newline. */
 export function terminalSummary(report: Report, width: number = usualWidth): string {
-  return summary(migratedReport(report), width);
+  // The report may be a report.json that the program has parsed.
+  const migrated = migratedReport(report);
+  const scenario = structuredClone(migrated.scenario);
+  restoreSettings(scenario);
+  return summary({ ...migrated, scenario }, width);
 }

@@ -7,6 +7,7 @@ import { parse } from "yaml";
 import { readReport } from "../../src/files/read-report.ts";
 import { parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { fnv1a } from "../../src/report/fnv.ts";
+import { reportFormat } from "../../src/report/run/report.ts";
 import { gossipsim } from "../cli/support.ts";
 import { output, projectWith, releases, samples } from "./samples.ts";
 
@@ -59,7 +60,8 @@ describe.each(releases)("what %s stored", (release) => {
     await output(folder, "view stored");
     const page = textOf(folder, "stored/report.html").replace(/<(script|style)[\s\S]*?<\/\1>/g, "");
     expect(page.includes('id="viewer"')).toBe(has("recording.bin"));
-    expect(page).not.toMatch(/undefined|NaN/);
+    expect(page).not.toMatch(/undefined|NaN|never struck/);
+    expect(page.includes("An older gossipsim wrote this report")).toBe(read.format !== reportFormat);
     expect(await output(folder, "compare stored crash.yaml --out compared --no-charts")).not.toMatch(/undefined|NaN/);
   });
 

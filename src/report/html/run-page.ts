@@ -1,4 +1,5 @@
 import { stringify } from "yaml";
+import { formatAge } from "../../compat/formats.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { isMeant, metrics } from "../../metrics/catalog.ts";
 import { countOf, metricInWords } from "../format.ts";
@@ -7,7 +8,7 @@ import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { clockInWords, lagInWords, lateRunsInWords } from "../run/real-time.ts";
-import type { Report, ReportedRun } from "../run/report.ts";
+import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
 import { refusalsOf, windowInWords } from "../run/rows.ts";
 import { settingsInWords } from "../run/settings.ts";
 import { membershipInWords, replicationInWords } from "../run/terminal.ts";
@@ -57,6 +58,7 @@ ${scenario.description === "" ? null : html`<p class="question">${scenario.descr
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
 <p class="answer">${answer(report, first)}</p>
 ${incomplete(report)}
+${olderNote(report)}
 ${late === null ? null : html`<p class="warning" role="note"><strong>Does not count:</strong> ${late}.</p>`}
 ${keyFigures(report)}
 </header>
@@ -109,6 +111,13 @@ function codeInText(text: string): Markup {
 function unbroken(text: string): Markup {
   const parts = text.split(/((?:> )?\d[\d.,]* (?:[%×]|(?:[nµm]?s|min|h|(?:[KMGT]i)?B(?:\/s)?)\b))/);
   return html`${parts.map((part, index) => (index % 2 === 0 ? part : html`<span class="quantity">${part}</span>`))}`;
+}
+
+function olderNote({ format, scenario }: Report): Markup | null {
+  if (formatAge(format, reportFormat) !== "older") return null;
+  const faults =
+    scenario.faults.length > 0 ? " Its settling time and steady traffic may describe the time before the faults." : "";
+  return html`<p class="note">An older gossipsim wrote this report, and newer metrics are not recorded in it.${faults}</p>`;
 }
 
 function incomplete({ failed = [] }: Report): Markup | null {

@@ -18,7 +18,13 @@ export function sentenceOf({ what, effects }: FaultLine): string {
 }
 
 /** A line for each fault of the scenario. Of a fault that struck several times, or in several seeds, the worst case. */
-export function faultLines({ scenario, runs }: Pick<Report, "scenario" | "runs">): FaultLine[] {
+export function faultLines({
+  scenario,
+  runs,
+  hasOldFingerprints,
+}: Pick<Report, "scenario" | "runs" | "hasOldFingerprints">): FaultLine[] {
+  // Such a report is from before faults were measured.
+  const unmeasured = hasOldFingerprints ? "its effects were not recorded" : "never struck";
   const first = present(runs[0]);
   if (first.measurements.faults.some(({ impact }) => impact === undefined)) return linesOfEach(first);
   return scenario.faults.flatMap((fault, source): FaultLine | [] => {
@@ -28,7 +34,7 @@ export function faultLines({ scenario, runs }: Pick<Report, "scenario" | "runs">
     );
     const shown = bySeed.findIndex((struck) => struck.length > 0);
     if (shown < 0)
-      return { what: `${faultInWords(fault, namesOf(scenario))}: never struck`, effects: [], isLasting: false };
+      return { what: `${faultInWords(fault, namesOf(scenario))}: ${unmeasured}`, effects: [], isLasting: false };
     const what = bySeed.map((struck) => (struck.length === 0 ? "" : strikesInWords(struck, scenario, source)));
     const seed = what.every((text) => text === what[0]) ? "" : ` (seed ${present(runs[shown]).seed})`;
     const worst = runs.length === 1 ? "" : `; worst of ${runs.length} seeds`;

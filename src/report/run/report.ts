@@ -12,10 +12,12 @@ import { invariantVerdicts } from "./invariant-verdicts.ts";
 import { type ReportedScenario, reportedScenario } from "./reported-scenario.ts";
 import { type Verdict, verdictsOn } from "./verdicts.ts";
 
+export const reportFormat = "gossipsim-report/3";
+
 /** The results of one scenario: a pure function of it and its runs. Times in nanoseconds, sizes in bytes. */
 export interface Report {
   /** Incremented with every change that affects readers of report.json. */
-  readonly format: "gossipsim-report/3";
+  readonly format: typeof reportFormat;
   readonly scenario: ReportedScenario;
   /** In the order of the scenario's seeds. */
   readonly runs: readonly ReportedRun[];
@@ -80,7 +82,7 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     measurements,
   }));
   return {
-    format: "gossipsim-report/3",
+    format: reportFormat,
     scenario: reportedScenario(scenario),
     runs: reported,
     replications: runs.length === 1 ? [] : metrics.map((metric) => replicationOf(reported, metric)),

@@ -77,3 +77,6 @@ export interface RunCounts {
   readonly failed: number;
   readonly missing: number;
 }
+
+/** The finding for an expectation that merged runs of an older version cannot show to be met. */
+export const notRecorded = "not recorded by the version that ran it";

@@ -8,7 +8,7 @@ import { bestInWords, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
 import { levelAt } from "./grid.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
-import { limitedMetrics, shownMetrics } from "./sweep.ts";
+import { limitedMetrics, notRecorded, shownMetrics } from "./sweep.ts";
 import { incompleteInWords, levelsInWords, meanInWords, pointInWords, sizeInWords } from "./words.ts";
 
 /** Plain text of at most `width` columns and about 30 lines: the axes and the results. Ends with a newline. */
@@ -78,7 +78,9 @@ function keyInWords({ sweep, best }: SweepAnalysis): string {
 function noteOf({ verdicts, loss }: PointStatistics, names: readonly string[]): string {
   const hidden = verdicts.find(({ met, subject }) => !met && !names.includes(subject));
   return [
-    ...(hidden === undefined ? [] : [`violates ${hidden.subject}`]),
+    ...(hidden === undefined
+      ? []
+      : [hidden.finding === notRecorded ? `${hidden.subject} not recorded` : `violates ${hidden.subject}`]),
     ...(loss === null ? [] : ["delivered less"]),
   ].join("; ");
 }

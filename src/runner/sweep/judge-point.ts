@@ -1,7 +1,7 @@
 import type { ExpectedValue } from "../../measure/measurements.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import { verdictsOn } from "../../report/run/verdicts.ts";
-import type { PointVerdict, SweepRun } from "../../report/sweep/sweep.ts";
+import { notRecorded, type PointVerdict, type SweepRun } from "../../report/sweep/sweep.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
@@ -52,8 +52,6 @@ function invariantsVerdict(runs: readonly SweepRun[]): PointVerdict {
   if (broken === undefined) return { subject: "invariants", met: true, finding: "all hold", miss: 0 };
   return unjudged("invariants", `broken with seed ${broken.seed}`);
 }
-
-const notRecorded = "not recorded by the version that ran it";
 
 function unjudged(subject: string, finding: string): PointVerdict {
   return { subject, met: false, finding, miss: Number.MAX_VALUE };
