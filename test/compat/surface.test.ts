@@ -29,7 +29,7 @@ test("nothing leaves the public surface, and a stored format changes its shape o
       .filter((path) => path.endsWith(name))
       .map((path) => shapeOf(name, readFileSync(join(samples, path))))
       .filter((sample) => sample.format === format);
-    // FINAL expect(ofFormat, `${format} has no sample: npm run surface`).not.toEqual([]);
+    expect(ofFormat, `${format} has no sample: npm run surface`).not.toEqual([]);
     for (const sample of ofFormat)
       expect(keys, `${format} has changed: give it a new version if it is released, then npm run surface`).toEqual(
         sample.keys,
