@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Platform, Timing } from "../app/platform.ts";
 import { parseNode } from "../gossip/address-book.ts";
+import { hasData, valueData } from "../gossip/checksum.ts";
 import type { NodeDescriptor } from "../gossip/descriptors.ts";
 import type { Gossip } from "../gossip/gossip.ts";
 import { clusterIdKey, nodeKey } from "../gossip/keys.ts";
@@ -141,7 +142,8 @@ export class ProcessPlatform implements Platform {
   #learn(key: string, rawBytes: Uint8Array): void {
     if (key === clusterIdKey) {
       // CockroachDB's nodes give their cluster's id when they dial, and the core refuses any that is not its own.
-      if (this.clusterId.every((byte) => byte === 0)) this.clusterId.set(rawBytes.subarray(-16));
+      const id = hasData(rawBytes) ? valueData(rawBytes) : null;
+      if (id?.length === this.clusterId.length && this.clusterId.every((byte) => byte === 0)) this.clusterId.set(id);
       return;
     }
     const descriptor = parseNode(rawBytes);
