@@ -9,7 +9,7 @@ const src = fileURLToPath(new URL("../src/", import.meta.url));
 const allowed: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
   metrics: [],
-  protocol: ["kernel", "metrics"],
+  protocol: ["kernel"],
   gossip: ["protobufjs", "crc-32", "long"],
   // Old names and formats, as plain data. Every layer that reads or writes one may import it.
   compat: ["kernel", "type:scenario"],
@@ -208,7 +208,7 @@ describe("exported names", () => {
   test("mean one thing each", () => {
     const places = new Map<string, Set<string>>();
     // The library and the commands may give what they wrap its name, and old names are not ours to choose.
-    const wrappers = /^(?:library|cli|compat)\/|^real-node\/index/;
+    const wrappers = /^(?:library|cli|compat|protocol)\/|^real-node\/index/;
     for (const { file, text } of files.filter(({ file }) => !wrappers.test(file)))
       for (const name of exportsOf(text)) places.set(name, (places.get(name) ?? new Set()).add(file));
     const repeated = [...places]

@@ -4,7 +4,6 @@
  * @experimental It may change in any release.
  */
 import type { Duration, Time } from "../kernel/time.ts";
-import type { MetricUnit } from "../metrics/catalog.ts";
 import type { OptionSpecs } from "./options.ts";
 
 /** @experimental */
@@ -16,9 +15,9 @@ export interface Protocol<
   readonly name: string;
   /** What a scenario may set. `start` gets every option, in base units. */
   readonly options?: OptionSpecs<Options>;
-  /** Kinds of message. Each has the metrics `messages.KIND` and `bytes.KIND`. Default: the one kind `message`. */
+  /** Kinds of message. Each has the metrics `protocol.messages.KIND` and `protocol.bytes.KIND`. Default: the one kind `message`. */
   readonly kinds?: readonly string[];
-  /** Parts of a message besides `infos` (its items) and `envelope` (the rest). Each has the metric `bytes.PART`. */
+  /** Parts of a message besides its items. Each has the metric `protocol.parts.PART`. */
   readonly parts?: readonly string[];
   /** Counters for `host.count`. Each is the metric `protocol.NAME`. */
   readonly metrics?: Readonly<Record<string, CounterSpec>>;
@@ -26,16 +25,14 @@ export interface Protocol<
   readonly membership?: boolean;
   /** Checked for each running node once per bin, under `expect.invariants`. Each returns what is wrong, or nothing. */
   readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
+  /** The length of its slowest regular round. Steady traffic is averaged over whole rounds. */
+  period?(options: Options): Duration;
   /** Starts one life of one node, with empty memory. */
   start(host: Host<Message>, options: Options): State;
 }
 
 export interface CounterSpec {
   readonly label: string;
-  /** Default: `count`. */
-  readonly unit?: MetricUnit;
-  /** Default: `higher`. */
-  readonly worse?: "higher" | "lower" | "neither";
 }
 
 /** One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. */
@@ -46,7 +43,7 @@ export interface Node<Message = unknown> {
   receive?(from: number, message: Message): void;
   /** A peer has connected, and its first message follows. */
   accept?(stream: Stream<Message>): StreamListener<Message>;
-  /** The node is about to be stopped gracefully. */
+  /** A `stop` fault begins. The node runs on for that fault's `drain`. */
   leave?(): void;
 }
 
@@ -58,6 +55,8 @@ export interface Host<Message = unknown> {
   /** The nodes that `cluster.join` gives it, or its neighbours in `cluster.overlay`. */
   readonly seeds: readonly number[];
   readonly site: string;
+  /** Counts the starts of this node, from 1. */
+  readonly life: number;
   /** The monotonic clock: the time since the start of the run. */
   now(): Time;
   /** Uniform in [0, 1), from the seeded stream of this life. */
@@ -68,7 +67,7 @@ export interface Host<Message = unknown> {
   send(to: number, message: Message, size: Size | number): void;
   /** Opens a TCP connection. Messages can be sent at once, and leave after the handshake. */
   connect(to: number, listener: StreamListener<Message>): Stream<Message>;
-  /** Reports an item that has arrived from a peer. One that is not newer than what the node holds counts as a duplicate. */
+  /** Reports an item that has arrived from a peer, which listed it in `Size.items`. One that is not newer than what the node holds counts as a duplicate. */
   deliver(item: Item, from: number): void;
   /** Reports a change in this node's view of a peer. */
   sees(peer: number, state: PeerState): void;
@@ -103,7 +102,7 @@ export interface Size {
   readonly bytes: number;
   /** The items in it, whose `bytes` are its part `infos`. */
   readonly items?: readonly Item[];
-  /** Bytes for each of the protocol's `parts`. What is left of `bytes` is the part `envelope`. */
+  /** Bytes for each of the protocol's `parts`. With the items they add up to at most `bytes`. */
   readonly parts?: Readonly<Record<string, number>>;
   /** Its length after compression; by default `bytes`. */
   readonly compressed?: number;
