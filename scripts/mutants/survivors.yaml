@@ -28,11 +28,11 @@
   code: ++this.#atThisMoment >= maxAtOneMoment
   to: ++this.#atThisMoment > maxAtOneMoment
   why: It does not matter whether ten million events at one moment are too many, or one more.
-- file: src/network/fabric/network.ts
+- file: src/network/fabric/fabric.ts
   code: rules.length === 0 && way.hops.length === 0 && way.jitter === jitter && loss === 0
   to: "false"
   why: The short way where there is only a latency; the other one leads to the same.
-- file: src/network/fabric/network.ts
+- file: src/network/fabric/fabric.ts
   line: const pair = from.id * maxHosts + to.id;
   why: Any number will do that is different for each pair.
 - file: src/network/tcp/congestion.ts

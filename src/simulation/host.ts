@@ -21,7 +21,7 @@ import { exponential, jitterFactor } from "../kernel/distributions.ts";
 import type { Random } from "../kernel/random.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import { type Duration, microsecond } from "../kernel/time.ts";
-import type { Endpoint } from "../network/fabric/endpoint.ts";
+import type { Endpoint } from "../network/endpoint.ts";
 import type { CallbackSettings, HostSettings } from "../scenario/host/settings.ts";
 import type { WallClock } from "./faults/wall-clock.ts";
 import type { Job } from "./job.ts";

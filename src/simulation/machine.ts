@@ -1,7 +1,7 @@
 import type { Random } from "../kernel/random.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
-import type { Endpoint } from "../network/fabric/endpoint.ts";
+import type { Endpoint } from "../network/endpoint.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { NodeRelease } from "../scenario/workload/group-releases.ts";
 import { WallClock } from "./faults/wall-clock.ts";

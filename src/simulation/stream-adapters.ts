@@ -6,7 +6,7 @@ import type { Records } from "../gossip/records/records.ts";
 import type { Codec } from "../gossip/wire.ts";
 import { assert, notNull, present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
-import type { Endpoint } from "../network/fabric/endpoint.ts";
+import type { Endpoint } from "../network/endpoint.ts";
 import { MessagePacket } from "../network/tcp/packet.ts";
 import type { StreamEnd, StreamHandler } from "../network/tcp/stream.ts";
 import type { Job } from "./job.ts";

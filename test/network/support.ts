@@ -1,9 +1,9 @@
 import { Random } from "../../src/kernel/random.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
-import type { Endpoint } from "../../src/network/fabric/endpoint.ts";
+import type { Endpoint } from "../../src/network/endpoint.ts";
 import type { Links } from "../../src/network/fabric/links.ts";
-import { Network } from "../../src/network/fabric/network.ts";
 import { type Jitter, Topology } from "../../src/network/fabric/topology.ts";
+import { Network, plainSockets } from "../../src/network/network.ts";
 import type { MessageParts, NetworkObserver } from "../../src/network/observer.ts";
 import { across } from "../../src/network/rules/link-selector.ts";
 import { type Counted, overheadOf } from "../../src/network/tcp/overhead.ts";
@@ -68,6 +68,8 @@ export interface WorldOptions {
   readonly random?: Random;
   /** No heartbeats, and no death by silence. */
   readonly isQuiet?: boolean;
+  /** Sockets without gRPC. */
+  readonly isPlain?: boolean;
   /** Instead of the lists of the world. */
   readonly observer?: NetworkObserver;
 }
@@ -107,6 +109,7 @@ export class NetworkWorld {
         messageReached: null,
         packets: null,
       },
+      ...(options.isPlain ? plainSockets({ kind: transport, ...counted }) : {}),
     });
     this.hosts = sites.map((site, index) => this.network.attach(index + 1, site));
     for (const host of this.hosts) this.listen(host.id);

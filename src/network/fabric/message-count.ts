@@ -4,7 +4,7 @@ import { assert } from "../../kernel/assert.ts";
 export class MessageCount {
   sent = 0;
   delivered = 0;
-  /** Lost with a connection, or arrived at an end that was closed. */
+  /** Lost as a datagram or with a connection, or arrived at an end that was closed. */
   dropped = 0;
   inFlight = 0;
 

@@ -2,9 +2,9 @@ import { present } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Rule, Share } from "../rules/rules.ts";
-import { fullSegment } from "../tcp/overhead.ts";
 import type { HostQueue } from "./host-queue.ts";
 import { combinedShare, type Way } from "./links.ts";
+import { mtu } from "./mtu.ts";
 import type { Jitter } from "./topology.ts";
 
 /** A queue on the way; that of a rule is passed only while the rule is active. */
@@ -124,23 +124,27 @@ export class Path {
 
   /** When a packet that leaves at `time` comes to queue number `hop`, or to the end: never before the one that left before it. */
   arrival(hop: number, time: Time, random: Random | null): Time {
-    const { latency: stated, jitter } = this.#stretch(hop);
-    const mean = Math.round(stated * this.#delay());
-    const latency = random === null || jitter === null || mean === 0 ? mean : Math.round(mean * jitter(random));
-    const arrival = Math.max(present(this.#arrivals[hop]), time + latency);
+    const arrival = Math.max(present(this.#arrivals[hop]), time + this.transit(hop, random));
     this.#arrivals[hop] = arrival;
     return arrival;
+  }
+
+  /** Draws how long a packet takes to queue number `hop`, or to the end, regardless of other packets. */
+  transit(hop: number, random: Random | null): Duration {
+    const { latency: stated, jitter } = this.#stretch(hop);
+    const mean = Math.round(stated * this.#delay());
+    return random === null || jitter === null || mean === 0 ? mean : Math.round(mean * jitter(random));
   }
 
   /** Takes a packet into queue number `hop`, to which its last bit has come; returns when its last bit has left. */
   pass(hop: number, time: Time, bytes: number): Time {
     const { queue, rule } = present(this.#stages[hop]);
     if (rule !== null && !rule.isActive) return time;
-    const segment = Math.min(bytes, fullSegment);
+    const segment = Math.min(bytes, mtu);
     return queue.forward(time, {
       bytes,
       spread: this.#spread(hop, bytes - segment),
-      last: bytes % fullSegment || segment,
+      last: bytes % mtu || segment,
     });
   }
 

@@ -90,6 +90,12 @@ export class Rules {
     return true;
   }
 
+  /** May any rule ever change, rather than drop, what is sent from host to host? */
+  mayChange(from: number, to: number): boolean {
+    for (const { verdict, link } of this.#all) if (!verdict.drop && link.includes(from, to)) return true;
+    return false;
+  }
+
   /** Those that may ever change, rather than drop, what is sent from host to host. */
   changing(from: number, to: number): Rule[] {
     return this.#all.filter(({ verdict, link }) => !verdict.drop && link.includes(from, to));

@@ -1,7 +1,7 @@
 import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
 import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { Endpoint } from "../fabric/endpoint.ts";
+import type { Endpoint } from "../endpoint.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
@@ -34,6 +34,10 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     dialer.addSocket(this.#forward);
     this.#connectTimer = network.scheduler.schedule(network.connectTimeout, () => this.#connectTimedOut(), dialer.id);
     this.#shakeHands(0);
+  }
+
+  get isShared(): boolean {
+    return true;
   }
 
   get isUp(): boolean {
@@ -73,7 +77,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   sendEnd({ side, peer }: StreamEnd, reason: string | null): void {
-    this.#transmit(side, this.#network.overhead.endStream, () => peer.end(reason));
+    this.transmit(side, this.#network.overhead.endStream, () => peer.end(reason));
   }
 
   streamEnded(stream: Stream): void {
@@ -102,11 +106,11 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
       scheduler.schedule(0, () => this.#comeUp(), this.dialer.id);
       return;
     }
-    this.#transmit(0, roundTrip.there, () => {
+    this.transmit(0, roundTrip.there, () => {
       if (step === 0 && !this.#answerSyn()) return;
       // The listening process has the connection once the client's answer is there.
       if (step === 1) this.#reverse.establishedAt = this.#network.scheduler.now;
-      this.#transmit(1, roundTrip.back, () => {
+      this.transmit(1, roundTrip.back, () => {
         // The third part of TCP's own handshake leaves at once (RFC 9293 3.5); the preface follows it.
         if (step === 0) {
           this.#forward.establishedAt = this.#network.scheduler.now;
@@ -137,8 +141,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     this.#isUp = true;
     this.#connectTimer?.cancel();
     this.#connectTimer = null;
-    this.watch(0);
-    this.#beatLater();
+    this.keepAlive();
     for (const stream of this.#streams) scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
   }
 
@@ -149,6 +152,11 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   // Heartbeats and silence
+
+  protected keepAlive(): void {
+    this.watch(0);
+    this.#beatLater();
+  }
 
   /** The next heartbeat is due. */
   alarm(): void {
@@ -218,7 +226,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   /** Sends a packet that opens or ends something. */
-  #transmit(side: Side, cost: PacketCost, onArrival: () => void): void {
+  protected transmit(side: Side, cost: PacketCost, onArrival: () => void): void {
     const carrier = this.from(side);
     carrier.transmit(new ControlPacket({ carrier, cost, component: "handshake", onArrival }));
   }

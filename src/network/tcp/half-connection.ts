@@ -5,7 +5,7 @@ import { assert, notNull } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import { Slabs } from "../../kernel/slabs.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
-import type { Endpoint, HostedConnection, Socket } from "../fabric/endpoint.ts";
+import type { Endpoint, HostedConnection, Socket } from "../endpoint.ts";
 import type { Path } from "../fabric/path.ts";
 import type { NetworkObserver, PacketContent, TransportComponent, Waypoint } from "../observer.ts";
 import { Backlog, type BlockedLink } from "./backlog.ts";

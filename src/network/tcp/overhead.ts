@@ -1,3 +1,5 @@
+import { mtu } from "../fabric/mtu.ts";
+
 /**
  * What a transport adds to a message, in bytes at the IP layer, and what its handshakes, heartbeats and acknowledgements cost.
  *
@@ -43,9 +45,9 @@ export interface Counted {
 }
 
 const segmentHeaders = 52;
-const segmentPayload = 1448;
+const segmentPayload = mtu - segmentHeaders;
 /** The largest segment. Of two of these at least one is acknowledged at once. */
-export const fullSegment = segmentHeaders + segmentPayload;
+export const fullSegment = mtu;
 const syn = 60;
 const grpcPrefix = 5;
 const frameHeader = 9;
@@ -108,6 +110,19 @@ export const bareTcp: Overhead = {
   handshake: [{ there: { content: syn, tls: 0, headers: 0 }, back: { content: syn, tls: 0, headers: 0 } }],
   heartbeat: nothing,
 };
+
+/** TCP without gRPC or TLS on top of it; `kind` only says whether anything is counted. */
+export function plainOverheadOf(counted: Counted): Overhead {
+  if (counted.kind === "none") return none;
+  const { headers = true, acknowledgements = true, handshakes = true } = counted;
+  const uncounted = { endStream: nothing, reset: nothing, handshake: [{ there: nothing, back: nothing }] };
+  return {
+    ...bareTcp,
+    ...(headers && handshakes ? {} : uncounted),
+    ...(headers ? {} : { headers: none.headers }),
+    acknowledgement: headers && acknowledgements ? segmentHeaders : 0,
+  };
+}
 
 const none: Overhead = {
   framing: () => 0,

@@ -1,7 +1,7 @@
 import type { Random } from "../../kernel/random.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration } from "../../kernel/time.ts";
-import type { Endpoint } from "../fabric/endpoint.ts";
+import type { Endpoint } from "../endpoint.ts";
 import type { MessageCount } from "../fabric/message-count.ts";
 import type { Path } from "../fabric/path.ts";
 import type { Topology } from "../fabric/topology.ts";

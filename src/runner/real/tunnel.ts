@@ -1,6 +1,6 @@
 import { type AddressInfo, connect } from "node:net";
 import { Duplex } from "node:stream";
-import type { Endpoint } from "../../network/fabric/endpoint.ts";
+import type { Endpoint } from "../../network/endpoint.ts";
 import type { StreamEnd, StreamHandler } from "../../network/tcp/stream.ts";
 
 /** The run, as seen by a tunnel. */

@@ -1,4 +1,4 @@
-import type { Network } from "../../network/fabric/network.ts";
+import type { Network } from "../../network/network.ts";
 import { between, incidentTo, type LinkSelector } from "../../network/rules/link-selector.ts";
 import type { PacketVerdict } from "../../network/rules/rules.ts";
 import type { LinkFault, LinkReach } from "../../scenario/faults/settings.ts";

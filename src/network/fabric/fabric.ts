@@ -4,18 +4,14 @@ import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { NetworkObserver } from "../observer.ts";
 import { type LinkSelector, viaLink } from "../rules/link-selector.ts";
-import { Rules } from "../rules/rules.ts";
-import { Connection } from "../tcp/connection.ts";
-import type { Overhead } from "../tcp/overhead.ts";
-import type { Transport, TransportParts } from "../tcp/transport.ts";
-import { Endpoint } from "./endpoint.ts";
+import { type Rule, Rules } from "../rules/rules.ts";
 import { HostQueue } from "./host-queue.ts";
 import type { Links } from "./links.ts";
 import { MessageCount } from "./message-count.ts";
 import { Path } from "./path.ts";
 import type { Topology } from "./topology.ts";
 
-export interface NetworkOptions extends TransportParts {
+export interface FabricOptions {
   readonly scheduler: Scheduler;
   readonly random: Random;
   readonly topology: Topology;
@@ -24,80 +20,58 @@ export interface NetworkOptions extends TransportParts {
   /** Bits per second of each host; Infinity for no limit. */
   readonly up: number;
   readonly down: number;
-  /** Connections have a congestion window where a round trip takes at least this; Infinity for none. */
-  readonly congestionFrom: Duration;
   readonly observer: NetworkObserver | null;
 }
 
-/**
- * Carries messages between hosts. It only knows their sizes; `rules` decide what happens to them.
- *
- *     const network = new Network({ scheduler, topology, … });
- *     const [a, b] = [network.attach(1, 0), network.attach(2, 0)];
- *     b.listen((stream) => handler);
- *     a.dial(b, { opened: () => …, received: (message) => …, closed: (reason) => … });
- */
-export class Network implements Transport {
+/** A host at a site, with one queue in each direction. */
+export interface AttachedHost {
+  readonly id: number;
+  readonly site: number;
+  readonly up: HostQueue;
+  readonly down: HostQueue;
+}
+
+/** What lies between hosts, whatever the transport: latencies, links, queues, and the rules that decide what happens to packets. */
+export class Fabric {
   readonly scheduler: Scheduler;
-  readonly overhead: Overhead;
-  readonly heartbeatInterval: Duration;
-  readonly silence: Duration;
-  readonly connectTimeout: Duration;
-  readonly writeQuota: number;
   readonly observer: NetworkObserver | null;
   readonly rules = new Rules();
   readonly messages = new MessageCount();
-  readonly #random: Random;
   readonly topology: Topology;
   readonly links: Links | null;
+  readonly #random: Random;
   readonly #up: number;
   readonly #down: number;
-  readonly #congestionFrom: Duration;
   /** By purpose, then by the number of the pair of hosts. */
   readonly #streams = new Map<string, Map<number, Random>>();
-  readonly #endpoints: Endpoint[] = [];
-  readonly #connect = (from: Endpoint, to: Endpoint) => new Connection(this, from, to);
+  /** The site of each host. */
+  readonly #sites: number[] = [];
+  /** By the number of the pair of sites, for the routes after so many changes. */
+  readonly #sitePaths = new Map<number, Path | null>();
+  #sitePathsAsOf = 0;
 
-  constructor(options: NetworkOptions) {
+  constructor(options: FabricOptions) {
     this.scheduler = options.scheduler;
-    this.overhead = options.overhead;
-    this.heartbeatInterval = options.heartbeatInterval;
-    this.silence = options.silence;
-    this.connectTimeout = options.connectTimeout;
-    this.writeQuota = options.writeQuota;
     this.observer = options.observer;
-    this.#random = options.random;
     this.topology = options.topology;
     this.links = options.links ?? null;
+    this.#random = options.random;
     this.#up = options.up;
     this.#down = options.down;
-    this.#congestionFrom = options.congestionFrom;
   }
 
-  /** Adds a host; it is down until `endpoint.listen`. Ids count from 1, in the order of the calls. `rates` are its own, in bits per second. */
-  attach(id: number, site: number, rates: { readonly up?: number; readonly down?: number } = {}): Endpoint {
-    const endpoint = new Endpoint({
-      id,
-      site,
-      up: hostQueue(rates.up ?? this.#up),
-      down: hostQueue(rates.down ?? this.#down),
-      connect: this.#connect,
-    });
-    this.#endpoints.push(endpoint);
-    return endpoint;
-  }
-
-  /** The run is over: reports to the observer what has left by now. */
-  settle(): void {
-    for (const endpoint of this.#endpoints) endpoint.settle();
+  /** Gives the next host its queues. */
+  protected place(id: number, site: number, rates: { readonly up?: number; readonly down?: number }): AttachedHost {
+    this.#sites.push(site);
+    return { id, site, up: hostQueue(rates.up ?? this.#up), down: hostQueue(rates.down ?? this.#down) };
   }
 
   /** Does a packet that leaves now get through? */
-  passes(from: Endpoint, to: Endpoint): boolean {
+  passes(from: AttachedHost, to: AttachedHost): boolean {
     return this.rules.passes(from.id, to.id);
   }
 
-  latency(from: Endpoint, to: Endpoint): Duration {
+  latency(from: AttachedHost, to: AttachedHost): Duration {
     return from === to ? this.topology.loopback : this.#mean(from.site, to.site);
   }
 
@@ -114,12 +88,14 @@ export class Network implements Transport {
   /** All pairs of hosts whose route leads over a link between two sites. */
   selectLink(link: { readonly from: number; readonly to: number; readonly oneWay: boolean }): LinkSelector {
     assert(this.links !== null, "a link between sites needs sites with links");
-    return viaLink(this.links, (id) => present(this.#endpoints[id - 1]).site, link);
+    return viaLink(this.links, (id) => present(this.#sites[id - 1]), link);
   }
 
-  path(from: Endpoint, to: Endpoint): Path | null {
-    if (from === to) return null;
-    const rules = this.rules.changing(from.id, to.id);
+  path(from: AttachedHost, to: AttachedHost): Path | null {
+    return from === to ? null : this.#pathBetween(from, to, this.rules.changing(from.id, to.id));
+  }
+
+  #pathBetween(from: Omit<AttachedHost, "down">, to: Pick<AttachedHost, "id" | "site">, rules: Rule[]): Path | null {
     const links = this.links;
     const { jitter } = this.topology;
     const wayNow = () => links?.way(from.site, to.site, jitter) ?? { hops: [], jitter };
@@ -140,11 +116,21 @@ export class Network implements Transport {
     });
   }
 
-  hasCongestionWindow(from: Endpoint, to: Endpoint): boolean {
-    return from !== to && this.latency(from, to) + this.latency(to, from) >= this.#congestionFrom;
+  /** The path that hosts of these two sites share where no rule applies. It knows nothing of the sender's queue. */
+  sitePath(from: number, to: number): Path | null {
+    if (this.links === null) return null;
+    if (this.#sitePathsAsOf !== this.routeChanges) this.#sitePaths.clear();
+    this.#sitePathsAsOf = this.routeChanges;
+    const pair = from * this.topology.siteCount + to;
+    let path = this.#sitePaths.get(pair);
+    if (path === undefined) {
+      path = this.#pathBetween({ id: 0, site: from, up: unlimited }, { id: 0, site: to }, []);
+      this.#sitePaths.set(pair, path);
+    }
+    return path;
   }
 
-  stream(purpose: string, from: Endpoint, to: Endpoint): Random {
+  stream(purpose: string, from: AttachedHost, to: AttachedHost): Random {
     const pair = from.id * maxHosts + to.id;
     let streams = this.#streams.get(purpose);
     if (streams === undefined) {
@@ -159,9 +145,12 @@ export class Network implements Transport {
     return stream;
   }
 
-  jitterStream(from: Endpoint, to: Endpoint): Random | null {
-    const varies = this.topology.jitter !== null || (this.links?.hasJitter ?? false);
-    return varies && from !== to ? this.stream("link", from, to) : null;
+  get hasJitter(): boolean {
+    return this.topology.jitter !== null || (this.links?.hasJitter ?? false);
+  }
+
+  jitterStream(from: AttachedHost, to: AttachedHost): Random | null {
+    return this.hasJitter && from !== to ? this.stream("link", from, to) : null;
   }
 }
 

@@ -1,10 +1,19 @@
-import type { Side, StreamEnd, StreamHandler } from "../tcp/stream.ts";
-import type { HostQueue } from "./host-queue.ts";
+import type { AttachedHost } from "./fabric/fabric.ts";
+import type { HostQueue } from "./fabric/host-queue.ts";
+import type { Side, StreamEnd, StreamHandler } from "./tcp/stream.ts";
+
+/** The process behind a host's UDP port. */
+export interface DatagramReceiver {
+  /** `from` is the id of the sender's host. */
+  receiveDatagram(from: number, message: unknown): void;
+}
 
 /** A connection as the hosts at its ends see it. */
 export interface HostedConnection {
   readonly dialer: Endpoint;
   readonly target: Endpoint;
+  /** Further streams may use it. */
+  readonly isShared: boolean;
   /** Opens a stream from the side that dialled. */
   open(handler: StreamHandler): StreamEnd;
   /** Ends the streams gracefully, which both sides notice. */
@@ -24,13 +33,15 @@ export interface Socket {
 }
 
 /** A host as the network sees it: one queue in each direction, shared by all its connections. It is down until it listens. */
-export class Endpoint {
+export class Endpoint implements AttachedHost {
   readonly id: number;
   readonly site: number;
   readonly up: HostQueue;
   readonly down: HostQueue;
   /** Gives the handler of a stream that was opened to this host; null while the host is down. */
   accept: ((stream: StreamEnd) => StreamHandler) | null = null;
+  /** Takes the datagrams that reach this host; null while no process does. */
+  receiver: DatagramReceiver | null = null;
   /** The process is suspended: the machine receives data, but the process does not read it. */
   isPaused = false;
   readonly #connect: (from: Endpoint, to: Endpoint) => HostedConnection;
@@ -40,18 +51,12 @@ export class Endpoint {
   #waiting: (() => void)[] = [];
 
   /** `connect` makes a new connection between two hosts. */
-  constructor(options: {
-    id: number;
-    site: number;
-    up: HostQueue;
-    down: HostQueue;
-    connect: (from: Endpoint, to: Endpoint) => HostedConnection;
-  }) {
-    this.id = options.id;
-    this.site = options.site;
-    this.up = options.up;
-    this.down = options.down;
-    this.#connect = options.connect;
+  constructor(host: AttachedHost, connect: (from: Endpoint, to: Endpoint) => HostedConnection) {
+    this.id = host.id;
+    this.site = host.site;
+    this.up = host.up;
+    this.down = host.down;
+    this.#connect = connect;
   }
 
   get isUp(): boolean {
@@ -62,9 +67,11 @@ export class Endpoint {
     this.accept = accept;
   }
 
-  /** Opens a stream over the connection that this host has dialled to `target`, or over a new one. */
+  /** Opens a stream over the shared connection that this host has dialled to `target`, or over a new one. */
   dial(target: Endpoint, handler: StreamHandler): StreamEnd {
-    const socket = this.#sockets.find(({ connection }) => connection.dialer === this && connection.target === target);
+    const socket = this.#sockets.find(
+      ({ connection }) => connection.dialer === this && connection.target === target && connection.isShared,
+    );
     const connection = socket?.connection ?? this.#connect(this, target);
     return connection.open(handler);
   }
@@ -88,6 +95,7 @@ export class Endpoint {
   /** The process dies: its sockets close, and the other sides learn of it unless the network drops the packets. */
   crash(): void {
     this.accept = null;
+    this.receiver = null;
     const sockets = this.#sockets;
     this.#sockets = [];
     for (const { connection, side } of sockets) {

@@ -1,0 +1,2 @@
+/** The largest IP packet on every link, in bytes: Ethernet's. */
+export const mtu = 1500;

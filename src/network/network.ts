@@ -1,0 +1,80 @@
+import { type Duration, second } from "../kernel/time.ts";
+import { Endpoint } from "./endpoint.ts";
+import { Fabric, type FabricOptions } from "./fabric/fabric.ts";
+import { Connection } from "./tcp/connection.ts";
+import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
+import { PlainConnection } from "./tcp/plain-connection.ts";
+import type { Transport, TransportParts } from "./tcp/transport.ts";
+import { Udp } from "./udp/udp.ts";
+
+export interface NetworkOptions extends FabricOptions, TransportParts {
+  /** Connections have a congestion window where a round trip takes at least this; Infinity for none. */
+  readonly congestionFrom: Duration;
+  /** Each dial opens a TCP connection of its own, without heartbeats; by default streams share one, as in gRPC. */
+  readonly isPlainTcp?: boolean;
+  /** Whether the UDP and IP headers of datagrams cost bytes; by default they do. */
+  readonly countsUdpHeaders?: boolean;
+}
+
+/** The options for a protocol that uses the operating system's sockets directly, without gRPC. */
+export function plainSockets(counted: Counted): Partial<NetworkOptions> {
+  return {
+    isPlainTcp: true,
+    overhead: plainOverheadOf(counted),
+    // Linux gives up after six retransmissions of the SYN.
+    connectTimeout: 127 * second,
+    countsUdpHeaders: counted.kind !== "none" && (counted.headers ?? true),
+  };
+}
+
+/**
+ * Carries messages between hosts, over TCP and UDP. It only knows their sizes; `rules` decide what happens to them.
+ *
+ *     const network = new Network({ scheduler, topology, … });
+ *     const [a, b] = [network.attach(1, 0), network.attach(2, 0)];
+ *     b.listen((stream) => handler);
+ *     a.dial(b, { opened: () => …, received: (message) => …, closed: (reason) => … });
+ *     b.receiver = { receiveDatagram: (from, message) => … };
+ *     network.udp.send(a, b, message, 100);
+ */
+export class Network extends Fabric implements Transport {
+  readonly overhead: Overhead;
+  readonly heartbeatInterval: Duration;
+  readonly silence: Duration;
+  readonly connectTimeout: Duration;
+  readonly writeQuota: number;
+  readonly udp: Udp;
+  readonly #congestionFrom: Duration;
+  readonly #endpoints: Endpoint[] = [];
+  readonly #connect: (from: Endpoint, to: Endpoint) => Connection;
+
+  constructor(options: NetworkOptions) {
+    super(options);
+    this.overhead = options.overhead;
+    this.heartbeatInterval = options.heartbeatInterval;
+    this.silence = options.silence;
+    this.connectTimeout = options.connectTimeout;
+    this.writeQuota = options.writeQuota;
+    this.udp = new Udp(this, { random: options.random, countsHeaders: options.countsUdpHeaders ?? true });
+    this.#congestionFrom = options.congestionFrom;
+    this.#connect = options.isPlainTcp
+      ? (from, to) => new PlainConnection(this, from, to)
+      : (from, to) => new Connection(this, from, to);
+  }
+
+  /** Adds a host; it is down until `endpoint.listen`. Ids count from 1, in the order of the calls. `rates` are its own, in bits per second. */
+  attach(id: number, site: number, rates: { readonly up?: number; readonly down?: number } = {}): Endpoint {
+    const endpoint = new Endpoint(this.place(id, site, rates), this.#connect);
+    this.#endpoints.push(endpoint);
+    return endpoint;
+  }
+
+  /** The run is over: reports to the observer what has left by now. */
+  settle(): void {
+    for (const endpoint of this.#endpoints) endpoint.settle();
+  }
+
+  hasCongestionWindow(from: Endpoint, to: Endpoint): boolean {
+    return from !== to && this.latency(from, to) + this.latency(to, from) >= this.#congestionFrom;
+  }
+}

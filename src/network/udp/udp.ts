@@ -1,0 +1,221 @@
+import type { Random } from "../../kernel/random.ts";
+import type { Time } from "../../kernel/time.ts";
+import type { Endpoint } from "../endpoint.ts";
+import type { Fabric } from "../fabric/fabric.ts";
+import type { Path } from "../fabric/path.ts";
+import type { NetworkObserver, Waypoint } from "../observer.ts";
+import { Datagram, type DatagramCarrier } from "./datagram.ts";
+import { fragmentsOf, maxDatagramBytes, udpHeadersOf } from "./headers.ts";
+
+/** What a socket holds for a process that does not read (Linux's net.core.rmem_default). */
+const receiveBuffer = 212_992;
+
+/**
+ * Datagrams over the same queues, latencies and rules as TCP's segments. Nothing is acknowledged, sent again or put in order: with jitter they overtake
+ * each other. One that exceeds the MTU travels in fragments, and is lost if any of them is.
+ */
+export class Udp implements DatagramCarrier {
+  readonly #fabric: Fabric;
+  readonly #random: Random;
+  readonly #countsHeaders: boolean;
+  readonly #hasJitter: boolean;
+  readonly #onWaypoint: NetworkObserver["messageReached"];
+  /** By sender, not by pair of hosts as for TCP: every host may send to every other. */
+  readonly #streams: (Random | undefined)[] = [];
+  /** Bytes that wait for paused processes. */
+  readonly #buffered = new Map<Endpoint, number>();
+  readonly #spare: Datagram[] = [];
+  readonly #parts = { messageBytes: 0, compression: 0, framing: 0, tls: 0, headers: 0 };
+
+  constructor(fabric: Fabric, options: { random: Random; countsHeaders: boolean }) {
+    this.#fabric = fabric;
+    this.#random = options.random;
+    this.#countsHeaders = options.countsHeaders;
+    this.#hasJitter = fabric.hasJitter;
+    this.#onWaypoint = fabric.observer?.messageReached ?? null;
+  }
+
+  /**
+   * Sends a message of `bytes` bytes, which is immutable from here on. Its bytes count whether it arrives or not.
+   * @throws RangeError if it is longer than a datagram can be.
+   */
+  send(from: Endpoint, to: Endpoint, message: unknown, bytes: number, compressedBytes = bytes): void {
+    if (compressedBytes > maxDatagramBytes) throw tooLong(compressedBytes);
+    const { scheduler, messages, rules } = this.#fabric;
+    const wireBytes = this.#count(from, bytes, compressedBytes);
+    const { now } = scheduler;
+    const departure = from === to || from.up.isUnlimited ? now : from.up.send(now, wireBytes);
+    if (this.#onWaypoint !== null) this.#reportDeparture(message, departure);
+    messages.sent++;
+    if (!rules.passes(from.id, to.id)) {
+      messages.dropped++;
+      return;
+    }
+    const datagram = this.#load(from, to, message, wireBytes);
+    datagram.fragments = fragmentsOf(compressedBytes);
+    datagram.path = this.#pathOf(from, to);
+    if (datagram.path === null) scheduler.post(departure + this.#drawLatency(from, to), datagram, from.id);
+    else this.#travel(datagram, datagram.path, departure);
+  }
+
+  /** Returns the length on the wire. */
+  #count(from: Endpoint, bytes: number, compressedBytes: number): number {
+    const parts = this.#parts;
+    parts.messageBytes = bytes;
+    parts.compression = compressedBytes - bytes;
+    parts.headers = this.#countsHeaders ? udpHeadersOf(compressedBytes) : 0;
+    this.#fabric.observer?.messageSent(this.#fabric.scheduler.now, from.id, parts);
+    return compressedBytes + parts.headers;
+  }
+
+  #load(from: Endpoint, to: Endpoint, message: unknown, bytes: number): Datagram {
+    const datagram = this.#spare.pop() ?? new Datagram(this, from, to);
+    datagram.from = from;
+    datagram.to = to;
+    datagram.message = message;
+    datagram.bytes = bytes;
+    datagram.hop = 0;
+    this.#fabric.messages.inFlight++;
+    return datagram;
+  }
+
+  #pathOf(from: Endpoint, to: Endpoint): Path | null {
+    const fabric = this.#fabric;
+    if (from === to) return null;
+    return fabric.rules.mayChange(from.id, to.id) ? fabric.path(from, to) : fabric.sitePath(from.site, to.site);
+  }
+
+  #drawLatency(from: Endpoint, to: Endpoint): number {
+    const mean = this.#fabric.latency(from, to);
+    return this.#hasJitter && from !== to ? this.#fabric.topology.vary(mean, this.#streamOf(from)) : mean;
+  }
+
+  /** From the point that it leaves at `time` to the next queue, or to the receiver. */
+  #travel(datagram: Datagram, path: Path, time: Time): void {
+    const { from } = datagram;
+    const latency = path.transit(datagram.hop, this.#hasJitter ? this.#streamOf(from) : null);
+    this.#fabric.scheduler.post(time + latency, datagram, from.id);
+  }
+
+  arrived(datagram: Datagram): void {
+    const { path } = datagram;
+    if (datagram.isWaiting) {
+      datagram.isWaiting = false;
+      this.#handOver(datagram);
+    } else if (path === null) {
+      this.#takeIn(datagram);
+    } else if (datagram.hop < path.length) {
+      this.#travel(datagram, path, path.pass(datagram.hop++, this.#fabric.scheduler.now, datagram.bytes));
+    } else if (this.#happens(datagram, path.loss(), "to any fragment")) {
+      this.#drop(datagram);
+    } else {
+      const copy = this.#happens(datagram, path.share("duplication"), "to all fragments") ? this.#copy(datagram) : null;
+      this.#takeIn(datagram);
+      if (copy !== null) this.#takeIn(copy);
+    }
+  }
+
+  /** Draws for each fragment whether something happens to it that happens to this share of all packets. */
+  #happens({ from, fragments }: Datagram, share: number, how: "to any fragment" | "to all fragments"): boolean {
+    if (share === 0) return false;
+    const random = this.#streamOf(from);
+    let count = 0;
+    for (let fragment = 0; fragment < fragments; fragment++) if (random.uniform() < share) count++;
+    return how === "to any fragment" ? count > 0 : count === fragments;
+  }
+
+  #copy({ from, to, message, bytes, path }: Datagram): Datagram {
+    const { messages, observer, scheduler } = this.#fabric;
+    messages.sent++;
+    observer?.transportSent(scheduler.now, from.id, "retransmitted", bytes);
+    const copy = this.#load(from, to, message, bytes);
+    copy.path = path;
+    return copy;
+  }
+
+  /** Its last bit has reached the receiver's host. */
+  #takeIn(datagram: Datagram): void {
+    const { from, to, bytes, path } = datagram;
+    const { scheduler } = this.#fabric;
+    this.#reach("arrived", datagram);
+    if (from !== to && !to.down.isUnlimited) {
+      const spread = Math.max(from.up.serialization(bytes), path?.spread(bytes) ?? 0);
+      const end = to.down.receive(scheduler.now, bytes, spread);
+      if (end > scheduler.now) {
+        datagram.isWaiting = true;
+        scheduler.post(end, datagram, to.id);
+        return;
+      }
+    }
+    this.#handOver(datagram);
+  }
+
+  #handOver(datagram: Datagram): void {
+    this.#reach("taken in", datagram);
+    if (datagram.to.isPaused) this.#buffer(datagram);
+    else this.#deliver(datagram);
+  }
+
+  #buffer(datagram: Datagram): void {
+    const { to } = datagram;
+    const bytes = (this.#buffered.get(to) ?? 0) + datagram.bytes;
+    if (bytes > receiveBuffer) {
+      this.#drop(datagram);
+      return;
+    }
+    this.#buffered.set(to, bytes);
+    to.whenResumed(() => {
+      this.#buffered.delete(to);
+      this.#deliver(datagram);
+    });
+  }
+
+  #deliver(datagram: Datagram): void {
+    const { from, message } = datagram;
+    const { receiver } = datagram.to;
+    if (receiver === null) {
+      this.#drop(datagram);
+      return;
+    }
+    this.#reach("delivered", datagram);
+    this.#fabric.messages.delivered++;
+    this.#release(datagram);
+    receiver.receiveDatagram(from.id, message);
+  }
+
+  #drop(datagram: Datagram): void {
+    this.#fabric.messages.dropped++;
+    this.#release(datagram);
+  }
+
+  #release(datagram: Datagram): void {
+    this.#fabric.messages.inFlight--;
+    datagram.message = null;
+    this.#spare.push(datagram);
+  }
+
+  #streamOf({ id }: Endpoint): Random {
+    const streams = this.#streams;
+    // An array with a gap of thousands would turn into a dictionary.
+    while (streams.length <= id) streams.push(undefined);
+    streams[id] ??= this.#random.fork(`datagrams ${id}`);
+    return streams[id];
+  }
+
+  #reportDeparture(message: unknown, departure: Time): void {
+    const { now } = this.#fabric.scheduler;
+    this.#onWaypoint?.(now, message, "accepted");
+    this.#onWaypoint?.(now, message, "put");
+    this.#onWaypoint?.(departure, message, "departed");
+  }
+
+  #reach(waypoint: Waypoint, datagram: Datagram): void {
+    if (this.#onWaypoint !== null) this.#onWaypoint(this.#fabric.scheduler.now, datagram.message, waypoint);
+  }
+}
+
+function tooLong(bytes: number): RangeError {
+  return new RangeError(
+    `a datagram holds at most ${maxDatagramBytes} bytes, not ${bytes}: send this over a connection`,
+  );
+}
