@@ -37,6 +37,17 @@ export { type SimulateAllOptions, type SimulateOptions, simulate, simulateAll } 
 export { terminalSummary } from "./library/terminal-summary.ts";
 export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";
 export { type Metric, type MetricName, type MetricUnit, metrics } from "./metrics/catalog.ts";
+export type { OptionSpec } from "./protocol/options.ts";
+export type {
+  Host as ProtocolHost,
+  Item,
+  Node as ProtocolNode,
+  PeerState,
+  Protocol,
+  Size,
+  Stream,
+  StreamListener,
+} from "./protocol/protocol.ts";
 export { BaselineError } from "./report/check/baseline.ts";
 export { formatMetric } from "./report/format.ts";
 export { type Replication, serializeReport } from "./report/run/report.ts";

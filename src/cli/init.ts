@@ -7,7 +7,14 @@ import { shellCommand } from "../runner/shell-command.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Command } from "./command.ts";
 import { schemaFile } from "./schema.ts";
-import { fromTemplate, isStudy, templateNames, templateQuestion, usualTemplate } from "./templates.ts";
+import {
+  fromTemplate,
+  isStudy,
+  moduleOfTemplate,
+  templateNames,
+  templateQuestion,
+  usualTemplate,
+} from "./templates.ts";
 
 /** `init`: writes a starter scenario. */
 export const init: Command = {
@@ -36,14 +43,21 @@ export const init: Command = {
     return async (io) => {
       const { checkReportFile, writeReportFile } = await import("../files/report-file.ts");
       const path = resolve(io.cwd, file);
-      if (!force && existsSync(path)) throw new UserError(`${file} exists already; --force overwrites it`);
-      checkReportFile(path, file);
+      const module = moduleOfTemplate(template);
+      const files = module === null ? [file] : [file, join(dirname(file), module.name)];
+      for (const one of files) {
+        if (!force && existsSync(resolve(io.cwd, one)))
+          throw new UserError(`${one} exists already; --force overwrites it`);
+        checkReportFile(resolve(io.cwd, one), one);
+      }
+      if (module !== null) writeReportFile(join(dirname(path), module.name), module.name, module.text);
       const schema = schemaFor(path);
       // Before the scenario: a scenario without it would be in the way of another attempt.
       if (schema === null) writeReportFile(join(dirname(path), schemaCopy), schemaCopy, readFileSync(schemaFile));
       writeReportFile(path, file, fromTemplate(template, nameFor(file, template), schema ?? schemaCopy));
       const command = isStudy(template) ? "sweep" : "run";
-      io.out(`wrote ${file}; run it with: ${shellCommand(["npx", "gossipsim", command, file])}\n`);
+      const line = shellCommand(["npx", "gossipsim", command, file, ...(module === null ? [] : ["--allow-code"])]);
+      io.out(`wrote ${files.join(" and ")}; run it with: ${line}\n`);
       return exitCode.ok;
     };
   },

@@ -30,6 +30,14 @@ export function fromTemplate(template: string, name: string, schema: string): st
     .replace(/^name: \S+ */m, (old) => `name: ${name} `.padEnd(old.length));
 }
 
+/** The example protocol that the template runs, which belongs beside the scenario; null for none. */
+export function moduleOfTemplate(template: string): { readonly name: string; readonly text: string } | null {
+  const name = /^ +module: \.\/(\S+)/m.exec(readTemplate(template))?.[1];
+  return name === undefined
+    ? null
+    : { name, text: readFileSync(join(packageFolder, "examples/protocols", name), "utf8") };
+}
+
 function readTemplate(template: string): string {
   return readFileSync(join(folder, `${template}.yaml`), "utf8").replaceAll("\r\n", "\n");
 }

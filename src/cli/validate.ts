@@ -4,6 +4,7 @@ import { present } from "../kernel/assert.ts";
 import { visibleText } from "../report/safe-text.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
+import { protocolModuleOf } from "../scenario/protocol/settings.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import type { Study } from "../scenario/sweep/study.ts";
 import type { Command } from "./command.ts";
@@ -95,7 +96,9 @@ async function check({ file, scenario, study, readings }: LoadedScenario, trialT
       ...new Set([...network.remarks, ...scenario.remarks]),
       ...replays,
       ...points,
-      costInWords(scenario, triedCost(scenario, trialTime)),
+      protocolModuleOf(scenario) === null
+        ? costInWords(scenario, triedCost(scenario, trialTime))
+        : "the protocol's module was not run, so its options are unchecked and its cost unknown",
     ],
   };
 }

@@ -27,7 +27,7 @@ interface Parts {
   readonly faults: readonly string[];
 }
 
-/** A node that was down for so long has lost the lease of range 1 (src/simulation/workload/background.ts), in the releases with the shortest. */
+/** A node that was down for so long has lost the lease of range 1 (src/protocols/cockroach/workload/background.ts), in the releases with the shortest. */
 const leaseDuration = 6_000;
 const maxFault = 25_000;
 

@@ -1,8 +1,7 @@
-import type { Info } from "../gossip/info.ts";
-import type { Request, Response } from "../gossip/messages.ts";
 import type { Time } from "../kernel/time.ts";
 import { faultWords } from "../measure/fault-words.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { TracedInfo, TracedMessage } from "../simulation/traced.ts";
 import type { EventLine } from "./event-schema.ts";
 import type { ExportOptions } from "./export.ts";
 
@@ -33,22 +32,23 @@ export function eventLines(
       const { type, ...details } = event;
       add(time, { event: "connection", node, type, ...details });
     },
+    viewChanged: (time, node, peerId, state) => add(time, { event: "view", node, peerId, type: state }),
     fault: (time, effect, active) => add(time, { event: "fault", what: inWords(effect), active }),
     ended: (time) => add(Math.min(time, to - 1), { event: "ended" }),
   };
 }
 
-function infoFields({ key, nodeId, hops, length }: Info) {
+function infoFields({ key, nodeId, hops, length }: TracedInfo) {
   return { key, origin: nodeId, hops, bytes: length };
 }
 
-function messageFields({ kind, length, lengths, stamps, delta }: Request | Response) {
+function messageFields({ kind, length, lengths, stampCount, infoCount }: TracedMessage) {
   return {
     kind,
     bytes: length,
     infoBytes: lengths.infos,
     stampBytes: lengths.stamps,
-    stamps: stamps.count,
-    infos: delta.length,
+    stamps: stampCount,
+    infos: infoCount,
   };
 }

@@ -39,6 +39,14 @@ const kinds = [
     alternateId: z.int().min(0).optional().describe("The node to which a refused one is forwarded."),
     reason: z.string().optional(),
   }),
+  z
+    .strictObject({
+      event: z.literal("view"),
+      node,
+      peerId: z.int().min(1),
+      type: z.enum(["alive", "suspect", "dead", "left"]),
+    })
+    .describe("A node's view of a peer has changed. Runs of CockroachDB's protocol have none."),
   z.strictObject({
     event: z.literal("fault"),
     what: z.string(),

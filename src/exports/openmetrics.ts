@@ -1,5 +1,6 @@
 import { second, type Time } from "../kernel/time.ts";
 import { openConnections } from "../measure/open-connections.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import { Membership } from "../simulation/membership.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
@@ -33,7 +34,7 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
     counts.set(name, (counts.get(name) ?? 0) + count);
   const one = (read: () => number) => () => [["", read()] as const];
 
-  const families: Family[] = [
+  const all: Family[] = [
     { name: "nodes_up", type: "gauge", help: "Nodes that are up.", label: null, read: one(() => up.size) },
     {
       name: "connections",
@@ -80,6 +81,10 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       read: one(() => infos.fresh),
     },
   ];
+  const lacked = driverOf(scenario).hasOverlay
+    ? []
+    : ["connections", scenario.cluster.descriptors ? "" : "membership_known_ratio"];
+  const families = all.filter(({ name }) => !lacked.includes(name));
   /** Lines by family and label value: OpenMetrics wants each series in one piece. */
   const series = families.map(() => new Map<string, string[]>());
   let next: Time = Math.ceil(from / second) * second;
@@ -124,6 +129,10 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
     stored(time, node, info) {
       catchUp(time);
       membership.stored(time, node, info);
+    },
+    viewChanged(time, ...change) {
+      catchUp(time);
+      membership.viewChanged(time, ...change);
     },
     combined(time, _, received, fresh) {
       catchUp(time);

@@ -1,9 +1,9 @@
 import protobuf from "protobufjs/minimal.js";
-import type { Request, Response } from "../gossip/messages.ts";
 import type { Time } from "../kernel/time.ts";
 import { faultWords } from "../measure/fault-words.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { TracedMessage } from "../simulation/traced.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
 const { Writer } = protobuf;
@@ -62,7 +62,7 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   track(faultTrack, "faults");
 
   /** Messages on their way: the arrow that leads to them, and since when a processor works on them. */
-  const underWay = new Map<Request | Response, { readonly flow: number; readonly sender: number; begun: Time }>();
+  const underWay = new Map<TracedMessage, { readonly flow: number; readonly sender: number; begun: Time }>();
   let flows = 0;
   const lanes = new Lanes(faultTrack + 1, (id, node) =>
     packet((fields) =>
@@ -72,7 +72,7 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
       ),
     ),
   );
-  const slice = (node: number, message: Request | Response, since: Time, until: Time, flow: Encode) => {
+  const slice = (node: number, message: TracedMessage, since: Time, until: Time, flow: Encode) => {
     if (until < from || since >= to) return;
     const lane = lanes.trackFor(node, since, until);
     // A slice that crosses an end of the window is cut there, so that it keeps both its events.
@@ -107,6 +107,7 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     nodeUp: (time, node) => event(time, node, "instant", "up"),
     nodeDown: (time, node) => event(time, node, "instant", "down"),
     connection: (time, node, { type: kind }) => event(time, node, "instant", kind),
+    viewChanged: (time, node, peer, state) => event(time, node, "instant", `sees ${peer} ${state}`),
     fault(time, effect, isActive) {
       if (isActive) {
         active.set(effect, inWords(effect));

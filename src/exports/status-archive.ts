@@ -1,8 +1,9 @@
 import { strToU8, Zip, ZipDeflate } from "fflate";
 import { infoStatus } from "../gossip/info-status.ts";
 import { type Duration, second, type Time } from "../kernel/time.ts";
+import type { InspectedNode } from "../protocols/cockroach/world.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { InspectedNode, Inspection } from "../simulation/inspection.ts";
+import type { Inspection } from "../simulation/inspection.ts";
 import { RealValues } from "./real-values.ts";
 
 /** Only so that the archive is the same everywhere: it has no time of its own. Without a time zone, since zip archives have none. */
@@ -12,7 +13,7 @@ const fileTime = "2018-07-01T00:00:00";
  * Collects what nodes know at some moments of a run, in a zip archive that is laid out like CockroachDB's debug zips, with a folder for each moment:
  * `10s/nodes/1/gossip.json`. Each status is compressed at once, so that large clusters fit into memory.
  */
-export class StatusArchive implements Inspection {
+export class StatusArchive implements Inspection<InspectedNode> {
   readonly interval: Duration;
   readonly #values: RealValues;
   readonly #chunks: Uint8Array[] = [];

@@ -1,3 +1,4 @@
+import { hasData } from "./checksum.ts";
 import { Key } from "./keys.ts";
 import { later, never, type Stamp, stampLength, unset } from "./stamp.ts";
 import { fieldLength, varintLength } from "./varint.ts";
@@ -100,6 +101,11 @@ export class Info implements InfoFields {
 
   get ttlStamp(): Stamp {
     return this.record.ttlStamp;
+  }
+
+  /** A value without data deletes its key (D1). */
+  get isEmpty(): boolean {
+    return !hasData(this.record.value.bytes);
   }
 
   /** The copy that a node makes of an info that peer `peerId` sent (S5). */

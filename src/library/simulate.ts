@@ -4,17 +4,27 @@ import type { App, AppHost, GossipNode } from "../app/interface.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
+import type { OptionValue } from "../protocol/options.ts";
+import type { Protocol } from "../protocol/protocol.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
 import { runnable } from "../runner/code/app-code.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
+import { type AnyProtocol, withProtocol } from "./protocol.ts";
 
 export interface AppSimulateOptions {
   /** Runs on every node, in each of its lives. It takes the place of the scenario's module, and gets that one's options. */
   // A method, so that an application with options of its own type fits.
   app?(node: GossipNode, host: AppHost): ReturnType<App>;
+  /**
+   * Takes the place of the scenario's protocol. If that is a module, it gets the module's options; `protocolOptions` replaces them.
+   * @experimental
+   */
+  readonly protocol?: AnyProtocol;
+  /** As a scenario would write them: `{ interval: "100 ms" }`. */
+  readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
   /** Runs the module that the scenario names, with all the rights of this process. */
   readonly allowCode?: boolean;
 }
@@ -25,7 +35,7 @@ export interface SimulateOptions extends AppSimulateOptions {
 }
 
 export interface SimulateAllOptions extends AppSimulateOptions {
-  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app` they run in this thread, one by one. */
+  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app` or `protocol` they run in this thread, one by one. */
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
@@ -38,15 +48,22 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = present(given.seeds[0]) } = options;
-  const scenario = withApplication("simulate", givenScenario(given), options);
+  const scenario = withCode("simulate", given, options);
   if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
     throw new RangeError(`simulate: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
   }
   return publicRun(present(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
 }
 
-function runHere(scenario: Scenario, seed: number, { app }: AppSimulateOptions): Run {
-  return simulateSeed({ scenario: runnable(scenario, app), seed, wire: "counted" }, () => {}).run;
+function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
+  return withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
+}
+
+function runHere(scenario: Scenario, seed: number, { app, protocol }: AppSimulateOptions): Run {
+  return simulateSeed(
+    { scenario: runnable(scenario, app, protocol as Protocol | undefined), seed, wire: "counted" },
+    () => {},
+  ).run;
 }
 
 /**
@@ -55,12 +72,15 @@ function runHere(scenario: Scenario, seed: number, { app }: AppSimulateOptions):
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
   const { jobs = availableParallelism(), signal } = options;
-  const scenario = withApplication("simulateAll", givenScenario(given), options);
+  const scenario = withCode("simulateAll", given, options);
   if (!Number.isInteger(jobs) || jobs < 1) {
     throw new RangeError(`simulateAll: expected a number of parallel runs, at least 1, found ${jobs}`);
   }
   signal?.throwIfAborted();
-  const runs = options.app === undefined ? runInThreads(scenario, jobs, signal) : runInTurn(scenario, options);
+  const runs =
+    (options.app ?? options.protocol) === undefined
+      ? runInThreads(scenario, jobs, signal)
+      : runInTurn(scenario, options);
   return publicReport(buildReport(scenario, await runs));
 }
 

@@ -1,9 +1,8 @@
-import type { Info } from "../gossip/info.ts";
-import type { Stamp } from "../gossip/stamp.ts";
 import { present } from "../kernel/assert.ts";
 import { Slabs } from "../kernel/slabs.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { ClockTime, TracedInfo } from "../simulation/traced.ts";
 import { ByKey } from "./by-key.ts";
 import { HeldVersions } from "./held-versions.ts";
 import { Histogram } from "./histogram.ts";
@@ -12,7 +11,7 @@ import type { Summary } from "./statistics.ts";
 
 interface Held {
   /** Of the latest publications, in their order: the stamp of the value, and when it was. */
-  readonly stamps: Stamp[];
+  readonly stamps: ClockTime[];
   readonly times: Time[];
   /** When the latest publication expires. After that, no node is expected to hold the key. */
   expiry: Time;
@@ -95,14 +94,14 @@ export function ageProbe(options: {
     held.byNode[held.at + node] = 0;
     held.versions.release(holds);
   };
-  const hold = (held: Held, node: number, info: Info) => {
+  const hold = (held: Held, node: number, info: TracedInfo) => {
     const { time } = info.record;
     release(held, node);
     held.byNode[held.at + node] = held.versions.hold(time) ?? held.versions.add(time, publicationOf(held, time));
   };
 
-  const publish = (held: Held, time: Time, node: number, info: Info) => {
-    held.stamps.push(info.value.time);
+  const publish = (held: Held, time: Time, node: number, info: TracedInfo) => {
+    held.stamps.push(info.record.time);
     held.times.push(time);
     if (held.times.length === 2 * maxPublications) {
       held.stamps.splice(0, maxPublications);
@@ -153,6 +152,6 @@ export function ageProbe(options: {
  */
 const maxPublications = 1024;
 
-function publicationOf({ stamps, times }: Held, stamp: Stamp): Time {
+function publicationOf({ stamps, times }: Held, stamp: ClockTime): Time {
   return present(times[Math.max(0, stamps.lastIndexOf(stamp))]);
 }

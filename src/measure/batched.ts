@@ -1,6 +1,6 @@
-import type { Info } from "../gossip/info.ts";
 import { present } from "../kernel/assert.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { TracedInfo } from "../simulation/traced.ts";
 import { NumberLog } from "./number-log.ts";
 
 const batchSize = 8192;
@@ -12,7 +12,7 @@ const batchSize = 8192;
 export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "fault" | "ended">[]) {
   const times = new NumberLog();
   const nodes: number[] = [];
-  const infos: Info[] = [];
+  const infos: TracedInfo[] = [];
   const flush = () => {
     for (const probe of probes) {
       for (let at = 0; at < times.length; at++) probe.stored?.(times.at(at), present(nodes[at]), present(infos[at]));

@@ -1,4 +1,4 @@
-import type { Key } from "../gossip/keys.ts";
+import type { TracedKey } from "../simulation/traced.ts";
 
 /** A map from keys. It is an array by their numbers, since probes look up the key of each info that is sent or stored. */
 export class ByKey<T> {
@@ -11,7 +11,7 @@ export class ByKey<T> {
   }
 
   /** A key is set once. */
-  set({ index }: Key, value: T): void {
+  set({ index }: TracedKey, value: T): void {
     while (this.#byIndex.length <= index) this.#byIndex.push(undefined);
     this.#byIndex[index] = value;
     this.#values.push(value);

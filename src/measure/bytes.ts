@@ -3,7 +3,7 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
-import type { BytesMeasurement, MessageKind } from "./measurements.ts";
+import type { BytesMeasurement } from "./measurements.ts";
 import { type PairSums, PairTraffic } from "./pair-traffic.ts";
 import { summarize } from "./statistics.ts";
 
@@ -27,6 +27,7 @@ type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "steadyBeforeFau
 /** Counts every byte at its sender: by kind of message, by component, by key, by node, over time. */
 export function bytesProbe(options: {
   places: readonly NodePlace[];
+  kinds: readonly string[];
   bin: Duration;
   /** Where the bins begin and end, if not with the run. */
   from?: Time;
@@ -40,7 +41,7 @@ export function bytesProbe(options: {
   between(from: Time, to: Time): Traffic;
   measurement(): Measured;
 } {
-  const { places, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
+  const { places, kinds, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
   const nodes = places.length;
   const byKind = kinds.map((): Counter => ({ messages: 0, bytes: 0, infos: 0 }));
   const groups = new KeyGroups((key) => ({ key, bytes: 0, infos: 0 }));
@@ -175,15 +176,6 @@ function addTo(sums: Components, amounts: Readonly<Components>): void {
 type Components = Record<(typeof components)[number], number>;
 
 const components = ["infos", "stamps", "identity", "envelope"] as const;
-
-const kinds: readonly MessageKind[] = [
-  "request-first",
-  "request-delta",
-  "response-first",
-  "response-delta",
-  "response-ack",
-  "response-forward",
-];
 
 type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "crossSite" | "wire" | "messages", number>;
 

@@ -47,6 +47,7 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
     startsOver: (time) => membership.startsOver(time),
     nodeDown: (time, node) => membership.nodeDown(time, node),
     stored: (time, node, info) => membership.stored(time, node, info),
+    viewChanged: (time, node, peer, state) => membership.viewChanged(time, node, peer, state),
     ended(time) {
       membership.ended(time);
       record(time);
@@ -55,7 +56,7 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
   };
 }
 
-/** When connections were at rest: none was opened, closed or refused for the settle span. */
+/** When the cluster was at rest: no connection was opened, closed or refused, and no view changed, for the settle span. */
 export function settledProbe(options: { settle: Duration }): Probe & {
   /** All spans of at least that length, in their order. */
   quiet(): readonly Quiet[];
@@ -68,6 +69,7 @@ export function settledProbe(options: { settle: Duration }): Probe & {
   };
   return {
     connection: look,
+    viewChanged: look,
     ended: look,
     quiet: () => quiet,
   };

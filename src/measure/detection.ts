@@ -1,6 +1,6 @@
-import type { Info, InfoRecord } from "../gossip/info.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { TracedInfo, TracedVersion } from "../simulation/traced.ts";
 import type { Case } from "./explain/case.ts";
 import type { DetectionMeasurement } from "./measurements.ts";
 import { Sample } from "./sample.ts";
@@ -54,7 +54,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const byLiveness: Duration[] = [];
   const returned: Duration[] = [];
   /** When infos were published, as far as somebody asks. */
-  const published = new WeakMap<InfoRecord, Time>();
+  const published = new WeakMap<TracedVersion, Time>();
   let undetected = 0;
   /** For how long outages and returns had gone unnoticed when the run ended, or the returned node went down again. */
   const awaited = { connections: [] as Duration[], returned: [] as Duration[] };
@@ -81,7 +81,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     onMissed?.({ time, took, what: { type: "connection", nodes: [node, peer] } });
   };
   /** `info` is null for a node that went down instead. */
-  const arrived = (time: Time, node: number, subject: number, info: Info | null) => {
+  const arrived = (time: Time, node: number, subject: number, info: TracedInfo | null) => {
     const back = returns.get(subject);
     if (back === undefined || !back.unaware.delete(node) || back.unaware.size > 0) return;
     const took = time - back.since;
@@ -132,7 +132,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
         forget(time, node, event.peerId);
       }
     },
-    stored(time, node, info: Info) {
+    stored(time, node, info: TracedInfo) {
       if (info.peerId === 0 && info.key.startsWith(livenessPrefix)) {
         const subject = Number(info.key.slice(livenessPrefix.length));
         const before = renewedAt.get(subject) ?? Number.NEGATIVE_INFINITY;
@@ -144,7 +144,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       if (info.peerId === 0 && onReturned !== undefined) published.set(info.record, time);
       // Any info that the node has published in its new life.
       const back = returns.get(info.nodeId);
-      if (back !== undefined && Number(info.value.time) >= back.since) arrived(time, node, info.nodeId, info);
+      if (back !== undefined && Number(info.record.time) >= back.since) arrived(time, node, info.nodeId, info);
     },
     ended(time) {
       for (const { since, connected } of outages.values())
@@ -168,7 +168,11 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
 }
 
 /** What has been awaited for much longer than the others took, or in vain, is a censored sample. The rest is merely under way. */
-function withOverdue(known: readonly Duration[], awaited: readonly Duration[], isInVain: boolean): Summary<Duration> {
+export function withOverdue(
+  known: readonly Duration[],
+  awaited: readonly Duration[],
+  isInVain: boolean,
+): Summary<Duration> {
   const sample = new Sample();
   for (const took of known) sample.add(took);
   const patience = Math.max(leastPatience, isInVain ? 0 : margin * (sample.summary().max ?? 0));

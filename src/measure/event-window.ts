@@ -1,12 +1,12 @@
-import type { ConnectionEvent } from "../gossip/environment.ts";
-import type { Info } from "../gossip/info.ts";
-import type { Request, Response } from "../gossip/messages.ts";
 import { second, type Time } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { RunOptions } from "../simulation/run.ts";
-import type { Probe, TracedNode } from "../simulation/trace.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { OverlayEvent, TracedInfo, TracedMessage, TracedNode } from "../simulation/traced.ts";
 import { faultWords } from "./fault-words.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
@@ -75,7 +75,7 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
         times.push(time);
       }
       if (number < to) return;
-      known = knowledgeOf(Number(event[0]), nodes);
+      known = knowledgeOf(Number(event[0]), nodes, driverOf(scenario));
       throw windowIsOver;
     };
   };
@@ -86,21 +86,11 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
   };
 }
 
-/** By the stamps that it would send, and its connections. */
-function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode | null>): string | null {
+function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode | null>, driver: Driver): string | null {
   const state = nodes.get(node);
   if (state === undefined) return null;
-  if (state === null) return `node ${node} is down`;
-  const { outgoing, server, store } = state;
-  // No node has the id 0.
-  const none = store.highWater.get(0);
-  const origins = [...nodes.keys()].filter((id) => store.highWater.get(id) !== none).length;
-  const inWords = (connections: TracedNode["outgoing"]) => {
-    const ids = connections.ids().join(", ");
-    return `${connections.size} of ${connections.maxSize}${ids === "" ? "" : ` (${ids})`}`;
-  };
-  const ends = `${inWords(server.incoming)} incoming and ${inWords(outgoing)} outgoing connections`;
-  return `node ${node} has infos of ${origins} ${origins === 1 ? "node" : "nodes"}, and ${ends}`;
+  const known = state === null ? "is down" : driver.knowledgeOf?.(state, [...nodes.keys()]);
+  return known === undefined ? null : `node ${node} ${known}`;
 }
 
 type EventName = keyof ReturnType<typeof fingerprintEvents>;
@@ -136,23 +126,24 @@ function describers(words: (effect: FaultEffect) => string): Describers {
     },
     wireControl: (node, component, bytes) => ({ who: `${node}`, what: `${withBytes("wire", bytes)}: ${component}` }),
     fault: (effect, active) => ({ who: "", what: `${words(effect)} ${active ? "begins" : "is over"}` }),
+    viewChanged: (node, peer, state) => ({ who: `${node}`, what: `sees ${peer} ${state}` }),
     ended: () => ({ who: "", what: "the run ends" }),
   };
 }
 
-function infoInWords({ key, length, nodeId, hops, peerId, value }: Info): string {
+function infoInWords({ key, length, nodeId, hops, peerId, record }: TracedInfo): string {
   const from = peerId === 0 ? "" : `, from ${peerId}`;
-  const made = `of node ${nodeId} at ${exactTime(Number(value.time))}`;
+  const made = `of node ${nodeId} at ${exactTime(Number(record.time))}`;
   return `${shortened(key)}, ${length} B ${made}, ${hops} ${hops === 1 ? "hop" : "hops"}${from}`;
 }
 
-function messageInWords(message: Request | Response): string {
-  const { kind, length, lengths, stamps, delta } = message;
+function messageInWords(message: TracedMessage): string {
+  const { kind, length, lengths, stampCount, delta } = message;
   const { infos, identity, envelope } = lengths;
-  const counts = { infos: delta.length, stamps: stamps.count };
+  const counts = { infos: delta.length, stamps: stampCount };
   const bytes = partsInWords({ infos, stamps: lengths.stamps, identity, envelope }, counts);
   const details: string[] = [];
-  if (message.alternate !== null) details.push(`to node ${message.alternate.nodeId}`);
+  if (message.alternate != null) details.push(`to node ${message.alternate.nodeId}`);
   if (delta.length > 0) details.push(keysInWords(delta));
   return [`${withBytes(kind, length)}: ${bytes}`, ...details].join("; ");
 }
@@ -173,7 +164,7 @@ function partsInWords(parts: Readonly<Record<string, number>>, counts: Readonly<
 /** Only the first few are named. */
 const maxKeys = 3;
 
-function keysInWords(delta: readonly Info[]): string {
+function keysInWords(delta: readonly TracedInfo[]): string {
   const keys = delta.slice(0, maxKeys).map(({ key }) => shortened(key));
   return `${keys.join(" ")}${delta.length > maxKeys ? " …" : ""}`;
 }
@@ -187,7 +178,7 @@ function shortened(key: string): string {
   return `${key.slice(0, half)}…${key.slice(-half)}`;
 }
 
-function connectionInWords(event: ConnectionEvent): string {
+function connectionInWords(event: OverlayEvent): string {
   switch (event.type) {
     case "dialled":
       return `dials ${event.address} (${event.cause})`;

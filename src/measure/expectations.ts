@@ -1,5 +1,6 @@
 import { present } from "../kernel/assert.ts";
 import { metricByName } from "../metrics/catalog.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -24,16 +25,20 @@ import {
   infosValues,
   isCensored,
   type MetricValues,
+  ownValues,
   type RunMetrics,
   receivedValues,
   runMetrics,
   spreadTimeValues,
   steadyValues,
+  viewValues,
 } from "./metric-values.ts";
 import { type Part, partOf, within } from "./part.ts";
+import { protocolCountsProbe } from "./protocol-counts.ts";
 import type { Reach } from "./reach.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import type { Span } from "./steady.ts";
+import { ViewsProbe } from "./views.ts";
 
 /** What is known when the run has ended, beside its measurements. */
 export interface RunEnding {
@@ -119,6 +124,8 @@ function instruments(
   const places = scenario.cluster.nodes;
   const clusters = places.map(({ cluster }) => cluster);
   const { bin } = scenario.measure;
+  const driver = driverOf(scenario);
+  const { kinds } = driver;
   const { hasKey, hasNode: isOf, from, to } = part;
   const inPart = <P extends Probe>(probe: P, values: (probe: P) => MetricValues): Instrument => ({
     probes: [within(part, probe)],
@@ -131,7 +138,23 @@ function instruments(
     },
     {
       of: ["bytes.", "messages.", "wire."],
-      make: () => inPart(bytesProbe({ places, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
+      make: () =>
+        inPart(bytesProbe({ places, kinds, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
+    },
+    {
+      of: ["protocol."],
+      make() {
+        const [bytes, counts] = [bytesProbe({ places, kinds, bin, from, to, isOf }), protocolCountsProbe(driver)];
+        const read = () => ({ metrics: ownValues(bytes.measurement().byKind, counts.measurement()) });
+        return { probes: [within(part, bytes), within(part, counts)], read };
+      },
+    },
+    {
+      of: ["membership."],
+      make() {
+        const probe = new ViewsProbe(places.length, part);
+        return { probes: [probe], read: () => ({ metrics: viewValues(probe.counts()) }) };
+      },
     },
     {
       of: ["infos.", "redundancy", "callbacks"],

@@ -53,6 +53,11 @@ export function fingerprintEvents(hash: Hash) {
       hash.fields(active);
     },
     ended: (time) => hash.add(10, time, 0),
+    viewChanged: (time, node, peer, state) => {
+      hash.add(11, time, node);
+      hash.number(peer);
+      hash.text(state);
+    },
   } satisfies Probe;
 }
 

@@ -1,6 +1,6 @@
-import type { Stamp } from "../gossip/stamp.ts";
 import { InvariantError } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
+import type { ClockTime } from "../simulation/traced.ts";
 
 const serialAt = 0;
 const valueTimeAt = 1;
@@ -19,7 +19,7 @@ const width = 4;
  *     | 3      | how many hold it                       | nodes |
  */
 export class HeldVersions {
-  readonly #cells: Stamp[] = [];
+  readonly #cells: ClockTime[] = [];
   #serial = 0;
 
   get size(): number {
@@ -35,13 +35,13 @@ export class HeldVersions {
   }
 
   /** Adds a version with one holder, and returns its serial. */
-  add(valueTime: Stamp, publishedAt: Time): number {
+  add(valueTime: ClockTime, publishedAt: Time): number {
     this.#cells.push(++this.#serial, valueTime, publishedAt, 1);
     return this.#serial;
   }
 
   /** Counts one more holder, and returns the version's serial; null if nobody held it. */
-  hold(valueTime: Stamp): number | null {
+  hold(valueTime: ClockTime): number | null {
     const place = this.#find(valueTimeAt, valueTime);
     if (place < 0) return null;
     this.#cells[place * width + holdersAt] = this.holdersOf(place) + 1;
@@ -58,7 +58,7 @@ export class HeldVersions {
   }
 
   /** -1 if no version has that value in the field. */
-  #find(field: number, value: Stamp): number {
+  #find(field: number, value: ClockTime): number {
     let place = this.size - 1;
     while (place >= 0 && this.#cells[place * width + field] !== value) place--;
     return place;

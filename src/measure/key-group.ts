@@ -1,7 +1,5 @@
-import type { Info } from "../gossip/info.ts";
-import type { Key } from "../gossip/keys.ts";
-import type { GossipMessage } from "../gossip/messages.ts";
 import { present } from "../kernel/assert.ts";
+import type { TracedInfo, TracedKey, TracedMessage } from "../simulation/traced.ts";
 import { ByKey } from "./by-key.ts";
 
 /** The part of a key before the first colon. */
@@ -21,12 +19,12 @@ export class KeyGroups<T> {
     this.#make = make;
   }
 
-  of(info: Info): T {
+  of(info: TracedInfo): T {
     return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
   }
 
   /** That of the info at this place in the delta. Reads the infos as objects only if the key is new. */
-  inMessage(message: GossipMessage, place: number): T {
+  inMessage(message: TracedMessage, place: number): T {
     const index = message.keyIndexAt(place);
     return this.#byKey.get(index) ?? present(message.delta.map(this.of, this)[place]);
   }
@@ -36,7 +34,7 @@ export class KeyGroups<T> {
     return [...this.#groups.values()];
   }
 
-  #find(key: Key): T {
+  #find(key: TracedKey): T {
     const name = groupOf(key.text);
     const group = this.#groups.get(name) ?? this.#make(name);
     this.#groups.set(name, group);

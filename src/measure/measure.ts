@@ -1,6 +1,6 @@
-import { invariantsProbe } from "../invariants/invariants-probe.ts";
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";
@@ -8,16 +8,17 @@ import { batched } from "./batched.ts";
 import { pathBound } from "./bound.ts";
 import type { BytesSoFar } from "./bytes.ts";
 import { membershipProbe, settledProbe } from "./convergence.ts";
-import { detectionProbe } from "./detection.ts";
 import type { DigestTrail } from "./digest-trail.ts";
 import { measureExpectations } from "./expectations.ts";
 import { faultWords } from "./fault-words.ts";
 import { faultsProbe } from "./faults.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { impactProbes } from "./impact/impact-probe.ts";
+import { ViewWatch } from "./impact/view-watch.ts";
 import type { Measurements } from "./measurements.ts";
 import { detectionValues, spreadTimeValues } from "./metric-values.ts";
 import { nodesAtEndProbe } from "./nodes-at-end.ts";
+import { ownProbes } from "./own-probes.ts";
 import { everything, measuredPart } from "./part.ts";
 import { processorsProbe } from "./processors.ts";
 import { reachProbe } from "./reach.ts";
@@ -56,7 +57,9 @@ export function measure(scenario: Scenario): {
   const settled = settledProbe({ settle });
   const faults = faultsProbe(faultWords(scenario));
   const bound = pathBound(scenario);
-  const impact = impactProbes(scenario, window);
+  const driver = driverOf(scenario);
+  const own = ownProbes(scenario, driver, window);
+  const impact = impactProbes(scenario, window, driver.hasOverlay ? undefined : new ViewWatch(own.views));
   const dissemination = new DisseminationProbe({
     clusters,
     bound,
@@ -69,9 +72,8 @@ export function measure(scenario: Scenario): {
   const nodesAtEnd = nodesAtEndProbe(scenario);
   const reach = reachProbe(scenario);
   const processors = processorsProbe({ nodes });
-  const detection = detectionProbe();
   const expectations = measureExpectations(scenario, bound);
-  const invariants = invariantsProbe(scenario);
+  const invariants = driver.invariants();
   const digest = fingerprint();
   const rest: Probe = {
     ended: (time) => {
@@ -95,7 +97,7 @@ export function measure(scenario: Scenario): {
       whole.callbackQueues,
       connectivity,
       processors,
-      detection,
+      ...own.probes,
       whole.stamps,
       reach,
       faults,
@@ -154,11 +156,11 @@ export function measure(scenario: Scenario): {
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
         faults: happened.map((fault, index) => ({ ...fault, impact: present(impacts[index]) })),
-        detection: detection.measurement(isSplit),
+        ...own.measurement(isSplit),
       };
       const ending = {
         reach: reach.reach(),
-        least: { ...spreadTimeValues(spread.leastTimes()), ...detectionValues(detection.least()) },
+        least: { ...spreadTimeValues(spread.leastTimes()), ...detectionValues(own.least()) },
         steadyIn: (within: Span) => steadyIn(phases, within),
       };
       const expected = { expected: expectations.values(measured, ending) };

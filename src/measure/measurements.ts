@@ -1,5 +1,5 @@
-import type { BrokenInvariant } from "../invariants/invariants-probe.ts";
 import type { Duration, Time } from "../kernel/time.ts";
+import type { BrokenInvariant } from "../simulation/traced.ts";
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { Summary } from "./statistics.ts";
@@ -48,10 +48,31 @@ export interface Measurements {
   /** The faults of the scenario, in the order in which they began. */
   readonly faults: readonly FaultMeasurement[];
   readonly detection: DetectionMeasurement;
+  /** Absent from runs of CockroachDB's protocol. */
+  readonly protocol?: ProtocolMeasurement;
   /** The values that the scenario's expectations are about, in the order of `expect`. */
   readonly expected: readonly ExpectedValue[];
   /** The first invariant of the protocol that did not hold; null: all held. Absent where the scenario does not expect it. */
   readonly invariants?: BrokenInvariant | null;
+}
+
+/** What a protocol has declared, and reported. */
+export interface ProtocolMeasurement extends ProtocolCounts {
+  /** Null where membership is not measured. */
+  readonly views: (ViewCounts & { readonly dead: Summary<Duration> }) | null;
+}
+
+export interface ProtocolCounts {
+  readonly counters: readonly { readonly name: string; readonly label: string; readonly value: number }[];
+  /** Bytes sent; they belong to the component `envelope`. */
+  readonly parts: Readonly<Record<string, number>>;
+}
+
+/** Changes of views, at all observers. One is false if its subject's process is running or paused at that moment. */
+export interface ViewCounts {
+  readonly suspicions: number;
+  readonly falseSuspicions: number;
+  readonly falseDeaths: number;
 }
 
 /** Times after which no connection was opened, closed or refused for the settle span. */
@@ -176,7 +197,7 @@ export interface BytesMeasurement {
   /** Of `total`: sent to a node at another site. */
   readonly crossSite: number;
   readonly byKind: Readonly<
-    Record<MessageKind, { readonly messages: number; readonly bytes: number; readonly infos: number }>
+    Record<string, { readonly messages: number; readonly bytes: number; readonly infos: number }>
   >;
   readonly byComponent: {
     readonly stamps: number;
@@ -257,14 +278,6 @@ export interface SteadyTraffic {
   readonly crossSiteBytesPerSecond: number;
   readonly messagesPerSecond: number;
 }
-
-export type MessageKind =
-  | "request-first"
-  | "request-delta"
-  | "response-first"
-  | "response-delta"
-  | "response-ack"
-  | "response-forward";
 
 export interface ConnectionsMeasurement {
   /** Streams that a server served: it admitted the client, or the client had no id and was never turned away. */

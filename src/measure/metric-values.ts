@@ -1,5 +1,6 @@
-import { metrics } from "../metrics/catalog.ts";
-import type { Measurements, RecoveryTimes, SteadyTraffic } from "./measurements.ts";
+import { listedMetrics, metrics } from "../metrics/catalog.ts";
+import { isMeant } from "../metrics/meaning.ts";
+import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
 import { rankOf, ratioOf, type Summary } from "./statistics.ts";
 
@@ -23,9 +24,10 @@ export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: str
   return censored?.includes(name) ?? false;
 }
 
-function censoredIn({ dissemination, detection, bound }: Omit<Measurements, "expected">): string[] {
+function censoredIn({ dissemination, detection, bound, protocol }: Omit<Measurements, "expected">): string[] {
   const { connections, liveness, returned } = detection;
-  return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", { connections, liveness, returned })];
+  const times = { connections, liveness, returned, ...(protocol?.views ? { dead: protocol.views.dead } : {}) };
+  return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", times)];
 }
 
 export function censoredOfSpread(times: SpreadTimes, { stretch }: Measurements["bound"]): string[] {
@@ -39,14 +41,37 @@ function censoredOf(name: string, summaries: Record<string, Summary<number>>): s
 }
 
 export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
-  const found = valuesIn(measurements);
+  const { protocol, bytes } = measurements;
+  if (protocol === undefined) return valuesOf(metrics, valuesIn(measurements));
+  const { views } = protocol;
+  const context = { cluster: { descriptors: views !== null }, protocol: { options: {} } };
+  const meant = listedMetrics.filter(({ name }) => isMeant(name, context));
+  const ofViews = views === null ? {} : { ...viewValues(views), ...statisticsOf("detection.dead", views.dead) };
+  // Its own kinds may be called like any other metric of bytes.
+  const common = valuesIn({ ...measurements, bytes: { ...bytes, byKind: {} } });
+  return { ...valuesOf(meant, { ...common, ...ofViews }), ...ownValues(bytes.byKind, protocol) };
+}
+
+function valuesOf(wanted: readonly { readonly name: string }[], found: Values): MetricValues {
   return Object.fromEntries(
-    metrics.map(({ name }) => {
+    wanted.map(({ name }) => {
       const value = found[name];
       if (value === undefined) throw new Error(`nobody measures ${name}`);
       return [name, value];
     }),
   );
+}
+
+/** The metrics that a protocol has declared. */
+export function ownValues(byKind: Measurements["bytes"]["byKind"], { counters, parts }: ProtocolCounts): Values {
+  return Object.fromEntries([
+    ...Object.entries(byKind).flatMap(([kind, { bytes, messages }]) => [
+      [`protocol.bytes.${kind}`, bytes],
+      [`protocol.messages.${kind}`, messages],
+    ]),
+    ...Object.entries(named("protocol.parts", parts)),
+    ...counters.map(({ name, value }) => [`protocol.${name}`, value]),
+  ]);
 }
 
 function valuesIn(m: Omit<Measurements, "expected">): Values {
@@ -113,6 +138,10 @@ export function detectionValues({ connections, liveness, returned }: Measurement
     ...statisticsOf("detection.liveness", liveness),
     ...statisticsOf("detection.returned", returned),
   };
+}
+
+export function viewValues(counts: ViewCounts): Values {
+  return named("membership", counts);
 }
 
 export function steadyValues(steady: SteadyTraffic | null): Values {

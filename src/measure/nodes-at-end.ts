@@ -1,6 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { Probe, TracedNode } from "../simulation/trace.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { TracedNode } from "../simulation/traced.ts";
 
 /** The state of the nodes when a run ends: the evidence for why it did not converge. */
 export interface NodesAtEnd {

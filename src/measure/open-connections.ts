@@ -1,6 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import { addressOf } from "../simulation/address.ts";
-import type { Probe, TracedNode } from "../simulation/trace.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { TracedNode } from "../simulation/traced.ts";
 
 /** A stream that a server serves. It counts as open for as long as the server holds it, even if the client is gone. */
 export interface OverlayEdge {

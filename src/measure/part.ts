@@ -59,6 +59,7 @@ const happenings = [
   "messageSent",
   "messageReceived",
   "connection",
+  "counted",
   "wireMessage",
   "wireControl",
 ] as const;

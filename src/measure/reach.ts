@@ -1,6 +1,8 @@
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
-import type { Probe, TracedNode } from "../simulation/trace.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { TracedNode } from "../simulation/traced.ts";
 import { cutsOf } from "./recording/cuts.ts";
 
 /** Which live nodes can still reach each other when the run ends, over connections that work. */
@@ -33,7 +35,11 @@ export function reachProbe(scenario: Scenario): Probe & { reach(): Reach } {
       const isCut = (a: number, b: number) => cuts.some(([one, other]) => one?.has(a) && other?.has(b));
       const runs = (node: number) => live.has(node) && !frozen.has(node);
       const works = (a: number, b: number) => runs(a) && runs(b) && !isCut(a, b) && !isCut(b, a);
-      const components = componentsOf(live, works);
+      const classOf = (node: number) =>
+        frozen.has(node) ? "frozen" : cuts.map((sides) => sides.map((side) => side.has(node))).join();
+      const components = driverOf(scenario).hasOverlay
+        ? componentsOf(live, works)
+        : unconnectedComponents(live, works, classOf);
       const clusters = new Set([...live.keys()].map((node) => scenario.cluster.nodes[node - 1]?.cluster));
       const isSplit = new Set(components.values()).size > clusters.size;
       reach = {
@@ -47,9 +53,25 @@ export function reachProbe(scenario: Scenario): Probe & { reach(): Reach } {
   };
 }
 
+/** The same where any node may send to any other. Nodes of one class are on the same sides of all cuts, so one of them stands for all. */
+function unconnectedComponents(
+  live: ReadonlyMap<number, TracedNode>,
+  works: (a: number, b: number) => boolean,
+  classOf: (node: number) => string,
+): Map<number, number> {
+  const firsts = new Map<string, number>();
+  const peers = new Map<number, Pick<TracedNode, "clientPeers">>();
+  for (const node of live.keys()) {
+    const first = firsts.get(classOf(node));
+    if (first === undefined) firsts.set(classOf(node), node);
+    peers.set(node, { clientPeers: () => (first === undefined ? [...firsts.values()] : [first]) });
+  }
+  return componentsOf(peers, works);
+}
+
 /** For each live node, a node that stands for its connected component (union–find). */
 function componentsOf(
-  live: ReadonlyMap<number, TracedNode>,
+  live: ReadonlyMap<number, Pick<TracedNode, "clientPeers">>,
   works: (a: number, b: number) => boolean,
 ): Map<number, number> {
   const parents = new Map<number, number>();

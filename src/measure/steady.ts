@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Traffic } from "./bytes.ts";
 import type { Quiet } from "./faults.ts";
@@ -13,7 +14,7 @@ export interface Span {
 /** What decides when a run was at rest. */
 export interface RunPhases {
   readonly endTime: Time;
-  /** The spans of at least `settle` in which no connection changed, ascending. */
+  /** The spans of at least `settle` in which no connection or view changed, ascending. */
   readonly quiet: readonly Quiet[];
   readonly settle: Duration;
   /** How long a dead connection can go unnoticed. */
@@ -27,17 +28,18 @@ export interface RunPhases {
   /** The same without those of faults that recur, such as churn, apart from their first beginning. */
   readonly regimeChanges: readonly Time[];
   readonly bin: Duration;
-  /** How often nodes publish their clients keys; nodes that started together do so together. Infinity: never. */
+  /** The protocol's slowest regular round; Infinity for none. */
   readonly round: Duration;
 }
 
 /** `observed.faults` are those that happened. */
 export function runPhases(
-  { measure, network, protocol, faults }: Scenario,
+  scenario: Scenario,
   observed: Pick<RunPhases, "endTime" | "quiet" | "known" | "isSplit"> & {
     readonly faults: readonly { readonly from: Time; readonly to: Time | null }[];
   },
 ): RunPhases {
+  const { measure, network, faults } = scenario;
   const faultChanges = observed.faults.flatMap(({ from, to }) => (to === null ? [from] : [from, to]));
   const recurs = faults.some((fault) => fault.kind === "churn" || fault.times > 1);
   return {
@@ -47,7 +49,7 @@ export function runPhases(
     faultChanges,
     regimeChanges: recurs && faultChanges.length > 0 ? faults.map(({ at }) => at) : faultChanges,
     bin: measure.bin,
-    round: protocol.clientsInterval,
+    round: driverOf(scenario).period,
   };
 }
 

@@ -1,3 +1,4 @@
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
@@ -15,7 +16,7 @@ export function windowedProbes(scenario: Scenario, window: Part) {
   const { bin } = scenario.measure;
   const { from, to } = window;
   return {
-    bytes: bytesProbe({ places, bin, from, to }),
+    bytes: bytesProbe({ places, kinds: driverOf(scenario).kinds, bin, from, to }),
     counts: countsProbe(),
     callbackQueues: callbackQueuesProbe(),
     stamps: stampsProbe({ nodes }),

@@ -26,7 +26,8 @@ export interface Metric<Name extends string = string> {
 export const statistics = ["mean", "p50", "p90", "p99", "max"] as const;
 export type Statistic = (typeof statistics)[number];
 
-const kinds = [
+/** The kinds of CockroachDB's messages. */
+export const cockroachKinds = [
   "request-first",
   "request-delta",
   "response-first",
@@ -89,7 +90,7 @@ const list = [
       ...distribution("bytes.perSecond", "B/s", "protobuf sent, bin by bin"),
       ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin"),
       ...always([
-        ...kinds.flatMap((kind) => [
+        ...cockroachKinds.flatMap((kind) => [
           metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
           metric(`messages.${kind}`, "count", `messages of kind ${kind}`),
         ]),
@@ -185,23 +186,57 @@ const list = [
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
 ];
 
-export type MetricName = (typeof list)[number]["name"];
+/** Of protocols whose nodes report their views of each other. Counts are of events at each observer. */
+const ofViews = [
+  ...by(
+    ["nodes", "window"],
+    always([
+      metric("membership.suspicions", "count", "suspicions, at all observers"),
+      metric("membership.falseSuspicions", "count", "suspicions of live nodes, at all observers"),
+      metric("membership.falseDeaths", "count", "live nodes declared dead, at all observers"),
+    ]),
+  ),
+  ...distribution("detection.dead", "ns", "dead node seen dead by all"),
+];
+
+export type ListedMetricName = (typeof list | typeof ofViews)[number]["name"];
+export type MetricName = ListedMetricName | `protocol.${string}`;
 
 /** The one list of metrics behind terminal, Markdown, replications, expectations and baselines, in the order of reading. */
 export const metrics: readonly Metric<MetricName>[] = list;
 
-/** By name. */
-export const metricByName: ReadonlyMap<string, Metric> = new Map(metrics.map((metric) => [metric.name, metric]));
+/** Those, and the ones that runs of CockroachDB's protocol do not have. */
+export const listedMetrics: readonly Metric<MetricName>[] = [...list, ...ofViews];
+
+/** A protocol's own metric is described by its name alone, so that stored results open without the protocol's code. */
+function ownMetric(name: string): Metric<MetricName> | undefined {
+  const [, family, own] = /^protocol\.(?:(messages|bytes|parts)\.)?([A-Za-z][\w-]*)$/.exec(name) ?? [];
+  if (own === undefined) return undefined;
+  const label = family === undefined ? own : family === "parts" ? `bytes of ${own}` : `messages of kind ${own}`;
+  const unit = family === "bytes" || family === "parts" ? "B" : "count";
+  return metric(name as MetricName, unit, label, { qualifiers: ["nodes", "window"], always: true });
+}
+
+const listedByName = new Map<string, Metric<MetricName>>(listedMetrics.map((metric) => [metric.name, metric]));
+
+/** By name. `keys` leaves out protocols' own metrics. */
+export const metricByName = {
+  get: (name: string): Metric<MetricName> | undefined => listedByName.get(name) ?? ownMetric(name),
+  has: (name: string): boolean => metricByName.get(name) !== undefined,
+  keys: () => listedByName.keys(),
+};
+
+/** The metrics of these names, in the order of reading; unknown names are left out. */
+export function metricsNamed(names: Iterable<string>): Metric<MetricName>[] {
+  const wanted = new Set(names);
+  const own = [...wanted].flatMap((name) => ownMetric(name) ?? []);
+  return [...listedMetrics.filter(({ name }) => wanted.has(name)), ...own];
+}
 
 /** A metric with statistics instead of one value. In expectations, its name alone means `max`. */
-export const distributions: readonly string[] = metrics
+export const distributions: readonly string[] = listedMetrics
   .filter(({ name }) => name.endsWith(".p50"))
   .map(({ name }) => name.slice(0, -".p50".length));
-
-/** Whether the metric has a meaning: without node descriptors there is no membership, and no cold start that ends with it. */
-export function isMeant(name: string, { cluster }: { readonly cluster: { readonly descriptors: boolean } }): boolean {
-  return cluster.descriptors || !(name.startsWith("membership.") || name.startsWith("coldStart."));
-}
 
 function metric<Name extends string>(
   name: Name,

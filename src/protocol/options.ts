@@ -12,3 +12,5 @@ export type OptionType =
   | { readonly type: "duration" | "size" | "integer" | "number"; readonly min?: number; readonly max?: number }
   | { readonly type: "share" | "boolean" }
   | { readonly type: "choice"; readonly of: readonly string[] };
+
+export type OptionValue = string | number | boolean;

@@ -115,6 +115,8 @@ export interface Stream<Message = unknown> {
   send(message: Message, size: Size | number): void;
   /** The peer still gets what was sent before. This end's listener hears nothing more. */
   close(): void;
+  /** The same, but gives up a connection whose handshake is not over, with what waits for it. For timeouts. */
+  abort(): void;
 }
 
 export interface StreamListener<Message = unknown> {

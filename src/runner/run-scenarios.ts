@@ -13,6 +13,7 @@ import { exactDuration, formatCount, formatDuration } from "../kernel/units.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { fitsAny, publishedKeys } from "../scenario/workload/published-keys.ts";
+import { refuseCockroachOnly } from "./cockroach-only.ts";
 import { runCommand } from "./command-lines.ts";
 import { type ChartFormat, prepareCharts } from "./draw-charts.ts";
 import { exitCode } from "./exit-code.ts";
@@ -64,6 +65,7 @@ export interface RunRequest {
  */
 export async function runScenarios(request: RunRequest, simulator: Simulator, io: Io): Promise<number> {
   const scenarios = load(request, io);
+  for (const { scenario } of scenarios) refuseCockroachOnly(scenario, cockroachOptions(request));
   const folders = reportFolders(scenarios, request, io);
   const exports = exportFiles(scenarios, request, io);
   const reports: string[] = [];
@@ -120,6 +122,17 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
   const printed = reports.filter((text) => text !== undefined);
   if (printed.length > 0) io.out(scenarios.length === 1 ? present(printed[0]) : `[\n${printed.join(",\n")}]\n`);
   return violated ? Math.max(code, exitCode.violated) : code;
+}
+
+function cockroachOptions({ isReal, statusInterval, wire, exports }: RunRequest): Record<string, boolean> {
+  const exported = (format: RegExp) => exports.files.some((file) => format.test(file));
+  return {
+    "--real": isReal,
+    "--status": statusInterval !== undefined,
+    "--wire encoded": wire === "encoded",
+    "a packet capture": exported(/\.pcapng(?:\.gz)?$/i),
+    "an export of the overlay": exported(/\.(?:graphml|dot)(?:\.gz)?$/i),
+  };
 }
 
 /** Loads the report and chart code while the first runs are under way. */

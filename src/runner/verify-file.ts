@@ -10,6 +10,7 @@ import { differenceNear, type Replay } from "../report/compare/first-difference.
 import { countOf } from "../report/format.ts";
 import { settingsOf } from "../report/run/record.ts";
 import { visibleText } from "../report/safe-text.ts";
+import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { mapApplication } from "../scenario/workload/settings.ts";
 import { exitCode } from "./exit-code.ts";
@@ -87,7 +88,9 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),
-    ...(request.isEncoded ? [here("messages encoded", { wire: "encoded", isMeasured: false })] : []),
+    ...(request.isEncoded && !isHosted(scenario.protocol)
+      ? [here("messages encoded", { wire: "encoded", isMeasured: false })]
+      : []),
     ...request.nodes.map((node) => under(node, args, io)),
   ];
   const marks = await Promise.all(variants.map((variant) => variant.run()));
@@ -118,24 +121,28 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   return isSame && isSealed ? exitCode.ok : exitCode.violated;
 }
 
-/** Whether an application, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
+/** Whether a user's application or protocol, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
 async function checkApplication(
   { scenario, seed }: { scenario: Scenario; seed: number },
   simulator: Simulator,
   io: Io,
 ): Promise<boolean> {
-  const strict = mapApplication(scenario, (item) => ({ ...item, isStrict: true }));
+  const isProtocol = protocolModuleOf(scenario) !== null;
+  const strict = isProtocol
+    ? { ...scenario, protocol: { ...scenario.protocol, isStrict: true as const } }
+    : mapApplication(scenario, (item) => ({ ...item, isStrict: true }));
+  const code = isProtocol ? "protocol" : "application";
   if (strict === scenario) return true;
   try {
     await simulator.explain(
       { scenario: strict, seed, question: { about: "events", wire: "counted", isMeasured: false } },
       () => {},
     );
-    io.out("  application: reads no real clock and no unseeded random numbers\n");
+    io.out(`  ${code}: reads no real clock and no unseeded random numbers\n`);
     return true;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    io.out(visibleText(`  application: ${error.message}\n`));
+    io.out(visibleText(`  ${code}: ${error.message}\n`));
     return false;
   }
 }

@@ -1,5 +1,6 @@
 import type { Release } from "../gossip/versions.ts";
 import { present } from "../kernel/assert.ts";
+import { shippedWith } from "../protocols/registry.ts";
 import { startDefaults } from "./cluster/cluster.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
@@ -8,7 +9,7 @@ import { readLayers, type ScenarioSource } from "./layers.ts";
 import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts";
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
-import { backgroundOptions, presetOptions, timerOptions } from "./protocol/preset-options.ts";
+import { backgroundOptions, presetOptions, shippedOptions, timerOptions } from "./protocol/preset-options.ts";
 import { releaseName } from "./protocol/schema.ts";
 import { type Written, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
@@ -118,12 +119,15 @@ function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings, 
   const byDefault = (key: string, value: unknown) => new Map([[key, { value, origin: "default" }]]);
   if (path === "") {
     const protocol = given("protocol");
+    const isHosted = isHostedIn(root);
     const preset = protocol?.kind === "mapping" ? protocol.entries.get("preset")?.value : undefined;
     const use = preset?.kind === "scalar" ? releaseName(preset.value) : defaults.preset;
-    const workload = byDefault("workload", [{ use }]);
+    const workload = byDefault("workload", isHosted ? [] : [{ use }]);
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
+  if (isHostedIn(root) && path !== "network.sites" && path !== "workload[].use")
+    return path === "protocol" ? shippedDefaults(given("preset")) : new Map();
   if (path === "cluster.start") return lateStart(given, writtenAt(root, ["cluster", "overlay"]));
   if (path === "network" || path === "network.keepalive")
     return optionsOf(writtenAt(root, ["protocol", "preset"]), timerOptions);
@@ -131,6 +135,18 @@ function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings, 
     return byDefault("names", [defaults.siteName]);
   if (path === "protocol") return optionsOf(given("preset"), presetOptions);
   return path === "workload[].use" ? optionsOf(given("version"), backgroundOptions) : new Map();
+}
+
+function isHostedIn(root: Written): boolean {
+  const preset = writtenAt(root, ["protocol", "preset"]);
+  const isShipped = preset?.kind === "scalar" && shippedWith(preset.value) !== undefined;
+  return isShipped || writtenAt(root, ["protocol", "module"]) !== undefined;
+}
+
+/** None for a module. */
+function shippedDefaults(preset: Written | undefined): LateDefaults {
+  const origin = preset?.kind === "scalar" ? String(preset.value) : "";
+  return new Map([...shippedOptions(origin)].map(([key, value]) => [key, { value, origin }]));
 }
 
 /** The options that a release stands for, with its name as their origin. */

@@ -2,6 +2,7 @@ import { formatDuration } from "../kernel/units.ts";
 import { strandedMembers } from "./cluster/founder.ts";
 import { formatIds } from "./cluster/node-words.ts";
 import { overlayParts } from "./overlay/graph.ts";
+import { isHosted } from "./protocol/settings.ts";
 import type { Scenario } from "./scenario.ts";
 import { idleOptions } from "./workload/idle-options.ts";
 import { fitsAny, workloadKeys } from "./workload/published-keys.ts";
@@ -9,6 +10,14 @@ import { show } from "./written.ts";
 
 /** Warnings about scenarios that run but probably do not do what their author wants. */
 export function remarksOn(scenario: Scenario): string[] {
+  if (isHosted(scenario.protocol)) {
+    const idle = scenario.workload.length === 0 && !scenario.cluster.descriptors;
+    return [
+      ...(idle ? ["nothing is published: `workload` is empty"] : []),
+      ...lateNodes(scenario),
+      ...lostInfos(scenario),
+    ];
+  }
   return [
     ...(scenario.cluster.overlay === undefined
       ? [...separateParts(scenario), ...strandedNodes(scenario)]
@@ -140,6 +149,7 @@ function lostInfos({ workload, protocol }: Scenario): string[] {
           `${show(key)} expires after ${formatDuration(ttl)} and is published every ${formatDuration(every)}`,
       );
   });
+  if (isHosted(protocol)) return gone;
   const { clientsInterval, clientsTtl } = protocol;
   const clients =
     Number.isFinite(clientsInterval) && clientsTtl < clientsInterval

@@ -19,6 +19,8 @@ import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
 import { Problems } from "./problems.ts";
+import { cockroachOnlyIn, resolveHosted, withHosted } from "./protocol/hosted.ts";
+import { lapsedFields } from "./protocol/lapsed.ts";
 import { resolveProtocol } from "./protocol/protocol.ts";
 import { remarksOn } from "./remarks.ts";
 import type { Scenario } from "./scenario.ts";
@@ -72,14 +74,19 @@ export function resolve(
     undefined,
   );
   const cluster = resolveCluster(declared.cluster, nodes, { join, overlay, localities }, problems);
+  // Another protocol takes the place of the default release below.
+  const [release, hosted] =
+    "preset" in declared.protocol
+      ? [declared.protocol, null]
+      : [{ preset: defaults.preset }, resolveHosted(declared.protocol, readFileAt, context)];
   const network = resolveNetwork(declared.network, {
     sites,
     readFileAt,
     context,
-    preset: declared.protocol.preset,
+    preset: release.preset,
   });
-  const protocol = resolveProtocol(declared.protocol, ["protocol"], context);
-  const workload = resolveWorkload(declared.workload ?? [workloadSchema.parse({ use: declared.protocol.preset })], {
+  const protocol = resolveProtocol(release, ["protocol"], context);
+  const workload = resolveWorkload(declared.workload ?? [workloadSchema.parse({ use: release.preset })], {
     nodes,
     names,
     readFileAt,
@@ -87,7 +94,7 @@ export function resolve(
   });
   const host = resolveHost(declared.host);
   const groupHosts = resolveGroupHosts(declared.cluster.groups ?? [], host);
-  const scenario: Scenario = {
+  const common: Scenario = {
     name: declared.name,
     description: declared.description,
     seeds: resolveSeeds(declared, problems),
@@ -108,6 +115,13 @@ export function resolve(
     tolerances: resolveTolerances(declared.baseline?.tolerance, problems),
     remarks: [],
   };
+  const scenario = hosted === null ? common : withHosted(common, hosted);
+  if (hosted !== null) {
+    const { preset } = hosted.settings;
+    context.remarks.push(...lapsedFields(declared, tree, preset));
+    for (const [path, what] of cockroachOnlyIn(scenario))
+      problems.add([path], `only CockroachDB's protocol can have ${what}, and this is ${preset}`);
+  }
   checkTimes(scenario, context, tree);
   checkTimePasses(scenario, context);
   // The keys are unknown if a recording could not be read.

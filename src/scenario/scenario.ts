@@ -5,7 +5,7 @@ import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";
 import type { NetworkSettings } from "./network/settings.ts";
-import type { ProtocolSettings } from "./protocol/settings.ts";
+import type { HostedSettings, ProtocolSettings } from "./protocol/settings.ts";
 import type { GroupRelease } from "./workload/group-releases.ts";
 import type { WorkloadItem } from "./workload/settings.ts";
 
@@ -25,7 +25,7 @@ export interface Scenario {
   readonly cluster: Cluster;
   readonly network: NetworkSettings;
   readonly host: HostSettings;
-  readonly protocol: ProtocolSettings;
+  readonly protocol: ProtocolSettings | HostedSettings;
   readonly workload: readonly WorkloadItem[];
   /** Groups whose nodes run another release than the others, or the same with other options. */
   readonly groupReleases: readonly GroupRelease[];

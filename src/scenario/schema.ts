@@ -60,7 +60,7 @@ export const scenarioSchema = mapping({
   cluster: clusterSchema.describe("The nodes, and whose addresses they know."),
   network: networkSchema.describe("What carries the messages."),
   host: hostSchema.prefault({}).describe("What a node's processor costs."),
-  protocol: protocolSchema.prefault({}).describe("The gossip protocol: a version, and options of it."),
+  protocol: protocolSchema.prefault({}).describe("The gossip protocol: a preset or a module, and its options."),
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
     .describe(

@@ -1,30 +1,22 @@
-import type { Gossip } from "../gossip/gossip.ts";
 import type { Duration, Time } from "../kernel/time.ts";
-import type { NodeRelease } from "../scenario/workload/group-releases.ts";
 import type { World } from "./world.ts";
 
 /** Visits all running nodes, every `interval` of virtual time and at the end. Nodes must not be changed. */
-export interface Inspection {
+export interface Inspection<Node = { readonly id: number }> {
   readonly interval: Duration;
-  visit(time: Time, nodes: readonly InspectedNode[]): void;
-}
-
-export interface InspectedNode {
-  readonly id: number;
-  readonly gossip: Gossip;
-  /** Its current release. */
-  readonly release: NodeRelease;
+  visit(time: Time, nodes: readonly Node[]): void;
 }
 
 /** Schedules the visits. Returns a function that makes the last one. */
-export function scheduleInspection({ machines, scheduler }: World, inspection: Inspection | undefined): () => void {
+export function scheduleInspection(world: World, inspection: Inspection | undefined): () => void {
   if (inspection === undefined) return () => {};
+  const { machines, scheduler } = world;
   let visited = -1;
   const visitAll = () => {
     if (scheduler.now === visited) return;
     visited = scheduler.now;
-    const running = machines.flatMap(({ id, isRunning, host, software }) =>
-      isRunning && host !== null ? [{ id, gossip: host.gossip, release: software }] : [],
+    const running = machines.flatMap(({ id, isRunning, host }) =>
+      isRunning && host !== null ? [world.inspected(id, host)] : [],
     );
     inspection.visit(scheduler.now, running);
   };

@@ -27,3 +27,19 @@ export interface Worker {
   /** Takes a job that comes up while the host is suspended. */
   defer(job: Job): void;
 }
+
+/** Runs a function. */
+export class CallbackJob implements Job {
+  readonly host: Worker;
+  readonly cost: Duration;
+  readonly run: () => void;
+  readonly strand: object | null;
+  next: Job | null = null;
+
+  constructor(host: Worker, cost: Duration, run: () => void, strand: object | null = null) {
+    this.host = host;
+    this.cost = cost;
+    this.run = run;
+    this.strand = strand;
+  }
+}

@@ -3,10 +3,8 @@ import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
-import type { NodeRelease } from "../scenario/workload/group-releases.ts";
 import { WallClock } from "./faults/wall-clock.ts";
-import type { Host } from "./host.ts";
-import type { AddressStorage } from "./storage.ts";
+import type { Process } from "./process.ts";
 import type { Trace } from "./trace.ts";
 import type { Publication } from "./workload/publishers.ts";
 
@@ -17,56 +15,47 @@ import type { Publication } from "./workload/publishers.ts";
 export type ProcessState = "running" | "paused" | "suspended" | "down";
 
 /** The run, as seen by a machine. */
-export interface MachineOwner {
+export interface MachineOwner<Host extends Process> {
   readonly scheduler: Scheduler;
   readonly trace: Trace;
   /** Makes a process for the machine's current life. */
-  launch(machine: Machine): Host;
+  launch(machine: Machine<Host>): Host;
   /** The process starts its work as a node of the cluster. */
-  startNode(machine: Machine, host: Host): void;
+  startNode(machine: Machine<Host>, host: Host): void;
 }
 
 /**
- * The place where one node runs, life after life: its network endpoint, clock, speed and disk outlive each process.
+ * The place where one node runs, life after life: its network endpoint, clock and speed outlive each process.
  *
  * Several causes may act on a machine at once. It is down for as long as any cause holds it down, or else suspended, or else paused; its
  * slowness is the product of all factors, and its clock is off by the sum of all skews. A machine begins with one hold, `down`, until its start.
  */
-export class Machine {
+export class Machine<Host extends Process = Process> {
   readonly id: number;
   readonly place: NodePlace;
   readonly endpoint: Endpoint;
   readonly random: Random;
-  readonly storage: AddressStorage | null;
   /** Null while the node is down. A process may listen before it has started to work. */
   host: Host | null = null;
-  /** The release and options of its next process. */
-  software: NodeRelease;
   /** Counts the starts; 0 before the first. */
   life = 0;
   /** The cluster has given the node an id, which is on its disk from then on. Until then it publishes nothing. */
   isMember: boolean;
   /** Since when there has been no running member of the cluster here; null while there is one. */
   silentSince: Time | null = 0;
-  readonly #owner: MachineOwner;
+  readonly #owner: MachineOwner<Host>;
   readonly #holds = { down: 1, suspended: 0, paused: 0 };
   #slowdowns: readonly { readonly factor: number }[] = [];
   #clock: WallClock | null = null;
   /** What a frozen process would have published: the last value of each key. */
   #unpublished: Map<string, Publication> | null = null;
 
-  /** `storage` is the disk; null when nothing outlives the process. */
-  constructor(
-    owner: MachineOwner,
-    own: Pick<Machine, "id" | "place" | "software" | "endpoint" | "random" | "storage" | "isMember">,
-  ) {
+  constructor(owner: MachineOwner<Host>, own: Pick<Machine, "id" | "place" | "endpoint" | "random" | "isMember">) {
     this.#owner = owner;
     this.id = own.id;
     this.place = own.place;
-    this.software = own.software;
     this.endpoint = own.endpoint;
     this.random = own.random;
-    this.storage = own.storage;
     this.isMember = own.isMember;
   }
 
@@ -113,7 +102,7 @@ export class Machine {
     host.clock = this.#clock;
     this.host = host;
     if (this.isMember) this.silentSince = null;
-    trace.nodeUp(scheduler.now, this.id, host.gossip, host.processor);
+    trace.nodeUp(scheduler.now, this.id, host.traced, host.processor);
     host.listen();
     return host;
   }
@@ -122,7 +111,6 @@ export class Machine {
   join(): void {
     this.isMember = true;
     this.silentSince = null;
-    this.host?.gossip.assignId(this.id);
   }
 
   /** Does nothing while the node is down or has no id. A timer that falls into a pause fires once, after it. */
@@ -133,7 +121,7 @@ export class Machine {
       this.#unpublished ??= new Map();
       for (const publication of publications) this.#unpublished.set(publication.key, publication);
     } else {
-      host?.wakeUp(() => host.gossip.addInfos(publications));
+      host?.publish(publications);
     }
   }
 
@@ -201,6 +189,6 @@ export class Machine {
     this.#unpublished = null;
     this.silentSince ??= scheduler.now;
     trace.nodeDown(scheduler.now, this.id);
-    host.gossip.dispose();
+    host.dispose();
   }
 }

@@ -1,11 +1,11 @@
-import { hasData } from "../gossip/checksum.ts";
-import type { Info } from "../gossip/info.ts";
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
+import type { PeerState } from "../protocol/protocol.ts";
+import type { TracedInfo } from "./traced.ts";
 
 /**
  * Tracks which nodes know each other: the (holder, subject) pairs of live nodes in which the holder has the subject's unexpired `node:` info,
- * updated with each event. All holders of one version of an info lose it at the same moment, so only versions are watched for expiry.
+ * or sees it alive or suspect. All holders of one version of an info lose it at the same moment, so only versions are watched for expiry.
  *
  * Nodes that have not had their start yet count as missing. After that a node that is down counts no more, whether it was ever up or not.
  */
@@ -76,15 +76,22 @@ export class Membership {
     this.#changed(time);
   }
 
-  stored(time: Time, node: number, info: Info): void {
+  stored(time: Time, node: number, info: TracedInfo): void {
     const subject = info.record.key.nodeId;
     if (subject === null) return;
+    // A stamp that is no number lies beyond all virtual time. With a wrong clock, it may have expired already.
+    this.#knowsUntil(time, node, subject, info.isEmpty ? time : Number(info.ttlStamp));
+  }
+
+  viewChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    this.#knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time);
+  }
+
+  #knowsUntil(time: Time, node: number, subject: number, expiry: Time): void {
     this.advance(time);
     const holders = this.#holders(subject);
     const knew = holders.has(node);
-    // A stamp that is no number lies beyond all virtual time. With a wrong clock, it may have expired already.
-    const expiry = Number(info.ttlStamp);
-    const knows = expiry > time && !isTombstone(info);
+    const knows = expiry > time;
     if (knows !== knew && this.#live.has(subject)) this.#known += knows ? 1 : -1;
     if (knows) {
       holders.set(node, expiry);
@@ -143,9 +150,9 @@ export class Membership {
   }
 }
 
-/** D1: an empty value says that the node is no longer a member. */
-function isTombstone({ value }: Info): boolean {
-  return !hasData(value.bytes);
+/** A suspect is still a member. */
+export function isMemberState(state: PeerState): boolean {
+  return state === "alive" || state === "suspect";
 }
 
 /**

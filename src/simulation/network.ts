@@ -1,4 +1,3 @@
-import type { Request, Response } from "../gossip/messages.ts";
 import { assert } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
@@ -10,6 +9,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { jitterOf } from "./jitter.ts";
 import { linksOf, scheduleLatencyChanges } from "./links.ts";
 import type { Trace } from "./trace.ts";
+import type { TracedMessage } from "./traced.ts";
 
 /** The shortest round trip over which a connection has a congestion window. */
 const congestionFrom = { distant: 10 * millisecond, all: 0, none: Number.POSITIVE_INFINITY } as const;
@@ -44,7 +44,7 @@ export function createNetwork(
       messageSent: (time, from, parts) => trace.wireMessage(time, from, parts),
       transportSent: (time, from, component, bytes) => trace.wireControl(time, from, component, bytes),
       messageReached: trace.followsMessages
-        ? (time, message, waypoint) => trace.messageReached(time, message as Request | Response, waypoint)
+        ? (time, message, waypoint) => trace.messageReached(time, message as TracedMessage, waypoint)
         : null,
       packets: trace.seesPackets ? trace : null,
     },

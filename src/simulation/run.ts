@@ -1,15 +1,14 @@
-import type { Records } from "../gossip/records/records.ts";
 import { present } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
+import { driverOf } from "../protocols/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
 import { Membership } from "./membership.ts";
-import { dropFreeJobs } from "./stream-adapters.ts";
 import { fanOut, type Probe } from "./trace.ts";
-import { type Outside, World } from "./world.ts";
+import type { World, WorldOptions } from "./world.ts";
 
 export interface RunOptions {
   readonly seed: number;
@@ -31,29 +30,33 @@ export interface RunResult {
 
 /** Runs a scenario once; a pure function of scenario and seed. */
 export function run(scenario: Scenario, options: RunOptions): RunResult {
-  const { scheduler, isOver, finish } = begin(scenario, options);
+  const { scheduler, isOver, finish } = begin(scenario, options, driverOf(scenario).createWorld);
   scheduler.run(scenario.duration, isOver);
   return finish();
 }
 
 /** A run before its first event. */
-export interface BegunRun {
+export interface BegunRun<Made extends World = World> {
   readonly scheduler: Scheduler;
-  readonly records: Records;
+  readonly world: Made;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
   /** To be called at the end. */
   readonly finish: () => RunResult;
 }
 
-/** Prepares a run. `outside` replaces what a simulation does itself. */
-export function begin(scenario: Scenario, options: RunOptions, outside: Outside | null = null): BegunRun {
+/** Prepares a run, for a caller that runs its scheduler. */
+export function begin<Made extends World>(
+  scenario: Scenario,
+  options: RunOptions,
+  createWorld: (options: WorldOptions) => Made,
+): BegunRun<Made> {
   const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length);
   const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
   const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);
-  const world = new World(scenario, { seed, trace, encodes: wire === "encoded", outside, onGrowth });
+  const world = createWorld({ seed, trace, encodes: wire === "encoded", onGrowth });
   const { scheduler, network } = world;
 
   const finishInspection = scheduleInspection(world, options.inspection);
@@ -62,15 +65,15 @@ export function begin(scenario: Scenario, options: RunOptions, outside: Outside 
   const isOver = scenario.stop === null ? () => false : stopCondition(world, membership, faults, scenario.stop);
   return {
     scheduler,
-    records: world.records,
+    world,
     isOver: onProgress === undefined ? isOver : reporting(onProgress, world, membership, isOver),
     finish() {
       finishInspection();
+      world.finish();
       const endTime = scheduler.now;
       network.messages.check();
       network.settle();
       trace.ended(endTime);
-      dropFreeJobs();
       return { endTime, events: scheduler.executed };
     },
   };

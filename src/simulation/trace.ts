@@ -1,19 +1,24 @@
-import type { ConnectionEvent } from "../gossip/environment.ts";
-import type { Info } from "../gossip/info.ts";
-import type { Request, Response } from "../gossip/messages.ts";
-import type { GossipOptions } from "../gossip/options.ts";
-import type { Stamp } from "../gossip/stamp.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { MessageParts, PacketContent, PacketLink, TransportComponent, Waypoint } from "../network/observer.ts";
+import type { PeerState } from "../protocol/protocol.ts";
 import type { FaultEffect } from "./faults/fault-effect.ts";
 import type { Membership } from "./membership.ts";
 import type { ProcessorLoad } from "./processor.ts";
+import type {
+  BrokenInvariant,
+  OverlayEvent,
+  Traced,
+  TracedInfo,
+  TracedMessage,
+  TracedNode,
+  TracedStreamEnd,
+} from "./traced.ts";
 
 /**
  * Observes a run and never changes it. Nodes are named by their ids. Events are read-only and come in order of time; a probe implements the
  * methods that it needs.
  */
-export interface Probe {
+export interface Probe<Of extends Traced = Traced> {
   /**
    * Set by a probe that keeps no message beyond the call, and reads neither `stamps` nor `identity` of one that is received. If all probes say so, they get views of
    * the records; otherwise each message is copied to an object, which is the same on its whole way.
@@ -22,7 +27,7 @@ export interface Probe {
   /** Set by a probe that keeps this up to date. The run then does not track membership a second time. */
   readonly membership?: Membership;
   /** A node has started, with empty memory; `load` is that of the processor it runs on. */
-  nodeUp?(time: Time, node: number, state: TracedNode, load: ProcessorLoad): void;
+  nodeUp?(time: Time, node: number, state: Of["node"], load: ProcessorLoad): void;
   nodeDown?(time: Time, node: number): void;
   /** Every node has had its start; one that was held down has not been up yet. */
   startsOver?(time: Time): void;
@@ -30,7 +35,7 @@ export interface Probe {
   paused?(time: Time, node: number): void;
   resumed?(time: Time, node: number): void;
   /** An info entered a node's store: published there (hops 0) or accepted from a peer. */
-  stored?(time: Time, node: number, info: Info): void;
+  stored?(time: Time, node: number, info: Of["info"]): void;
   /** A node could not publish an info, since it holds a value that looks newer. */
   refused?(time: Time, node: number, key: string): void;
   /** `count` of the node's callbacks ran. */
@@ -41,14 +46,19 @@ export interface Probe {
   callbackStarted?(time: Time, node: number, waited: Duration): void;
   /** A node received a delta; `fresh` of its infos were accepted. */
   combined?(time: Time, node: number, received: number, fresh: number): void;
-  messageSent?(time: Time, node: number, message: Request | Response, to: number, end: TracedStreamEnd): void;
-  messageReceived?(time: Time, node: number, message: Request | Response, from: number, end: TracedStreamEnd): void;
+  messageSent?(time: Time, node: number, message: Of["message"], to: number, end: Of["end"]): void;
+  messageReceived?(time: Time, node: number, message: Of["message"], from: number, end: Of["end"]): void;
   /**
    * A message that was sent has come to the next point of its way. Only with `counted` messages: encoded ones are other objects at
    * the receiver. `departed` is reported ahead of time.
    */
-  messageReached?(time: Time, message: Request | Response, waypoint: MessageWaypoint): void;
-  connection?(time: Time, node: number, event: ConnectionEvent): void;
+  messageReached?(time: Time, message: Of["message"], waypoint: MessageWaypoint): void;
+  connection?(time: Time, node: number, event: OverlayEvent): void;
+  /** A node's view of a peer has changed; a node sees itself alive from its start. */
+  viewChanged?(time: Time, node: number, peer: number, state: PeerState): void;
+  /** A node has added to one of its protocol's counters. */
+  counted?(time: Time, node: number, counter: string, amount: number): void;
+  broke?(broken: BrokenInvariant): void;
   /** A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns. */
   wireMessage?(time: Time, node: number, parts: MessageParts): void;
   /** Bytes that the transport itself sent. The one event that comes late: acknowledgements, with the time at which they left. */
@@ -66,36 +76,6 @@ export interface Probe {
  * stream reads it (`read`), and its processor begins to work on it (`begun`). `messageReceived` says when that is done.
  */
 export type MessageWaypoint = Waypoint | "begun" | "processed" | "read";
-
-/** A live view of a node's connections, until `nodeDown` returns. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
-export interface TracedNode {
-  /** Its id as a node of the cluster; 0 while it has none. */
-  readonly nodeId: number;
-  /** Of its release, with those of the scenario. */
-  readonly options: GossipOptions;
-  readonly outgoing: Connections;
-  readonly server: {
-    readonly incoming: Connections;
-    connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];
-  };
-  readonly store: { readonly highWater: { get(nodeId: number): Stamp } };
-  clientPeers(): readonly number[];
-}
-
-interface Connections {
-  readonly size: number;
-  readonly maxSize: number;
-  ids(): readonly number[];
-}
-
-/** The end of a stream at which a message was sent or received. */
-export interface TracedStreamEnd {
-  /** 0: the end that dialled. */
-  readonly side: 0 | 1;
-  readonly isOpen: boolean;
-  /** The same object at both ends. */
-  readonly stream: { readonly dialler: number; readonly listener: number };
-}
 
 /** Hands each event to all probes that want it, in their order. */
 export function fanOut(probes: readonly Probe[]): Trace {
@@ -120,6 +100,8 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
   readonly #messageSent: Wanting<"messageSent">;
   readonly #messageReceived: Wanting<"messageReceived">;
   readonly #messageReached: Wanting<"messageReached">;
+  readonly #viewChanged: Wanting<"viewChanged">;
+  readonly #counted: Wanting<"counted">;
   readonly #wireMessage: Wanting<"wireMessage">;
   readonly #wireControl: Wanting<"wireControl">;
   readonly #packetSent: Wanting<"packetSent">;
@@ -136,6 +118,8 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     this.#messageReceived = wanting("messageReceived");
     this.#messageReached = wanting("messageReached");
     this.followsMessages = this.#messageReached.length > 0;
+    this.#viewChanged = wanting("viewChanged");
+    this.#counted = wanting("counted");
     this.#wireMessage = wanting("wireMessage");
     this.#wireControl = wanting("wireControl");
     this.#packetSent = wanting("packetSent");
@@ -151,7 +135,7 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     return this.#packetSent.length > 0;
   }
 
-  stored(time: Time, node: number, info: Info): void {
+  stored(time: Time, node: number, info: TracedInfo): void {
     const probes = this.#stored;
     probes[0]?.stored(time, node, info);
     probes[1]?.stored(time, node, info);
@@ -170,7 +154,7 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#combined) probe.combined(time, node, received, fresh);
   }
 
-  messageSent(time: Time, node: number, message: Request | Response, to: number, end: TracedStreamEnd): void {
+  messageSent(time: Time, node: number, message: TracedMessage, to: number, end: TracedStreamEnd | null): void {
     const probes = this.#messageSent;
     probes[0]?.messageSent(time, node, message, to, end);
     probes[1]?.messageSent(time, node, message, to, end);
@@ -179,14 +163,14 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (let at = 4; at < probes.length; at++) probes[at]?.messageSent(time, node, message, to, end);
   }
 
-  messageReceived(time: Time, node: number, message: Request | Response, from: number, end: TracedStreamEnd): void {
+  messageReceived(time: Time, node: number, message: TracedMessage, from: number, end: TracedStreamEnd | null): void {
     const probes = this.#messageReceived;
     probes[0]?.messageReceived(time, node, message, from, end);
     probes[1]?.messageReceived(time, node, message, from, end);
     for (let at = 2; at < probes.length; at++) probes[at]?.messageReceived(time, node, message, from, end);
   }
 
-  messageReached(time: Time, message: Request | Response, waypoint: MessageWaypoint): void {
+  messageReached(time: Time, message: TracedMessage, waypoint: MessageWaypoint): void {
     for (const probe of this.#messageReached) probe.messageReached(time, message, waypoint);
   }
 
@@ -212,7 +196,19 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#packetReceived) probe.packetReceived(link, bytes);
   }
 
+  viewChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    for (const probe of this.#viewChanged) probe.viewChanged(time, node, peer, state);
+  }
+
+  counted(time: Time, node: number, counter: string, amount: number): void {
+    for (const probe of this.#counted) probe.counted(time, node, counter, amount);
+  }
+
   // What happens seldom.
+
+  broke(broken: BrokenInvariant): void {
+    for (const probe of this.#probes) probe.broke?.(broken);
+  }
 
   nodeUp(time: Time, node: number, state: TracedNode, load: ProcessorLoad): void {
     for (const probe of this.#probes) probe.nodeUp?.(time, node, state, load);
@@ -246,7 +242,7 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#probes) probe.resumed?.(time, node);
   }
 
-  connection(time: Time, node: number, event: ConnectionEvent): void {
+  connection(time: Time, node: number, event: OverlayEvent): void {
     for (const probe of this.#probes) probe.connection?.(time, node, event);
   }
 

@@ -54,13 +54,15 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
           series: models.flatMap(kindSeries),
         }
       : null,
-    {
-      title: "Connections",
-      about: "open connections between nodes",
-      look: "steps",
-      format: formatCount,
-      series: each(connectionSeries, "open"),
-    },
+    models.some(hasOverlay)
+      ? {
+          title: "Connections",
+          about: "open connections between nodes",
+          look: "steps",
+          format: formatCount,
+          series: each(connectionSeries, "open"),
+        }
+      : null,
     {
       title: "Dissemination",
       about:
@@ -102,8 +104,13 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   return panels.filter((panel) => panel !== null);
 }
 
+function hasOverlay({ run }: ReportedModel): boolean {
+  return run.header.kinds === undefined;
+}
+
 function componentSeries(model: ReportedModel): Series[] {
-  return components.map((name, colour) => ({
+  const shown = components.filter((name) => hasOverlay(model) || name === "infos" || name === "envelope");
+  return shown.map((name, colour) => ({
     label: name === "stamps" ? "high-water stamps" : name,
     colour,
     points: () => trafficSeries(model, [name]),
@@ -111,9 +118,10 @@ function componentSeries(model: ReportedModel): Series[] {
 }
 
 function kindSeries({ run }: ReportedModel): Series[] {
-  return messageKinds.map((kind, index) => {
+  const { kinds = messageKinds } = run.header;
+  return kinds.map((kind, index) => {
     const points = () => {
-      const ofKind = run.column("kindBytes").filter((_, place) => place % messageKinds.length === index);
+      const ofKind = run.column("kindBytes").filter((_, place) => place % kinds.length === index);
       return ratesOf(ofKind, run.header.frame);
     };
     return { label: kind, colour: index, points };

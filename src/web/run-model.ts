@@ -98,7 +98,7 @@ export class RunModel {
     });
     this.totalByFrame = new Float64Array(column("hopCount").length);
     for (const [place, bytes] of column("kindBytes").entries()) {
-      const frame = Math.floor(place / messageKinds.length);
+      const frame = Math.floor(place / (this.header.kinds ?? messageKinds).length);
       this.totalByFrame[frame] = (this.totalByFrame[frame] ?? 0) + bytes;
     }
     let firstArrival = 0;

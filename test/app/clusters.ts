@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { App, GossipNode } from "../../src/app/interface.ts";
 import { defineScenario } from "../../src/index.ts";
+import { World } from "../../src/protocols/cockroach/world.ts";
 import { Gossip } from "../../src/real-node/index.ts";
 import type { RealNode } from "../../src/real-node/real-node.ts";
 import { runnable } from "../../src/runner/code/app-code.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
-import { World } from "../../src/simulation/world.ts";
 import { until } from "../grpc/support.ts";
 
 /** Nodes with the ids 1 to 3, of which 1 founds the cluster. */

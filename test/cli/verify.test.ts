@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { Server } from "../../src/gossip/server.ts";
+import { Host } from "../../src/protocols/cockroach/host.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";
-import { Host } from "../../src/simulation/host.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const scenario = `name: eight

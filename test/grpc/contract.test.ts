@@ -6,9 +6,9 @@ import { noStamps } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, type Response } from "../../src/gossip/messages.ts";
 import { later } from "../../src/gossip/stamp.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";
+import { World } from "../../src/protocols/cockroach/world.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
-import { World } from "../../src/simulation/world.ts";
 import { millisecond, scenario } from "../simulation/support.ts";
 import { descriptorOf, listeningNode, until } from "./support.ts";
 

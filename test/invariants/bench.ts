@@ -4,8 +4,8 @@ import { StampList } from "../../src/gossip/message-stamps.ts";
 import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../src/gossip/messages.ts";
 import type { GossipOptions } from "../../src/gossip/options.ts";
 import { releases } from "../../src/gossip/versions.ts";
-import { Ledger, type Message } from "../../src/invariants/ledger.ts";
-import { watch } from "../../src/invariants/watch.ts";
+import { Ledger, type Message } from "../../src/protocols/cockroach/invariants/ledger.ts";
+import { watch } from "../../src/protocols/cockroach/invariants/watch.ts";
 import type { Probe, TracedNode, TracedStreamEnd } from "../../src/simulation/trace.ts";
 import { info } from "../gossip/support.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Info } from "../../src/gossip/info.ts";
-import { convergence } from "../../src/invariants/convergence.ts";
-import type { Message } from "../../src/invariants/ledger.ts";
-import type { Invariant } from "../../src/invariants/violation.ts";
+import { convergence } from "../../src/protocols/cockroach/invariants/convergence.ts";
+import type { Message } from "../../src/protocols/cockroach/invariants/ledger.ts";
+import type { Invariant } from "../../src/protocols/cockroach/invariants/violation.ts";
 import type { TracedStreamEnd } from "../../src/simulation/trace.ts";
 import { info } from "../gossip/support.ts";
 import { address, Bench } from "./bench.ts";

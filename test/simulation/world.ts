@@ -8,7 +8,7 @@ import type { Endpoint } from "../../src/network/endpoint.ts";
 import { Topology } from "../../src/network/fabric/topology.ts";
 import { Network } from "../../src/network/network.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
-import { Host } from "../../src/simulation/host.ts";
+import { Host } from "../../src/protocols/cockroach/host.ts";
 import { SingleCore } from "../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../src/simulation/run-queue.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";

@@ -1,7 +1,8 @@
 import { Codec } from "../../gossip/wire.ts";
 import { millisecond, type Time } from "../../kernel/time.ts";
 import type { PacketContent, PacketLink } from "../../network/observer.ts";
-import type { Probe } from "../../simulation/trace.ts";
+import type { CockroachProbe } from "../../protocols/cockroach/probe.ts";
+import { cockroachSettings } from "../../scenario/protocol/settings.ts";
 import type { Exporter, ExportOptions } from "../export.ts";
 import { captureNote, purposes } from "./capture-notes.ts";
 import { MessageNotes, type Travelling } from "./message-notes.ts";
@@ -30,7 +31,7 @@ const span = 50 * millisecond;
 /** Notes every packet of a run for capture-formatter.ts: what it is for, and the message that it carries. */
 export function captureExporter({ scenario, to, notes }: ExportOptions): Exporter {
   const followed = new Map<object, Followed>();
-  const codec = new Codec(scenario.protocol.dialect);
+  const codec = new Codec(cockroachSettings(scenario).dialect);
   /** Those of connections that are not over. */
   const streams = new Map<object, FollowedStream>();
   let connectionCount = 0;
@@ -93,7 +94,7 @@ export function captureExporter({ scenario, to, notes }: ExportOptions): Exporte
     writtenTo = now;
   };
 
-  const probe: Probe = {
+  const probe: CockroachProbe = {
     packetSent(time, link, content, bytes) {
       // What comes late has been asked for.
       if (time >= to || time < writtenTo) return;

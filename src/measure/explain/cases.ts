@@ -1,10 +1,10 @@
-import type { InfoRecord } from "../../gossip/info.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { MetricName } from "../../metrics/catalog.ts";
 import { explainable } from "../../metrics/explainable.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import type { TracedVersion } from "../../simulation/traced.ts";
 import { pathBound } from "../bound.ts";
 import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
@@ -93,7 +93,7 @@ function disseminationCases(threshold: Threshold): CaseProbe {
 /** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */
 function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Probe {
   const membership = new Membership(cluster.nodes.length);
-  const published = new WeakMap<InfoRecord, Time>();
+  const published = new WeakMap<TracedVersion, Time>();
   let latest: Case | null = null;
   let isComplete = false;
   membership.onChange((time) => {
@@ -117,6 +117,7 @@ function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Pro
       }
       membership.stored(time, node, info);
     },
+    viewChanged: (time, ...change) => membership.viewChanged(time, ...change),
     ended: (time) => membership.ended(time),
   };
 }

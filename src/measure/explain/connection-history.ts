@@ -1,7 +1,7 @@
-import type { ConnectionEvent } from "../../gossip/environment.ts";
 import type { Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
-import type { Probe, TracedNode } from "../../simulation/trace.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { OverlayEvent, OverlayNode, TracedNode } from "../../simulation/traced.ts";
 
 /** What happened between two nodes, as far as it decides whether they are connected. Plain data. */
 export interface ConnectionHistory {
@@ -15,7 +15,7 @@ export interface PairEvent {
   readonly time: Time;
   /** To which node it happened: one of the two, or a third one that forwarded one of them to the other. */
   readonly node: number;
-  readonly event: ConnectionEvent | { readonly type: "up" | "down" };
+  readonly event: OverlayEvent | { readonly type: "up" | "down" };
   /** Of that node, after the event; null when it is down. */
   readonly places: ConnectionSlots | null;
 }
@@ -28,10 +28,14 @@ export interface ConnectionSlots {
   readonly maxOutgoing: number;
 }
 
+function hasSlots(node: TracedNode): node is OverlayNode {
+  return "outgoing" in node;
+}
+
 export function connectionProbe(pair: readonly [number, number]): Probe & { history(): ConnectionHistory } {
   const [a, b] = pair;
   const events: PairEvent[] = [];
-  const states = new Map<number, TracedNode>();
+  const states = new Map<number, OverlayNode>();
   const placesOf = (node: number): ConnectionSlots | null => {
     const state = states.get(node);
     if (state === undefined) return null;
@@ -46,7 +50,7 @@ export function connectionProbe(pair: readonly [number, number]): Probe & { hist
   const add = (time: Time, node: number, event: PairEvent["event"]) =>
     events.push({ time, node, event, places: placesOf(node) });
   const peerOf = (node: number) => (node === a ? b : node === b ? a : null);
-  const isMeant = (node: number, event: ConnectionEvent): boolean => {
+  const isMeant = (node: number, event: OverlayEvent): boolean => {
     const peer = peerOf(node);
     if (event.type === "dialled") return peer !== null && event.address === addressOf(peer);
     if (event.type === "hung-up") return peer !== null && (event.peerId === peer || event.address === addressOf(peer));
@@ -56,7 +60,7 @@ export function connectionProbe(pair: readonly [number, number]): Probe & { hist
   };
   return {
     nodeUp(time, node, state) {
-      states.set(node, state);
+      if (hasSlots(state)) states.set(node, state);
       if (peerOf(node) !== null) add(time, node, { type: "up" });
     },
     nodeDown(time, node) {

@@ -1,10 +1,9 @@
-import type { Info, InfoRecord } from "../../gossip/info.ts";
-import type { Request, Response } from "../../gossip/messages.ts";
 import { present } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { MessageWaypoint, Probe, TracedStreamEnd } from "../../simulation/trace.ts";
+import type { MessageWaypoint, Probe } from "../../simulation/trace.ts";
+import type { TracedInfo, TracedMessage, TracedStreamEnd, TracedVersion } from "../../simulation/traced.ts";
 import { pathBound } from "../bound.ts";
 import { faultWords } from "../fault-words.ts";
 import { type Delays, delaysOf } from "./delays.ts";
@@ -77,12 +76,12 @@ interface StoredCopy {
 }
 
 interface Version {
-  readonly record: InfoRecord;
+  readonly record: TracedVersion;
   readonly publisher: number;
   readonly publishedAt: Time;
   readonly arrivals: Map<number, StoredCopy>;
   afterRestart: StoredCopy | null;
-  readonly copies: Map<Request | Response, CopyOnItsWay>;
+  readonly copies: Map<TracedMessage, CopyOnItsWay>;
   readonly newerAt: Map<number, Time>;
 }
 
@@ -109,7 +108,13 @@ export function spreadProbe(
   /** What the node that stores something at this moment has just received. */
   let received: CopyOnItsWay | null = null;
 
-  const published = (time: Time, node: number, { record }: Info) => {
+  /** A protocol may take in an info some time after its message. */
+  const carrierOf = ({ copies }: Version, node: number, peer: number) => {
+    const isIt = (copy: CopyOnItsWay) => copy.to === node && copy.from === peer && copy.receivedAt !== null;
+    return received !== null && isIt(received) ? received : ([...copies.values()].findLast(isIt) ?? null);
+  };
+
+  const published = (time: Time, node: number, { record }: TracedInfo) => {
     if (at === null ? version !== null : time > at) {
       if (version !== null && !version.newerAt.has(node)) version.newerAt.set(node, time);
       return;
@@ -139,13 +144,14 @@ export function spreadProbe(
       if (info.peerId === 0) {
         published(time, node, info);
       } else if (version !== null && info.record === version.record) {
-        const arrival = { time, hops: info.hops, copy: received };
+        const copy = carrierOf(version, node, info.peerId);
+        const arrival = { time, hops: info.hops, copy };
         const first = version.arrivals.get(node);
         if (first === undefined) version.arrivals.set(node, arrival);
         else if (node === restarted && first.time < (upAt.get(node) ?? 0)) version.afterRestart ??= arrival;
         else return;
-        if (received !== null) received.isDuplicate = false;
-      } else if (version !== null && !version.newerAt.has(node) && info.value.time > version.record.value.time) {
+        if (copy !== null) copy.isDuplicate = false;
+      } else if (version !== null && !version.newerAt.has(node) && info.record.time > version.record.time) {
         version.newerAt.set(node, time);
       }
     },
@@ -153,7 +159,7 @@ export function spreadProbe(
       if (version === null || !message.delta.some(({ record }) => record === version?.record)) return;
       const storedAt = version.arrivals.get(node)?.time ?? time;
       const waypoints: CopyOnItsWay["waypoints"] = [];
-      const connectedAt = heardAt.get(end) ?? time;
+      const connectedAt = end === null ? storedAt : (heardAt.get(end) ?? time);
       const way = { storedAt, upAt: upAt.get(to) ?? time, connectedAt, sentAt: time, waypoints };
       version.copies.set(message, { from: node, to, ...way, receivedAt: null, isDuplicate: true });
     },
@@ -161,7 +167,7 @@ export function spreadProbe(
       version?.copies.get(message)?.waypoints.push({ time, waypoint });
     },
     messageReceived(time, _node, message, _from, end) {
-      if (!heardAt.has(end)) heardAt.set(end, time);
+      if (end !== null && !heardAt.has(end)) heardAt.set(end, time);
       received = version?.copies.get(message) ?? null;
       if (received !== null) received.receivedAt = time;
     },

@@ -32,6 +32,8 @@ export interface FaultDetection {
   readonly connections: number;
   /** Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the fault lasted. */
   readonly time: Duration | null;
+  /** Only without an overlay, and then `cutOff` is not measured. By `views`, `time` is until all saw its nodes dead. */
+  readonly by?: "views" | "nothing";
 }
 
 /** Running nodes outside the largest component of the connections that work. */

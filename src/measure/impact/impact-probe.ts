@@ -9,6 +9,7 @@ import type { FaultImpact } from "./fault-impact.ts";
 import { OverlayWatch } from "./overlay-watch.ts";
 import { SpreadLog } from "./spread-log.ts";
 import { type Strike, strikeOf } from "./strike.ts";
+import type { ViewWatch } from "./view-watch.ts";
 
 /** The steady state in which a span ends. */
 type SteadyIn = (within: Span) => SteadyTraffic | null;
@@ -23,9 +24,9 @@ export interface ImpactProbes {
 }
 
 /** Measures what each fault does to the cluster. */
-export function impactProbes(scenario: Scenario, window: Span): ImpactProbes {
+export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch): ImpactProbes {
   if (scenario.faults.length === 0) return { probes: [], spread() {}, impacts: () => [] };
-  const overlay = new OverlayWatch(scenario);
+  const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
   const strikes: Strike[] = [];
   const active = new Map<FaultEffect, Strike>();

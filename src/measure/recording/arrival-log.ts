@@ -1,7 +1,5 @@
-import type { Info } from "../../gossip/info.ts";
-import type { Key } from "../../gossip/keys.ts";
-import type { Stamp } from "../../gossip/stamp.ts";
 import { microsecond, type Time } from "../../kernel/time.ts";
+import type { ClockTime, TracedInfo, TracedKey } from "../../simulation/traced.ts";
 
 interface RecordedKey {
   readonly text: string;
@@ -10,10 +8,10 @@ interface RecordedKey {
   /** Versions published so far. */
   versions: number;
   /** The newest version is nearly always the one that arrives. */
-  newestTime: Stamp | null;
+  newestTime: ClockTime | null;
   newest: number;
   /** The versions before it, the newest last: still older ones are hardly under way any more. */
-  older: readonly { readonly valueTime: Stamp | null; readonly version: number }[];
+  older: readonly { readonly valueTime: ClockTime | null; readonly version: number }[];
 }
 
 /** Stands for a version that is not recorded. */
@@ -58,7 +56,7 @@ export class ArrivalLog {
     this.#time = new Float64Array(maxArrivals + 1);
   }
 
-  stored(time: Time, node: number, info: Info): void {
+  stored(time: Time, node: number, info: TracedInfo): void {
     const { record, peerId } = info;
     const key = this.#keys[info.keyIndex] ?? this.#addKey(record.key);
     const valueTime = record.time;
@@ -113,7 +111,7 @@ export class ArrivalLog {
     };
   }
 
-  #addKey(key: Key): RecordedKey {
+  #addKey(key: TracedKey): RecordedKey {
     const [prefix = ""] = key.text.split(":", 1);
     const index = this.#keysOfPrefix.get(prefix) ?? 0;
     this.#keysOfPrefix.set(prefix, index + 1);
@@ -122,7 +120,7 @@ export class ArrivalLog {
     return recorded;
   }
 
-  #publish(time: Time, origin: number, info: Info, key: RecordedKey): number {
+  #publish(time: Time, origin: number, info: TracedInfo, key: RecordedKey): number {
     const index = key.versions++;
     const expiry = Number(info.ttlStamp);
     const ttl = Number.isFinite(expiry) && expiry < maxTime ? Math.max(0, Math.round(expiry - time)) + 1 : 0;
@@ -131,7 +129,7 @@ export class ArrivalLog {
       const newest = { valueTime: key.newestTime, version: key.newest };
       key.older = [...key.older.slice(key.older.length < maxOlder ? 0 : 1), newest];
     }
-    key.newestTime = info.value.time;
+    key.newestTime = info.record.time;
     key.newest = this.#keeps(version) ? this.#versions.push(version) - 1 : notRecorded;
     return key.newest;
   }
@@ -192,7 +190,7 @@ export class ArrivalLog {
 /** Beyond it a time to live is as good as none. */
 const maxTime = 4e15;
 
-function olderVersion({ older }: RecordedKey, valueTime: Stamp): number {
+function olderVersion({ older }: RecordedKey, valueTime: ClockTime): number {
   for (let i = older.length - 1; i >= 0; i--) {
     const entry = older[i];
     if (entry?.valueTime === valueTime) return entry.version;

@@ -1,5 +1,5 @@
-import type { Info } from "../../gossip/info.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
+import type { TracedInfo } from "../../simulation/traced.ts";
 import { NumberLog } from "../number-log.ts";
 
 /**
@@ -45,14 +45,16 @@ export class KnowledgeLog {
     this.#set(time, node, 0);
   }
 
-  stored(time: Time, node: number, info: Info, subject: number): void {
-    if (subject > this.#nodes) return;
+  stored(time: Time, node: number, info: TracedInfo, subject: number): void {
+    // A descriptor without data says that the node has left (D1).
+    if (subject <= this.#nodes) this.knowsUntil(time, node, subject, info.isEmpty ? time : Number(info.ttlStamp));
+  }
+
+  knowsUntil(time: Time, node: number, subject: number, expiry: Time): void {
     this.advance(time);
     const place = node * (this.#nodes + 1) + subject;
     const knew = this.#expiries[place] !== 0;
-    const expiry = Number(info.ttlStamp);
-    // A descriptor without data says that the node has left (D1).
-    const knows = expiry > time && info.value.bytes.length > emptyValue;
+    const knows = expiry > time;
     this.#expiries[place] = knows ? expiry : 0;
     if (knows && expiry < this.#nextExpiry) this.#nextExpiry = expiry;
     if (knows !== knew && this.#live[subject] === 1)
@@ -143,6 +145,3 @@ export class KnowledgeLog {
     for (const log of [this.#time, this.#node, this.#count]) log.length = length;
   }
 }
-
-/** Bytes of a value that has its header only (A.2). */
-const emptyValue = 5;

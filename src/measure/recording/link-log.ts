@@ -1,7 +1,7 @@
-import type { ConnectionEvent } from "../../gossip/environment.ts";
 import { present } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
+import type { OverlayEvent } from "../../simulation/traced.ts";
 import { NumberLog } from "../number-log.ts";
 import type { End, OverlayEdge, ReleaseReason } from "../open-connections.ts";
 import { linkCauses, linkEnds } from "./recording.ts";
@@ -36,7 +36,7 @@ export class LinkLog {
   }
 
   /** To be called after `openConnections` has had the event. */
-  event(time: Time, node: number, event: ConnectionEvent): void {
+  event(time: Time, node: number, event: OverlayEvent): void {
     if (event.type === "dialled") this.#dial(time, node, this.#nodeAt(event.address), linkCauses.indexOf(event.cause));
     else if (event.type === "culled") this.#noteEnd(node, event.peerId, "culled");
     else if (event.type === "refused" || event.type === "duplicate") this.#giveUp(time, event.peerId, node, event.type);

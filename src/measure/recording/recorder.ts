@@ -1,6 +1,8 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
+import { driverOf } from "../../protocols/drivers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import { isMemberState } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { MeanAge } from "../age.ts";
 import { batched } from "../batched.ts";
@@ -44,7 +46,8 @@ export function recorder(
     released: (...event) => links.released(...event),
   });
   const knowledge = hasMembership ? new KnowledgeLog(nodes, maxKnowledgeChanges) : null;
-  const traffic = new TrafficLog(nodes);
+  const { kinds, hasOverlay } = driverOf(scenario);
+  const traffic = new TrafficLog(nodes, kinds);
   const arrivals = new ArrivalLog(maxArrivals);
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
@@ -80,6 +83,8 @@ export function recorder(
       arriving.stored(time, node, info);
       if (info.hops > 0) traffic.arrived(time, info.hops);
     },
+    viewChanged: (time, node, peer, state) =>
+      knowledge?.knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time),
     borrowsMessages: true,
     messageSent: (time, node, message, to) => traffic.sent(time, node, to, message),
     messageReceived: connections.messageReceived,
@@ -140,6 +145,7 @@ export function recorder(
         ...traffic.frames,
         thinned: { ...arrivals.thinned, links: links.shortest, knowledge: knowledge?.step ?? 0 },
         hasMembership,
+        ...(hasOverlay ? {} : { kinds }),
       };
       return packColumns(header, columns);
     },

@@ -29,6 +29,8 @@ export interface RecordingHeader {
   };
   /** False where nodes are too many to follow what each knows, or publish no descriptors. */
   readonly hasMembership: boolean;
+  /** The kinds of message of a protocol without an overlay; absent: `messageKinds`. */
+  readonly kinds?: readonly string[];
 }
 
 export interface RecordedFault {

@@ -1,9 +1,8 @@
-import type { Request, Response } from "../../gossip/messages.ts";
 import { type Duration, microsecond, millisecond, type Time } from "../../kernel/time.ts";
 import type { ProcessorLoad } from "../../simulation/processor.ts";
+import type { TracedMessage } from "../../simulation/traced.ts";
 import { NumberLog } from "../number-log.ts";
 import { PairTraffic } from "../pair-traffic.ts";
-import { messageKinds } from "./recording.ts";
 
 /** More rows than this are too many for a page: then pairs of nodes are summed up over frames twice as wide. */
 const maxLoads = 80_000;
@@ -21,6 +20,8 @@ export class TrafficLog {
   #frameEnd: Time = millisecond;
   /** Row by row, one for each frame. */
   readonly #sent: Float64Array;
+  readonly #kindNames: readonly string[];
+  /** Bytes of each kind, then messages. */
   readonly #kinds: Float64Array;
   /** Fresh infos that arrived in each frame, the sum of their hops, and the most. */
   readonly #hopCount: Float64Array;
@@ -40,12 +41,13 @@ export class TrafficLog {
   #pairFrames = 0;
   readonly #loads = { pair: new NumberLog(), frame: new NumberLog(), bytes: new NumberLog() };
 
-  constructor(nodes: number) {
+  constructor(nodes: number, kinds: readonly string[]) {
+    this.#kindNames = kinds;
     this.#nodes = nodes;
     this.#pairs = new PairTraffic(nodes);
     this.#maxFrames = Math.min(1024, Math.max(64, 2 * Math.floor(50_000 / nodes)));
     this.#sent = new Float64Array(this.#maxFrames * nodes);
-    this.#kinds = new Float64Array(this.#maxFrames * kindColumns);
+    this.#kinds = new Float64Array(this.#maxFrames * 2 * kinds.length);
     this.#hopCount = new Float64Array(this.#maxFrames);
     this.#hopSum = new Float64Array(this.#maxFrames);
     this.#hopMax = new Float64Array(this.#maxFrames);
@@ -60,13 +62,14 @@ export class TrafficLog {
     this.#busyBefore[node] = load.busy;
   }
 
-  sent(time: Time, from: number, to: number, { kind, length }: Request | Response): void {
+  sent(time: Time, from: number, to: number, { kind, length }: TracedMessage): void {
     this.advance(time);
     const place = this.#frames * this.#nodes + from - 1;
     this.#sent[place] = (this.#sent[place] ?? 0) + length;
     const backlog = this.#processors[from]?.currentBacklog ?? 0;
     if (backlog > (this.#backlog[place] ?? 0)) this.#backlog[place] = backlog;
-    const column = this.#frames * kindColumns + kindIndex[kind];
+    const kindCount = this.#kindNames.length;
+    const column = this.#frames * 2 * kindCount + this.#kindNames.indexOf(kind);
     this.#kinds[column] = (this.#kinds[column] ?? 0) + length;
     this.#kinds[column + kindCount] = (this.#kinds[column + kindCount] ?? 0) + 1;
     this.#pairs.add(from, to, length);
@@ -100,9 +103,10 @@ export class TrafficLog {
     this.#lookAtProcessors();
     const { pairs, messages } = this.#pairs.sums();
     const frames = this.#frames + 1;
+    const kindCount = this.#kindNames.length;
     const kinds = Array.from(
       { length: frames * kindCount },
-      (_, i) => Math.floor(i / kindCount) * kindColumns + (i % kindCount),
+      (_, i) => Math.floor(i / kindCount) * 2 * kindCount + (i % kindCount),
     );
     return {
       sentBytes: this.#sent.subarray(0, frames * this.#nodes),
@@ -137,7 +141,7 @@ export class TrafficLog {
     addRows(this.#sent, this.#nodes);
     addRows(this.#busy, this.#nodes);
     maxRows(this.#backlog, this.#nodes);
-    addRows(this.#kinds, kindColumns);
+    addRows(this.#kinds, 2 * this.#kindNames.length);
     addRows(this.#hopCount, 1);
     addRows(this.#hopSum, 1);
     maxRows(this.#hopMax, 1);
@@ -189,14 +193,6 @@ export class TrafficLog {
     return length < 0.95 * before;
   }
 }
-
-const kindCount = messageKinds.length;
-/** Bytes, then messages. */
-const kindColumns = 2 * kindCount;
-const kindIndex = Object.fromEntries(messageKinds.map((kind, index) => [kind, index])) as Record<
-  (typeof messageKinds)[number],
-  number
->;
 
 /** Makes one row of each two, in place. */
 function addRows(values: Float64Array, width: number): void {

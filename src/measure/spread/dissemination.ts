@@ -1,10 +1,8 @@
-import type { Info } from "../../gossip/info.ts";
-import type { Key } from "../../gossip/keys.ts";
-import type { Stamp } from "../../gossip/stamp.ts";
 import { present } from "../../kernel/assert.ts";
 import { Slabs } from "../../kernel/slabs.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import type { ClockTime, TracedInfo, TracedKey } from "../../simulation/traced.ts";
 import type { PathBound } from "../bound.ts";
 import { ByKey } from "../by-key.ts";
 import type { Case } from "../explain/case.ts";
@@ -19,7 +17,7 @@ import { crosses, type GroupSamples, isComplete, type SpreadVersion, type Thresh
 
 /** What is known of a key. */
 interface Followed {
-  readonly key: Key;
+  readonly key: TracedKey;
   /** It becomes a sample only when the next one is published or the run ends, since nodes that start later are owed it too. */
   latest: SpreadVersion | null;
   /** The version whose value is the newest, which wrong clocks can make another than the latest. */
@@ -27,7 +25,7 @@ interface Followed {
   /** Those that have not reached their whole audience. */
   readonly open: SpreadVersion[];
   /** The time of the value of each open version, in one array since each arrival searches them. */
-  readonly valueTimes: Stamp[];
+  readonly valueTimes: ClockTime[];
   /** By node id, from `heldAt` on: the index of the version it holds. */
   readonly held: Int32Array;
   readonly heldAt: number;
@@ -92,7 +90,7 @@ export class DisseminationProbe implements Probe {
     this.#patience.faultChanged(time);
   }
 
-  stored(time: Time, node: number, info: Info): void {
+  stored(time: Time, node: number, info: TracedInfo): void {
     const part = this.#part;
     if (part !== everything && !part.hasKey(info.key)) return;
     const key = this.#keys.get(info.keyIndex) ?? this.#follow(info);
@@ -127,7 +125,7 @@ export class DisseminationProbe implements Probe {
     return this.#samples;
   }
 
-  #follow(info: Info): Followed {
+  #follow(info: TracedInfo): Followed {
     const { key } = info.record;
     const heldAt = this.#slabs.take(this.#options.clusters.length + 1);
     const held = this.#slabs.current;
@@ -137,7 +135,7 @@ export class DisseminationProbe implements Probe {
     return followed;
   }
 
-  #publish(time: Time, origin: number, info: Info, key: Followed): void {
+  #publish(time: Time, origin: number, info: TracedInfo, key: Followed): void {
     const { latest, newest } = key;
     if (latest !== null && isComplete(latest)) this.#samples.add(latest);
     const valueTime = info.record.time;
@@ -170,7 +168,7 @@ export class DisseminationProbe implements Probe {
     this.#openKeys.add(key);
   }
 
-  #arrive(time: Time, node: number, info: Info, key: Followed): void {
+  #arrive(time: Time, node: number, info: TracedInfo, key: Followed): void {
     const { open, latest } = key;
     const place = placeOf(key.valueTimes, info.record.time);
     const before = key.held[key.heldAt + node] ?? 0;
@@ -200,7 +198,7 @@ export class DisseminationProbe implements Probe {
   }
 
   /** `info` has the value time of the version (`isExact`) or a newer one; a peer has sent it, or the node has published it. */
-  #reach(time: Time, node: number, version: SpreadVersion, isExact: boolean, info: Info): void {
+  #reach(time: Time, node: number, version: SpreadVersion, isExact: boolean, info: TracedInfo): void {
     const { origin, publishedAt } = version;
     const writer = info.nodeId;
     version.reached++;
@@ -289,7 +287,7 @@ export class DisseminationProbe implements Probe {
 // The open versions are ascending by index, and nearly always one of the newest arrives.
 
 /** Where the version with this value is; -1 when it is not open. Of several that were published at the same moment it is the first. */
-function placeOf(valueTimes: readonly Stamp[], valueTime: Stamp): number {
+function placeOf(valueTimes: readonly ClockTime[], valueTime: ClockTime): number {
   let place = valueTimes.length - 1;
   while (place >= 0 && valueTimes[place] !== valueTime) place--;
   while (place > 0 && valueTimes[place - 1] === valueTime) place--;

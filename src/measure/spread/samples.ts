@@ -1,6 +1,6 @@
-import type { Info } from "../../gossip/info.ts";
 import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
+import type { TracedInfo } from "../../simulation/traced.ts";
 import { Histogram } from "../histogram.ts";
 import { KeyGroups } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
@@ -41,7 +41,7 @@ export class SpreadSamples {
   readonly #stretches = new Sample({ unit: stretchUnit });
   readonly #counts = { complete: 0, incomplete: 0, undelivered: 0, overtaken: 0 };
 
-  groupOf(info: Info): GroupSamples {
+  groupOf(info: TracedInfo): GroupSamples {
     return this.#groups.of(info);
   }
 

@@ -1,5 +1,5 @@
-import type { Stamp } from "../../gossip/stamp.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { ClockTime } from "../../simulation/traced.ts";
 import type { Sample } from "../sample.ts";
 
 /** Nodes that a version has to reach, in thousandths. */
@@ -22,7 +22,7 @@ export interface SpreadVersion {
   readonly publishedAt: Time;
   /** How many starts of nodes came before it; several things can happen at one time. */
   readonly starts: number;
-  readonly valueTime: Stamp;
+  readonly valueTime: ClockTime;
   readonly expiry: Time;
   /** Another node had published a value that is as new, so stores reject this one. */
   readonly isOutranked: boolean;

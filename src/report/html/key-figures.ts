@@ -1,4 +1,6 @@
-import { isMeant, type MetricName } from "../../metrics/catalog.ts";
+import type { MetricName } from "../../metrics/catalog.ts";
+import { isMeant } from "../../metrics/meaning.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import { absentMetric } from "../format.ts";
 import { typicalInWords } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
@@ -30,7 +32,9 @@ export function keyFigures(report: Report): Markup {
     const value = typicalInWords(report, metric);
     if (value === absentMetric("") || !isMeant(metric, report.scenario)) return [];
     const best = bound === undefined ? "" : `${bound.words} ${typicalInWords(report, bound.metric)}`;
-    const heading = (metric === "bytes.total" ? windowInWords(report.scenario) : null) ?? title;
+    const heading =
+      (metric === "bytes.total" ? windowInWords(report.scenario) : null) ??
+      (metric === "settled.time" && isHosted(report.scenario.protocol) ? "Views settled" : title);
     return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });
   return html`<dl class="figures">${shown}</dl>`;

@@ -1,7 +1,8 @@
 import { stringify } from "yaml";
 import { formatAge } from "../../compat/formats.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { isMeant, metrics } from "../../metrics/catalog.ts";
+import { metrics, metricsNamed } from "../../metrics/catalog.ts";
+import { isMeant } from "../../metrics/meaning.ts";
 import { countOf, metricInWords } from "../format.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
@@ -171,7 +172,7 @@ ${met.length === 0 ? null : html`<details><summary>${countOf(met.length, "expect
 /** All metrics, the key ones first; a field that the script adds searches them. */
 function metricTable(report: Report): Markup {
   const { scenario, runs, replications } = report;
-  const rows = metrics
+  const rows = metricsNamed([...metrics.map(({ name }) => name), ...Object.keys(runs[0]?.metrics ?? {})])
     .filter(({ name }) => isMeant(name, scenario))
     .sort((a, b) => Number(isKeyMetric(b.name, scenario)) - Number(isKeyMetric(a.name, scenario)));
   const many = runs.length > 1;

@@ -5,7 +5,7 @@ import { absentMetric, countOf } from "../format.ts";
 import { typicalInWords } from "./key-metrics.ts";
 import { lagInWords } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import { faultRows, type Row, refusalRows, windowInWords } from "./rows.ts";
+import { faultRows, type Row, refusalRows, viewRows, windowInWords } from "./rows.ts";
 import { membershipInWords } from "./terminal.ts";
 
 /** The results that every reader wants: convergence, traffic and faults. Of several seeds, medians. */
@@ -13,6 +13,7 @@ export function answersOf(report: Report): Row[] {
   const lag = lagInWords(present(report.runs[0]));
   return [
     ...(report.scenario.cluster.descriptors ? [["membership", membership(report)] as const] : []),
+    ...viewRows(report),
     ["dissemination", dissemination(report)],
     ["traffic", traffic(report)],
     ...faultRows(report),

@@ -33,6 +33,11 @@ export function whyUnsettled({ runs, scenario }: Report): string | null {
   const restless = runs.map(({ measurements }) => measurements).filter(({ settled }) => settled.time === null);
   if (restless[0] === undefined) return null;
   const after = restless[0].faults.length > 0 ? " after the last fault" : "";
+  if (restless[0].protocol?.views === null) return null;
+  if (restless[0].protocol !== undefined) {
+    const quiet = `no ${formatDuration(scenario.measure.settle)} (\`measure.settle\`) passed without a change of some node's view`;
+    return `Views never settled${after}${ofSeeds(restless.length, runs.length)}: ${restless[0].isSplit ? "the cluster ended split" : quiet}.`;
+  }
   return `Connections never settled${after}${ofSeeds(restless.length, runs.length)}: ${unrestOf(restless[0], scenario)}.`;
 }
 

@@ -29,11 +29,14 @@ export function bandwidthPictures(report: Report): Picture[] {
     const panel: Panel = {
       x: timeAxis,
       y: { title: "sent", quantity: "B/s" },
-      curves: curvesOf(rates).map((curve) => ({ ...curve, points: curve.points.filter(isShown) })),
+      curves: curvesOf(rates, runs[0]?.protocol === undefined).map((curve) => ({
+        ...curve,
+        points: curve.points.filter(isShown),
+      })),
       bands: faultBands(runs).flatMap((band) => (band.to < from ? [] : { ...band, from: Math.max(band.from, from) })),
-      marks: (runs.length > 1 || from > 0 ? [] : runs).flatMap(({ membership, settled }) => [
+      marks: (runs.length > 1 || from > 0 ? [] : runs).flatMap(({ membership, settled, protocol }) => [
         ...markAt([membership.time], "membership complete"),
-        ...markAt([settled.time], "settled"),
+        ...markAt([protocol?.views === null ? null : settled.time], "settled"),
       ]),
     };
     const heading = headingOf(report, title);
@@ -51,14 +54,18 @@ export function bandwidthPictures(report: Report): Picture[] {
 /** Protobuf bytes count when a node sends them, those on the wire when they leave. */
 const heldBack = "less on the wire: messages wait for a cut or slow link";
 
-function curvesOf({ wire, infos, stamps, identity, envelope }: ByteRates): Curve[] {
+function curvesOf({ wire, infos, stamps, identity, envelope }: ByteRates, hasStamps: boolean): Curve[] {
   const look = { colour: colours.ink };
   const component = { kind: "steps", look, width: 0.5, stacked: true } as const;
   return [
     { ...component, label: "infos", points: infos, area: colours.first },
-    { ...component, label: "high-water stamps", points: stamps, area: colours.second },
-    { ...component, label: "identity", points: identity, area: colours.third },
-    { ...component, label: "envelope", points: envelope, area: colours.fourth },
+    ...(hasStamps
+      ? [
+          { ...component, label: "high-water stamps", points: stamps, area: colours.second },
+          { ...component, label: "identity", points: identity, area: colours.third },
+        ]
+      : []),
+    { ...component, label: hasStamps ? "envelope" : "everything else", points: envelope, area: colours.fourth },
     {
       label: "total on the wire",
       points: wire,

@@ -24,13 +24,19 @@ export function impactInWords(bySeed: readonly (readonly FaultMeasurement[])[]):
   const outcomes = [time, bytes].filter((outcome) => outcome !== null);
   const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
   return {
-    effects: [detectionInWords(all), cutOffInWords(all), trafficInWords(traffic), ...recovery],
+    effects: [...noticing(all), trafficInWords(traffic), ...recovery],
     isLasting: outcomes.some(({ isWorse }) => isWorse),
   };
 }
 
+/** Without an overlay nobody is cut off, and only views tell that a fault was noticed. */
+function noticing(all: readonly Struck[]): string[] {
+  if (all.every(({ impact }) => impact.detection.by === undefined)) return [detectionInWords(all), cutOffInWords(all)];
+  return all.some(({ impact }) => impact.detection.by === "views") ? [detectionInWords(all)] : [];
+}
+
 function detectionInWords(all: readonly Struck[]): string {
-  const hit = all.filter(({ impact }) => impact.detection.connections > 0);
+  const hit = all.filter(({ impact: { detection } }) => detection.connections > 0 || detection.by === "views");
   if (hit.length === 0) return "it hit no open connection";
   const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
   const missed = hit.length - times.length;

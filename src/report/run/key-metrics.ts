@@ -1,6 +1,7 @@
 import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { isMeant, type Metric, metricByName, metrics } from "../../metrics/catalog.ts";
+import { listedMetrics, type Metric, metricByName } from "../../metrics/catalog.ts";
+import { isMeant } from "../../metrics/meaning.ts";
 import { metricInWords } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -9,6 +10,8 @@ import type { ReportedScenario } from "./reported-scenario.ts";
 export const keyMetrics: ReadonlySet<string> = new Set([
   "membership.time",
   "membership.share",
+  "membership.suspicions",
+  "membership.falseDeaths",
   "settled.time",
   "coldStart.bytes",
   "coldStart.bytesPerNode",
@@ -29,6 +32,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "processor.busy.max",
   "detection.connections.max",
   "detection.liveness.max",
+  "detection.dead.max",
   "recovery.membership",
   "recovery.connections",
   "recovery.dissemination",
@@ -39,7 +43,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
 
 /** The key metrics that have a meaning for a scenario, in the order of reading. */
 export function keyMetricsOf(scenario: ReportedScenario): Metric[] {
-  return metrics.filter(({ name }) => isKeyMetric(name, scenario));
+  return listedMetrics.filter(({ name }) => isKeyMetric(name, scenario));
 }
 
 /** Without faults there is nothing to detect, and nothing to recover from. */

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { countOf, formatMetric } from "../format.ts";
 import { causesOf, whyUnconverged } from "./causes.ts";
@@ -29,6 +30,16 @@ function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
     runs.reduce((total, run) => total + of(run.measurements.bytes), 0);
   const total = sum((bytes) => bytes.total);
   if (total === 0) return ["No node sent anything."];
+  if (isHosted(protocol)) {
+    const kinds = Object.keys(runs[0]?.measurements.bytes.byKind ?? {});
+    const bytesOf = (kind: string) => sum(({ byKind }) => byKind[kind]?.bytes ?? 0);
+    const most = kinds.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
+    const ofKind =
+      kinds.length > 1 ? `, and ${formatPercent(bytesOf(most) / total)} are in messages of kind \`${most}\`` : "";
+    return [
+      `${formatPercent(sum(({ byComponent }) => byComponent.infos) / total)} of the payload bytes are infos${ofKind}.`,
+    ];
+  }
   const names = ["infos", "stamps", "identity", "envelope"] as const;
   const shareOf = (name: (typeof names)[number]) => sum(({ byComponent }) => byComponent[name]) / total;
   const largest = names.reduce((a, b) => (shareOf(b) > shareOf(a) ? b : a));
@@ -76,8 +87,10 @@ function recoveryInWords(runs: readonly Measurements[]): string[] {
   const cost = ({ connections }: typeof first) => connections ?? Number.POSITIVE_INFINITY;
   const worst = ended.reduce((a, b) => (cost(b) > cost(a) ? b : a));
   if (worst.connections === null) return [];
-  if (worst.connections === 0) return ["No fault left connections unsettled after its end."];
+  if (runs[0]?.protocol?.views === null) return [];
+  const what = runs[0]?.protocol === undefined ? "Connections" : "Views";
+  if (worst.connections === 0) return [`No fault left ${what.toLowerCase()} unsettled after its end.`];
   return [
-    `Connections settled ${formatDuration(worst.connections)} after the end of the ${worst.words}${ended.length > 1 ? ", the longest of all faults" : ""}.`,
+    `${what} settled ${formatDuration(worst.connections)} after the end of the ${worst.words}${ended.length > 1 ? ", the longest of all faults" : ""}.`,
   ];
 }

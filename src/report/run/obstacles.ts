@@ -13,6 +13,7 @@ type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null
 
 /** What kept infos from reaching every node. Causes that no longer run would mend are tried first. */
 export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
+  if (run.protocol !== undefined) return obstacleWithoutOverlay(run, scenario);
   const obstacles: readonly Obstacle[] = [
     noPath,
     lastingCut,
@@ -31,6 +32,20 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
     if (found !== null) return found;
   }
   return `all live nodes were connected when the run ended at ${formatDuration(run.endTime)}; ${longerRun(run, scenario)}`;
+}
+
+function obstacleWithoutOverlay(run: Measurements, scenario: ReportedScenario): string {
+  const isCutting = ({ to, impact }: FaultMeasurement) =>
+    to === null &&
+    impact?.detection.severs &&
+    (impact.nodes.length === 0 || scenario.faults[impact.source]?.kind === "pause");
+  const cut = run.isSplit ? run.faults.find(isCutting) : undefined;
+  if (cut !== undefined) return lasted(cut, scenario);
+  for (const obstacle of [lossyPaths, lateStart, overload, lastingFault]) {
+    const found = obstacle(run, scenario);
+    if (found !== null) return found;
+  }
+  return `nothing in the network kept nodes apart at ${formatDuration(run.endTime)}; the protocol had stopped trying, or needs a longer \`duration\``;
 }
 
 export function longerRun({ endTime }: Measurements, { duration, stop }: ReportedScenario): string {

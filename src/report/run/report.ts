@@ -5,7 +5,7 @@ import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCensored, type RunMetrics, runMetrics } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, type Replicated, replicate } from "../../measure/statistics.ts";
-import { type Metric, type MetricUnit, metrics } from "../../metrics/catalog.ts";
+import { type Metric, type MetricUnit, metricsNamed } from "../../metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { writeJson } from "../json.ts";
 import { invariantVerdicts } from "./invariant-verdicts.ts";
@@ -85,7 +85,10 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     format: reportFormat,
     scenario: reportedScenario(scenario),
     runs: reported,
-    replications: runs.length === 1 ? [] : metrics.map((metric) => replicationOf(reported, metric)),
+    replications:
+      runs.length === 1
+        ? []
+        : metricsNamed(Object.keys(present(reported[0]).metrics)).map((metric) => replicationOf(reported, metric)),
     verdicts: [...invariantVerdicts(scenario.invariants, runs), ...verdictsOn(scenario.expect, runs)],
     ...(failed.length === 0 ? {} : { failed: [...failed].sort((a, b) => a.seed - b.seed) }),
   };
@@ -109,7 +112,7 @@ export function replicationOf(
 ): Replication {
   const results = runs.map((run) => ({
     seed: run.seed,
-    value: present(run.metrics[name]),
+    value: run.metrics[name] ?? null,
     censored: isCensored(run, name),
   }));
   const finite = results.filter((result): result is typeof result & { value: number } => Number.isFinite(result.value));

@@ -4,12 +4,14 @@ import { type Summary, summarize } from "../../measure/statistics.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
+import { type HostedSettings, isHosted, type ProtocolSettings } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem, WorkloadItem } from "../../scenario/workload/settings.ts";
 import { fnv1a } from "../fnv.ts";
 
 /** The scenario as a report keeps it: complete, with the big arrays in a compact form. Units as in `Scenario`. */
-export interface ReportedScenario extends Omit<Scenario, "cluster" | "network" | "workload"> {
+export interface ReportedScenario extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload"> {
+  readonly protocol: ProtocolSettings | ReportedProtocol;
   readonly cluster: Omit<Cluster, "nodes"> & {
     readonly nodes: number;
     /** One entry for each pair of group and site that has nodes, in the order of their first node. */
@@ -24,6 +26,11 @@ export interface ReportedScenario extends Omit<Scenario, "cluster" | "network" |
     | ReportedReplay
     | ReportedApplication
   )[];
+}
+
+/** Another protocol than CockroachDB's, without its code. */
+export interface ReportedProtocol extends Omit<HostedSettings, "module"> {
+  readonly module?: ReportedApplication["module"];
 }
 
 /** An application without its code. */
@@ -81,15 +88,26 @@ export function reportedScenario(scenario: Scenario): ReportedScenario {
             },
           }),
     },
+    protocol: reportedProtocol(scenario.protocol),
     workload: workload.map(reportedItem),
   };
 }
 
 function reportedItem(item: WorkloadItem): ReportedScenario["workload"][number] {
   if (!("module" in item)) return "replay" in item ? reportedReplay(item) : item;
-  const files = item.module?.files ?? [];
+  return { ...item, module: reportedModule(item.module) };
+}
+
+function reportedProtocol(protocol: Scenario["protocol"]): ReportedScenario["protocol"] {
+  if (!isHosted(protocol)) return protocol;
+  const { module, ...rest } = protocol;
+  return module === undefined ? rest : { ...rest, module: reportedModule(module) };
+}
+
+function reportedModule(module: ApplicationItem["module"]): ReportedApplication["module"] {
+  const files = module?.files ?? [];
   const [entry] = files;
-  return { ...item, module: entry === undefined ? null : { name: entry.path, checksum: fnv1a(JSON.stringify(files)) } };
+  return entry === undefined ? null : { name: entry.path, checksum: fnv1a(JSON.stringify(files)) };
 }
 
 function reportedLatency({ sites, latency }: NetworkSettings): ReportedLatency {

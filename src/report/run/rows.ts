@@ -1,4 +1,5 @@
-import { formatDuration } from "../../kernel/units.ts";
+import { formatCount, formatDuration } from "../../kernel/units.ts";
+import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf } from "../format.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { clockInWords, lateRunsInWords } from "./real-time.ts";
@@ -34,6 +35,19 @@ export function warningRows(report: Report): Row[] {
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
     ...report.scenario.remarks.map((remark): Row => ["remark", remark]),
+  ];
+}
+
+/** Suspicions and false deaths, of a protocol whose nodes report their views. */
+export function viewRows({ runs }: Report): Row[] {
+  const all = runs.flatMap(({ measurements }) => measurements.protocol?.views ?? []);
+  if (all.length === 0) return [];
+  const sum = (name: keyof ViewCounts) => all.reduce((total, views) => total + views[name], 0);
+  const ofLive = sum("suspicions") === 0 ? "" : ` (${formatCount(sum("falseSuspicions"))} of live nodes)`;
+  const over = `summed over observers${runs.length > 1 ? " and seeds" : ""}`;
+  const counts = `${countOf(sum("suspicions"), "suspicion")}${ofLive}, ${countOf(sum("falseDeaths"), "false death")}`;
+  return [
+    ["detection", sum("suspicions") + sum("falseDeaths") === 0 ? "no suspicion, no false death" : `${counts}, ${over}`],
   ];
 }
 

@@ -1,17 +1,19 @@
 import type { Duration } from "../../kernel/time.ts";
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
 import { namesOf } from "../../measure/fault-words.ts";
+import { shippedWith } from "../../protocols/registry.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
 import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
 import { quantityInWords } from "../quantity-in-words.ts";
 import { faultInWords } from "./fault-in-words.ts";
 import { replayInWords } from "./replay-in-words.ts";
-import type { ReportedScenario } from "./reported-scenario.ts";
+import type { ReportedProtocol, ReportedScenario } from "./reported-scenario.ts";
 
 /** The scenario's settings in a few lines for people; all of them, exactly, are in report.json. */
 export function settingsInWords(scenario: ReportedScenario): { readonly topic: string; readonly text: string }[] {
@@ -32,7 +34,7 @@ function faultsInWords(scenario: ReportedScenario): string[] {
   return scenario.faults.map((fault) => faultInWords(fault, names));
 }
 
-function cluster({ cluster, network, duration, stop }: ReportedScenario): string {
+function cluster({ cluster, network, protocol, duration, stop }: ReportedScenario): string {
   const used = new Set(cluster.places.map(({ site }) => site)).size;
   const sites = countOf(used, "site");
   const of = used < network.sites.length ? ` of ${network.sites.length}` : "";
@@ -40,7 +42,7 @@ function cluster({ cluster, network, duration, stop }: ReportedScenario): string
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
     cluster.overlay === undefined ? joinInWords(cluster.join) : overlayInWords(cluster.overlay),
-    ...(cluster.descriptors ? [] : ["nodes publish no descriptors"]),
+    ...(cluster.descriptors || isHosted(protocol) ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,
     `run for ${formatDuration(duration)}${until}`,
   ].join("; ");
@@ -87,7 +89,9 @@ function network(scenario: ReportedScenario): string {
     ...changesInWords(network),
     `per host ${formatRate(network.host.up)} up and ${formatRate(network.host.down)} down`,
     ...otherHosts(scenario),
-    transport(network.transport),
+    isHosted(scenario.protocol) && network.transport.kind !== "none"
+      ? "UDP and plain TCP"
+      : transport(network.transport),
     processing(host),
   ].join("; ");
 }
@@ -198,6 +202,11 @@ function transport({ kind, compression, ...counted }: TransportSettings): string
 }
 
 function protocol({ protocol }: ReportedScenario): string {
+  if (isHosted(protocol)) {
+    // A module's options are as written already.
+    const options = protocol.module === undefined ? shippedInWords(protocol) : Object.entries(protocol.options);
+    return [protocol.preset, ...options.map(([name, value]) => `${name} ${value}`)].join("; ");
+  }
   return [
     protocol.preset,
     `at most ${countOf(protocol.maxHops, "hop")}`,
@@ -206,6 +215,18 @@ function protocol({ protocol }: ReportedScenario): string {
     `resend ${protocol.resend}`,
     `client infos ${protocol.clientsInterval === Number.POSITIVE_INFINITY ? "off" : `every ${formatDuration(protocol.clientsInterval)}`}`,
   ].join("; ");
+}
+
+/** The options that differ from the preset's. */
+function shippedInWords({ preset, options }: ReportedProtocol): [string, unknown][] {
+  const usual = shippedWith(preset)?.presets[preset]?.options ?? {};
+  const changed = Object.entries(options).filter(([name, value]) => value !== usual[name]);
+  const specs = shippedWith(preset)?.protocol.options;
+  const formats = { duration: formatDuration, size: formatBytes, share: formatPercent };
+  return changed.map(([name, value]) => {
+    const format = formats[specs?.[name]?.type as keyof typeof formats];
+    return [name, format === undefined ? value : format(Number(value))];
+  });
 }
 
 function workloadItem(item: ReportedScenario["workload"][number]): string {

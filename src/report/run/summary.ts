@@ -2,9 +2,11 @@ import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
+import { isMeant } from "../../metrics/meaning.ts";
 import { countOf, formatMetric, metricInWords, shareOf, statisticInWords } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
+import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, sentenceOf, strikeLines } from "./fault-lines.ts";
 import { diameterInWords, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
@@ -81,7 +83,7 @@ function resultOfOne(run: ReportedRun, scenario: ReportedScenario): string[] {
     `\`${name}\``,
   ]);
   const end = formatDuration(measurements.endTime);
-  const membership = scenario.cluster.descriptors ? membershipInWords(measurements) : noMembership;
+  const membership = scenario.cluster.descriptors ? membershipInWords(measurements) : noMembership(measurements);
   return [
     `Seed ${seed}, ${end} of ${clockInWords({ runs: [run] })}. Membership ${membership}.`,
     markdownTable("lrl", ["metric", "value", "name"], rows),
@@ -96,7 +98,7 @@ function resultOfMany({ runs, replications, scenario }: Report): string[] {
   const bySeed = runs.map(({ seed, measurements, fingerprint }) => [
     `${seed}`,
     scenario.cluster.descriptors ? time(measurements.membership.time) : "–",
-    time(measurements.settled.time),
+    isMeant("settled.time", scenario) ? time(measurements.settled.time) : "–",
     formatBytes(measurements.bytes.total),
     formatBytes(measurements.bytes.wire.total),
     `\`${fingerprint}\``,
@@ -112,17 +114,18 @@ function details(measurements: Measurements): string[] {
   const { bytes, dissemination, bound } = measurements;
   return [
     "## Bytes by component",
-    byComponent(bytes),
+    byComponent(measurements),
     "## Bytes by kind of message",
     byKind(bytes),
     "## Bytes on the wire",
-    onTheWire(bytes),
+    onTheWire(measurements),
     "## Infos by key",
     byKey(bytes),
     "## Dissemination by key",
     disseminationTable(dissemination),
-    "## Connections",
-    connectionTable(measurements),
+    ...(measurements.protocol === undefined
+      ? ["## Connections", connectionTable(measurements)]
+      : counters(measurements)),
     "## Against the lower bounds",
     boundTable(bound, bytes),
   ];
@@ -158,15 +161,25 @@ function sumTable(
   return markdownTable(`l${"r".repeat(columns.length - 1)}`, columns, lines);
 }
 
-function byComponent({ total, byComponent }: BytesMeasurement): string {
-  const { infos, stamps, identity, envelope } = byComponent;
-  const rows = [
-    { name: "infos", counts: [], bytes: infos },
-    { name: "high-water stamps", counts: [], bytes: stamps },
-    { name: "identity", counts: [], bytes: identity },
-    { name: "envelope", counts: [], bytes: envelope },
-  ];
-  return sumTable(["component"], rows, total);
+function byComponent(measurements: Measurements): string {
+  const isCockroach = measurements.protocol === undefined;
+  const rows = byteComponents(measurements).map(({ name, bytes }) => ({
+    name: isCockroach && name === "stamps" ? "high-water stamps" : name,
+    counts: [],
+    bytes,
+  }));
+  return sumTable(["component"], rows, measurements.bytes.total);
+}
+
+function counters({ protocol }: Measurements): string[] {
+  const rows = (protocol?.counters ?? []).map(({ name, label, value }) => [
+    plain(label),
+    formatMetric(value, "count"),
+    code(`protocol.${name}`),
+  ]);
+  return rows.length === 0
+    ? []
+    : ["## The protocol's counters", markdownTable("lrl", ["counter", "value", "name"], rows)];
 }
 
 function byKind({ total, byKind }: BytesMeasurement): string {
@@ -178,7 +191,7 @@ function byKind({ total, byKind }: BytesMeasurement): string {
   return sumTable(["kind", "messages", "infos"], rows, total);
 }
 
-function onTheWire({ wire }: BytesMeasurement): string {
+function onTheWire({ bytes: { wire }, protocol }: Measurements): string {
   const rows = [
     { name: "protobuf", counts: [], bytes: wire.protobuf },
     { name: "compression", counts: [], bytes: wire.compression },
@@ -190,7 +203,7 @@ function onTheWire({ wire }: BytesMeasurement): string {
     { name: "heartbeats", counts: [], bytes: wire.heartbeat },
     { name: "retransmitted", counts: [], bytes: wire.retransmitted },
   ];
-  return sumTable(["part"], rows, wire.total);
+  return sumTable(["part"], protocol === undefined ? rows : rows.filter(({ bytes }) => bytes !== 0), wire.total);
 }
 
 /** Keys with rows of their own; the others share one. */

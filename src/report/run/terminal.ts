@@ -4,12 +4,13 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
 import { absentMetric, countOf, formatMean, formatMetric, shareOf, statisticInWords } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
+import { byteComponents } from "./components.ts";
 import { sentenceOf, strikeLines } from "./fault-lines.ts";
 import { diameterInWords, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { lagInWords } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
-import { faultRows, type Row, refusalRows, runHeading, warningRows, windowInWords } from "./rows.ts";
+import { faultRows, type Row, refusalRows, runHeading, viewRows, warningRows, windowInWords } from "./rows.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
@@ -61,8 +62,10 @@ export function membershipInWords({ membership, ...rest }: Measurements): string
   return `${[start, ...events].join(", ")}${end}`;
 }
 
-/** Where nodes publish no descriptors. */
-export const noMembership = "is not known: nodes publish no descriptors";
+/** Where membership is not measured. */
+export function noMembership({ protocol }: Measurements): string {
+  return protocol === undefined ? "is not known: nodes publish no descriptors" : "is not measured";
+}
 
 /** The faults, the first times that recurring ones struck, and refused values. */
 function eventRows(report: Report): Row[] {
@@ -82,8 +85,9 @@ function runLines(report: Report, width: number): string[] {
   const { measurements: m, fingerprint } = run;
   const lag = lagInWords(run);
   const rows: Row[] = [
-    ["membership", cluster.descriptors ? membershipInWords(m) : noMembership],
-    ["settled", settledInWords(m)],
+    ["membership", cluster.descriptors ? membershipInWords(m) : noMembership(m)],
+    ...viewRows(report),
+    ...(m.protocol?.views === null ? [] : [["settled", settledInWords(m)] as const]),
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
     ["steady state", steady(m)],
     [windowInWords(report.scenario) === null ? "whole run" : "window", wholeRun(m)],
@@ -91,7 +95,7 @@ function runLines(report: Report, width: number): string[] {
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
     ["redundancy", redundancy(m)],
-    ["connections", connections(m)],
+    ...(m.protocol === undefined ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
     ...eventRows(report),
     lag === null ? ["fingerprint", fingerprint] : ["real time", lag],
@@ -128,11 +132,25 @@ function wholeRun({ bytes }: Measurements): string {
   return `${formatBytes(bytes.total)} in ${countOf(bytes.messages, "message")}; ${wire}`;
 }
 
-function components({ bytes: { total, byComponent } }: Measurements): string {
-  const { infos, stamps, identity, envelope } = byComponent;
+function components(m: Measurements): string {
+  const { total } = m.bytes;
   if (total === 0) return "no bytes";
-  const share = (part: number) => shareOf(part, total);
-  return `infos ${share(infos)}, stamps ${share(stamps)}, identity ${share(identity)}, envelope ${share(envelope)}`;
+  return byteComponents(m)
+    .map(({ name, bytes }) => `${name} ${shareOf(bytes, total)}`)
+    .join(", ");
+}
+
+/** What a protocol has declared. */
+function ownRows({ bytes: { byKind, total }, protocol }: Measurements): Row[] {
+  const kinds = Object.entries(byKind).filter(([, { messages }]) => messages > 0);
+  const sent = kinds.map(
+    ([kind, { messages, bytes }]) => `${formatCount(messages)} ${kind} (${shareOf(bytes, total)})`,
+  );
+  const counted = (protocol?.counters ?? []).map(({ label, value }) => `${label}: ${formatMetric(value, "count")}`);
+  return [
+    ...(kinds.length > 1 ? [["messages", sent.join(", ")] as const] : []),
+    ...(counted.length > 0 ? [["counters", counted.join("; ")] as const] : []),
+  ];
 }
 
 function perNode({ bytes: { perNode } }: Measurements): string {

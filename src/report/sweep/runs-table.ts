@@ -1,10 +1,10 @@
 import { oldColumns } from "../../compat/old-sweeps.ts";
 import { present } from "../../kernel/assert.ts";
-import { metrics } from "../../metrics/catalog.ts";
 import type { Axis } from "../../scenario/sweep/sweep.ts";
 import { commonUnit, quantityIn } from "../../scenario/sweep/sweep-levels.ts";
 import { type Cell, type Column, nameWithUnit, type Table } from "../tables/table.ts";
 import { levelAt } from "./grid.ts";
+import { measuredIn } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 
 /** A column and what it has for a point, given by its level on each axis. */
@@ -16,7 +16,9 @@ interface SettingColumn extends Column {
  * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels of their own, the seed, all metrics,
  * the fingerprint, the names of the censored metrics, and the deprecated columns. A cell is empty where a metric has no value.
  */
-export function runsTable({ axes, points, runsOf }: SweepResult): Table {
+export function runsTable(sweep: SweepResult): Table {
+  const { axes, points, runsOf } = sweep;
+  const metrics = measuredIn(sweep);
   const settings = settingColumns(axes);
   const columns: Column[] = [
     ...settings.map(({ name, type }) => ({ name, type })),
@@ -36,7 +38,7 @@ export function runsTable({ axes, points, runsOf }: SweepResult): Table {
       const cells = settings.map(({ cellAt }) => cellAt(levels));
       for (const { seed, metrics: found, fingerprint, censored } of runsOf(point)) {
         const values = metrics.map(({ name }) => {
-          const value = present(found[name]);
+          const value = found[name] ?? null;
           return Number.isFinite(value) ? value : null;
         });
         yield [

@@ -1,7 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import { quantile } from "../../measure/statistics.ts";
-import { type Metric, type MetricName, metrics } from "../../metrics/catalog.ts";
+import { type Metric, type MetricName, metrics, metricsNamed } from "../../metrics/catalog.ts";
 import type { PointLevels } from "../../scenario/sweep/sweep.ts";
 import { type Delivery, deliveryOf, lossesAmong } from "../compare/delivery-gap.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
@@ -53,10 +53,13 @@ export function metricAt(point: PointStatistics | undefined, name: MetricName): 
 
 /** Reads every point once. */
 export function sweepStatistics(sweep: SweepResult): SweepStatistics {
-  const shown = new Set<string>([...shownMetrics(sweep), ...keyMetrics, ...unlisted]);
-  const list = metrics
-    .filter(({ name }) => shown.has(name))
-    .sort((a, b) => rankIn(sweep.metrics, a.name) - rankIn(sweep.metrics, b.name));
+  const usual = new Set<string>([...keyMetrics, ...unlisted]);
+  const list = metricsNamed([
+    ...shownMetrics(sweep),
+    ...measuredIn(sweep)
+      .map(({ name }) => name)
+      .filter((name) => usual.has(name)),
+  ]).sort((a, b) => rankIn(sweep.metrics, a.name) - rankIn(sweep.metrics, b.name));
   const failed = new Set(sweep.failed.map(({ point }) => point));
   const points = sweep.points.map((levels, point) => {
     const runs = sweep.runsOf(point);
@@ -72,6 +75,12 @@ export function sweepStatistics(sweep: SweepResult): SweepStatistics {
   });
   const losses = lossesAmong(points.map(({ delivery }) => delivery));
   return { sweep, metrics: list, points: points.map((point, index) => ({ ...point, loss: losses[index] ?? null })) };
+}
+
+/** The metrics that some point has. Points may differ in their protocols, and the runs of one point do not. */
+export function measuredIn({ points, runsOf }: SweepResult): readonly Metric<MetricName>[] {
+  const names = new Set(points.flatMap((_, point) => Object.keys(runsOf(point)[0]?.metrics ?? {})));
+  return names.size === 0 ? metrics : metricsNamed(names);
 }
 
 /** What charts and tables show beside the key metrics. */

@@ -1,19 +1,20 @@
 import type { App } from "../../app/interface.ts";
 import { UserError } from "../../files/user-error.ts";
-import { formatDuration } from "../../kernel/units.ts";
-import { resolvePath } from "../../scenario/file-path.ts";
+import type { Protocol } from "../../protocol/protocol.ts";
+import { type AppCode, withCode } from "../../protocols/cockroach/workload/applications.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ApplicationItem, type ModuleCode, mapApplication } from "../../scenario/workload/settings.ts";
-import { type AppCode, type AppMoment, withCode } from "../../simulation/workload/applications.ts";
+import { describedError } from "./described.ts";
 import { guardedGlobals } from "./guarded-globals.ts";
 import { ModuleGraph } from "./module-graph.ts";
+import { withRunnableProtocol } from "./protocol-code.ts";
 
 /**
- * The scenario, able to run its application: `app`, or else its module. That the module may run has to be checked before. Throws `UserError` when there
+ * The scenario, able to run its application and its protocol: `app` and `protocol`, or else its modules. That these may run has to be checked before. Throws `UserError` when there
  * is neither.
  */
-export function runnable(scenario: Scenario, app?: App): Scenario {
-  return mapApplication(scenario, (item) =>
+export function runnable(scenario: Scenario, app?: App, protocol?: Protocol): Scenario {
+  return mapApplication(withRunnableProtocol(scenario, protocol), (item) =>
     withCode(item, app === undefined ? codeOfModule(item) : reporting(null, () => app)),
   );
 }
@@ -41,29 +42,11 @@ function reporting(module: ModuleCode | null, load: AppCode["load"]): AppCode {
   const warned = new Set<string>();
   return {
     load,
-    failure: (error, at) => Object.assign(new UserError(described(error, at, module)), { cause: error }),
+    failure: (error, at) => Object.assign(new UserError(describedError(error, at, module ?? "app")), { cause: error }),
     warn(error, at) {
       if (warned.size >= maxWarnings || warned.has(error.message)) return;
       warned.add(error.message);
-      process.emitWarning(described(error, at, module), "GossipWarning");
+      process.emitWarning(describedError(error, at, module ?? "app"), "GossipWarning");
     },
   };
-}
-
-/** `app.mjs:12: node 3 at 1.20 s: TypeError: …` */
-function described(error: Error, { node, time }: AppMoment, module: ModuleCode | null): string {
-  const kind = error.name === "Error" ? "" : `${error.name}: `;
-  const [message] = error.message.split("\n", 1);
-  return `${module === null ? "app" : lineIn(module, error)}: node ${node} at ${formatDuration(time)}: ${kind}${message}`;
-}
-
-/** The innermost line of the application in the stack; its entry if there is none. */
-function lineIn({ folder, files }: ModuleCode, { stack = "" }: Error): string {
-  const names = files.map(({ path }) => resolvePath(folder, path));
-  for (const frame of stack.split("\n")) {
-    const [, head = "", line] = /^(.*?):(\d+)(?::\d+\)?)?$/.exec(frame) ?? [];
-    const name = names.find((own) => head === own || head.endsWith(`at ${own}`) || head.endsWith(`(${own}`));
-    if (name !== undefined) return `${name}:${line}`;
-  }
-  return String(names[0]);
 }

@@ -1,4 +1,5 @@
 import { UserError } from "../../files/user-error.ts";
+import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Simulator } from "../simulator.ts";
@@ -6,7 +7,7 @@ import type { Simulator } from "../simulator.ts";
 /** A simulator that runs no scenario with a module, wherever that has come from: a file, a point of a sweep, or a queue. */
 export function refusingCode(simulator: Simulator): Simulator {
   const checked = <Job extends { readonly scenario: Scenario }>(job: Job): Job => {
-    if (applicationOf(job.scenario)?.module == null) return job;
+    if (applicationOf(job.scenario)?.module == null && protocolModuleOf(job.scenario) === null) return job;
     throw new UserError("the scenario has a module, and code runs only with --allow-code (a worker needs its own)");
   };
   return {

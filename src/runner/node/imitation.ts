@@ -4,9 +4,9 @@ import { nodeIdOfKey, nodeKey } from "../../gossip/keys.ts";
 import { draining } from "../../gossip/readable-values.ts";
 import { backgrounds, type Release, releases } from "../../gossip/versions.ts";
 import type { Random } from "../../kernel/random.ts";
+import { Background } from "../../protocols/cockroach/workload/background.ts";
 import { isForeignNode } from "../../real-node/own-descriptor.ts";
 import type { RealNode } from "../../real-node/real-node.ts";
-import { Background } from "../../simulation/workload/background.ts";
 import { OwnPublishers } from "./own-publishers.ts";
 import { ProcessTimetable } from "./process-timetable.ts";
 

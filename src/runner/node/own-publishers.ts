@@ -5,8 +5,9 @@ import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts
 import type { GossipOptions } from "../../gossip/options.ts";
 import { readableValue, type ValueContext } from "../../gossip/readable-values.ts";
 import type { Random } from "../../kernel/random.ts";
+import type { CockroachPublishers } from "../../protocols/cockroach/workload/publishers.ts";
 import type { BackgroundSettings } from "../../scenario/workload/settings.ts";
-import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
+import type { Publication } from "../../simulation/workload/publishers.ts";
 import type { ProcessTimetable } from "./process-timetable.ts";
 
 export interface OwnPublishersOptions {
@@ -25,7 +26,7 @@ export interface OwnPublishersOptions {
  * Lets the workload of a simulation drive the one node of this process. To the workload the node is alone in its cluster, and so holds the first range; what
  * follows from that is published by the founder only.
  */
-export class OwnPublishers implements Publishers {
+export class OwnPublishers implements CockroachPublishers {
   readonly scheduler: ProcessTimetable;
   readonly random: Random;
   readonly nodeCount: number;

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
-import { metrics } from "../../metrics/catalog.ts";
+import { metricByName } from "../../metrics/catalog.ts";
+import { dueMetrics } from "../../metrics/meaning.ts";
 import { runDetails } from "../sweep/run-details.ts";
 
 // Messages that travel through the server. Others may write to it, too: everything is checked with these schemas before use.
@@ -20,7 +21,11 @@ const words = (length: number) =>
     .min(1)
     .transform((text) => text.slice(0, length).replace(/[^\P{C}\n]/gu, " "));
 
-const value = z.number().nullable();
+/** Unknown names are dropped. */
+const metricValues = z
+  .record(z.string(), z.number().nullable())
+  .transform((values) => Object.fromEntries(Object.entries(values).filter(([name]) => metricByName.has(name))))
+  .refine((values) => dueMetrics(values).every((name) => name in values));
 
 /** The result of a run. */
 export const runOutcome = z.discriminatedUnion("kind", [
@@ -28,7 +33,7 @@ export const runOutcome = z.discriminatedUnion("kind", [
     kind: z.literal("done"),
     summary: z.object({
       fingerprint: z.string().regex(/^[\da-f]{1,64}$/),
-      metrics: z.object(Object.fromEntries(metrics.map(({ name }) => [name, value]))),
+      metrics: metricValues,
       ...runDetails,
       events: z.int().min(0),
       milliseconds: z.number().min(0),

@@ -11,9 +11,9 @@ import type { GrpcSink } from "../../grpc/timer-activity.ts";
 import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
-import { Host, type HostOptions } from "../../simulation/host.ts";
+import type { SimulatedSink } from "../../protocols/cockroach/activity-job.ts";
+import { Host, type HostOptions } from "../../protocols/cockroach/host.ts";
 import type { Job } from "../../simulation/job.ts";
-import type { SimulatedSink } from "../../simulation/jobs.ts";
 import type { GrpcServer, GrpcThread } from "./grpc-threads.ts";
 import { leadToServer, Tunnel, type TunnelOwner } from "./tunnel.ts";
 

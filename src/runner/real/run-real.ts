@@ -1,5 +1,6 @@
 import { second } from "../../kernel/time.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
+import { CockroachWorld, type Outside } from "../../protocols/cockroach/world.ts";
 import type { RealTime } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { begin, type RunOptions, type RunResult } from "../../simulation/run.ts";
@@ -29,7 +30,7 @@ export async function runReal(
     pingInterval: network.keepalive.heartbeat,
     threads: threads.all,
   };
-  const run = begin(withFreeProcessors(scenario), options, {
+  const outside: Outside = {
     createHost(hostOptions) {
       const host = new RealHost(hostOptions, shared);
       hosts.add(host);
@@ -37,7 +38,9 @@ export async function runReal(
     },
     // gRPC notices by itself that a peer is silent.
     network: { overhead: bareTcp, silence: 3600 * second, observer: bytes },
-  });
+  };
+  const free = withFreeProcessors(scenario);
+  const run = begin(free, options, (made) => new CockroachWorld(free, { ...made, outside }));
   const clock = new RealClock(run.scheduler, scenario.duration, threads.waker);
   enter = clock.enter;
   try {

@@ -2,7 +2,8 @@ import { resolve } from "node:path";
 import { pageTemplate } from "../../files/page-template.ts";
 import { writeReportFolder } from "../../files/report-folder.ts";
 import { present } from "../../kernel/assert.ts";
-import { type MetricName, metrics } from "../../metrics/catalog.ts";
+import type { MetricName } from "../../metrics/catalog.ts";
+import { dueMetrics } from "../../metrics/meaning.ts";
 import { renderPage } from "../../report/html/page.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { analyseSweep } from "../../report/sweep/analysis.ts";
@@ -95,7 +96,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
         const run = finished(present(runs[index * points.length + point]));
-        return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded, ...run.metrics } }];
+        return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded(run), ...run.metrics } }];
       }),
     failed,
     ...(scenario.expect.length === 0 && scenario.invariants === null
@@ -110,7 +111,9 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
 }
 
 /** A run of an older version has no value for newer metrics. */
-const unrecorded = Object.fromEntries(metrics.map(({ name }) => [name, null]));
+function unrecorded({ metrics }: FinishedRun): Record<string, null> {
+  return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
+}
 
 /** Most studies ask for time against bytes. */
 function usualMetrics({ cluster }: Scenario): MetricName[] {

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { engineOfLaterBuild } from "../../compat/old-journals.ts";
 import { checkReportFolder } from "../../files/report-folder.ts";
 import { UserError } from "../../files/user-error.ts";
-import { metrics } from "../../metrics/catalog.ts";
+import { dueMetrics } from "../../metrics/meaning.ts";
 import { countOf } from "../../report/format.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { exitCode } from "../exit-code.ts";
@@ -93,7 +93,7 @@ function foundRuns(
 }
 
 function foreignRun(engine: string, { metrics: values }: FinishedRun, read: FoundRun["read"]): FoundRun {
-  return { engine, unrecorded: metrics.map(({ name }) => name).filter((name) => !(name in values)), read };
+  return { engine, unrecorded: dueMetrics(values).filter((name) => !(name in values)), read };
 }
 
 function foreignInWords(foreign: readonly FoundRun[], all: number): string[] {

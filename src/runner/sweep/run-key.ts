@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
+import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { mapApplication } from "../../scenario/workload/settings.ts";
 import { engineVersion } from "./engine-version.ts";
@@ -7,7 +8,9 @@ import { measuredExpectations } from "./run-expectations.ts";
 
 /** Returns a function from seed to run key. Runs with equal keys have equal results. */
 export function runKeys(scenario: Scenario): (seed: number) => string {
-  const anywhere = mapApplication(scenario, (item) => ({
+  const module = protocolModuleOf(scenario);
+  const protocol = module === null ? scenario.protocol : { ...scenario.protocol, module: { ...module, folder: "" } };
+  const anywhere = mapApplication({ ...scenario, protocol }, (item) => ({
     ...item,
     module: item.module && { ...item.module, folder: "" },
   }));

@@ -1,5 +1,6 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { Context } from "../context.ts";
+import { isHosted } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { recoveryOf } from "./recovery.ts";
 
@@ -7,6 +8,10 @@ import { recoveryOf } from "./recovery.ts";
 export function checkConvergence(scenario: Scenario, { problems, written }: Context): void {
   const { cluster, duration } = scenario;
   const wrong = (problem: string) => problems.add(["expect", "invariants"], `cannot be converge: ${problem}`);
+  if (isHosted(scenario.protocol)) {
+    wrong("only CockroachDB's protocol has a known deadline; expect `hold`, and a bound on `recovery.membership`");
+    return;
+  }
   if (!cluster.descriptors) wrong("nodes publish no descriptors (cluster.descriptors: false)");
   if (cluster.nodes.some(({ cluster }) => cluster > 1)) wrong("there are several clusters");
   const { from } = recoveryOf(scenario);

@@ -1,9 +1,12 @@
-import { present } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { isMeant, type Metric } from "../../metrics/catalog.ts";
+import type { Metric } from "../../metrics/catalog.ts";
+import { whyNotMeant } from "../../metrics/meaning.ts";
+import { ownMetricsOf } from "../../protocol/declarations.ts";
+import { shippedWith } from "../../protocols/registry.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
+import { suggestion } from "../nearest-name.ts";
 import type { Scenario } from "../scenario.ts";
 import { checkKeys, type KeyForm, publishedKeys } from "../workload/published-keys.ts";
 import type { FieldPath } from "../written.ts";
@@ -11,7 +14,8 @@ import type { DeclaredExpectations } from "./schema.ts";
 import { expectedMetric } from "./schema.ts";
 import type { Expectation, Scope } from "./settings.ts";
 
-type DeclaredExpectation = Exclude<DeclaredExpectations[keyof DeclaredExpectations], undefined | readonly unknown[]>;
+type OfMetric = Exclude<DeclaredExpectations["bytes.total"], undefined>;
+type DeclaredExpectation = Exclude<OfMetric, readonly unknown[]>;
 
 /** The expectations of a scenario in the order of the list of metrics, each of which can be met and can be violated. */
 export function resolveExpectations(
@@ -22,12 +26,15 @@ export function resolveExpectations(
 ): Expectation[] {
   const keys = publishedKeys(scenario);
   const seen = new Set<string>();
-  return Object.entries(declared).flatMap(([name, expectations]) => {
-    const metric = present(expectedMetric(name));
-    const path: FieldPath = ["expect", name];
-    if (!isMeant(metric.name, scenario)) {
-      context.problems.add(path, "has no meaning where nodes publish no descriptors (cluster.descriptors: false)");
+  return byMetric(declared).flatMap(([steps, expectations]) => {
+    const path: FieldPath = ["expect", ...steps];
+    const metric = expectedMetric(steps.join("."));
+    if (metric === undefined) {
+      context.problems.add(path, "expected a name of letters, digits and hyphens");
+      return [];
     }
+    const lack = whyNotMeant(metric.name, scenario) ?? lackedByPreset(metric.name, scenario);
+    if (lack !== null) context.problems.add(path, lack);
     const several = Array.isArray(expectations);
     return [expectations].flat().map((expectation, index): Expectation => {
       const at = several ? [...path, index] : path;
@@ -48,6 +55,26 @@ export function resolveExpectations(
       return { metric: metric.name, scope, over, min, max };
     });
   });
+}
+
+/** With the path under `expect`, at which a protocol's own metrics are nested. */
+function byMetric({ protocol = {}, ...listed }: DeclaredExpectations): [string[], OfMetric][] {
+  const { messages = {}, bytes = {}, parts = {}, ...counters } = protocol;
+  const under = (path: string[], fields: object) =>
+    Object.entries(fields).map(([name, field]): [string[], OfMetric] => [[...path, name], field]);
+  return [
+    ...under([], listed),
+    ...Object.entries({ messages, bytes, parts }).flatMap(([family, fields]) => under(["protocol", family], fields)),
+    ...under(["protocol"], counters),
+  ];
+}
+
+/** Null if it has the metric. A user's module is asked when it is loaded. */
+function lackedByPreset(name: string, { protocol }: Scenario): string | null {
+  const shipped = shippedWith(protocol.preset);
+  if (shipped === undefined || !name.startsWith("protocol.")) return null;
+  const known = ownMetricsOf(shipped.protocol);
+  return known.includes(name) ? null : `${protocol.preset} has no such metric${suggestion(name, known)}`;
 }
 
 /** Its own, or else that of `measure` if the metric can have one. */

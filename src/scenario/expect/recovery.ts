@@ -2,6 +2,7 @@ import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Distribution } from "../distribution.ts";
 import type { Fault } from "../faults/settings.ts";
 import { overlayDepth } from "../overlay/graph.ts";
+import { cockroachSettings } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** When a cluster must be whole again after its start and its faults. */
@@ -17,7 +18,8 @@ export const spread: Duration = 6 * second;
 
 /** By the timers of the protocol: both sides notice that a connection is dead, the sentinel runs out, and then each address is tried in turn. */
 export function recoveryOf(scenario: Scenario): RecoveryDeadline {
-  const { cluster, network, protocol, workload, faults } = scenario;
+  const { cluster, network, workload, faults } = scenario;
+  const protocol = cockroachSettings(scenario);
   const { silence } = network.keepalive;
   const attempt = Math.max(protocol.bootstrapInterval, Math.round(1.25 * protocol.stallInterval));
   const sentinels = workload.flatMap((item) => {
@@ -32,7 +34,9 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
 }
 
 /** Nodes of a fixed overlay search for nobody: they redial, and infos then cross its diameter. Null without one. */
-function overlayRepair({ cluster, network, protocol }: Scenario): Duration | null {
+function overlayRepair(scenario: Scenario): Duration | null {
+  const { cluster, network } = scenario;
+  const protocol = cockroachSettings(scenario);
   const { overlay, nodes, start } = cluster;
   if (overlay === undefined) return null;
   const depth = overlayDepth(overlay, nodes.length);

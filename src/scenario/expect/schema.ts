@@ -2,11 +2,11 @@ import type * as z from "zod";
 import { present } from "../../kernel/assert.ts";
 import {
   distributions,
+  type ListedMetricName,
+  listedMetrics,
   type Metric,
-  type MetricName,
   type MetricUnit,
   metricByName,
-  metrics,
   type Qualifier,
 } from "../../metrics/catalog.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
@@ -19,6 +19,7 @@ import {
   isMapping,
   listOf,
   mapping,
+  mappingAndMore,
   nonNegative,
   once,
   oneOf,
@@ -47,8 +48,13 @@ export function expectationFields() {
     kinds.set(key, kind);
     return kind.describe(`Expectations about: ${metric.label}.`);
   };
-  const names = metrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
+  const names = listedMetrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
   const fields = Object.fromEntries(names.map((name) => [name, fieldOf(present(expectedMetric(name)))]));
+  const own = (family: string) => fieldOf(present(metricByName.get(`protocol.${family}NAME`)));
+  const byName = (family: string, description: string) =>
+    anyKeys(own(`${family}.`), "a mapping from names to expectations")
+      .exactOptional()
+      .describe(description);
   return mapping({
     invariants: enumOf("hold", "converge")
       .exactOptional()
@@ -56,11 +62,21 @@ export function expectationFields() {
         "Ends a run at the first invariant of the protocol that does not hold; `converge`: the cluster must also be whole again in time after its start and its faults.",
       ),
     ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
+    protocol: mappingAndMore(
+      {
+        messages: byName("messages", "By kind of message: how many are sent."),
+        bytes: byName("bytes", "By kind of message: their bytes."),
+        parts: byName("parts", "By part of a message: its bytes."),
+      },
+      own(""),
+    )
+      .exactOptional()
+      .describe("A protocol's own metrics: its counters by name, and these."),
   });
 }
 
 /** A metric, or a distribution. */
-type ExpectedName = MetricName | DistributionIn<MetricName>;
+type ExpectedName = ListedMetricName | DistributionIn<ListedMetricName>;
 type DistributionIn<Name> = Name extends `${infer Distribution}.p50` ? Distribution : never;
 
 /** The metric that an expectation under this name is about; undefined for an unknown name. */

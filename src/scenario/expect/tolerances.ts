@@ -1,4 +1,4 @@
-import { distributions, metrics } from "../../metrics/catalog.ts";
+import { distributions, listedMetrics as metrics } from "../../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";
@@ -12,7 +12,7 @@ export function resolveTolerances(declared: DeclaredTolerance | undefined, probl
   if (typeof declared === "number") return [{ metrics: "*", tolerance: declared }];
   return Object.entries(declared).map(([pattern, tolerance]) => {
     const fits = wildcard(pattern);
-    if (!metrics.some(({ name }) => fits(name))) {
+    if (!pattern.startsWith("protocol.") && !metrics.some(({ name }) => fits(name))) {
       const areas = new Set(metrics.map(({ name }) => `${name.split(".", 1)}.*`));
       const known = [...areas, ...distributions.map((name) => `${name}.*`), ...metrics.map(({ name }) => name)];
       problems.add(

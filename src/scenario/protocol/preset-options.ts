@@ -1,10 +1,16 @@
 import { backgrounds, connectionTimers, type Release, releases } from "../../gossip/versions.ts";
+import { shippedWith } from "../../protocols/registry.ts";
 import { writeValue } from "../notation.ts";
 import { outlinesAt } from "../outline.ts";
 
 /** The protocol options of a release as a scenario would write them. */
 export function presetOptions(release: Release): ReadonlyMap<string, unknown> {
   return writtenOptions(releases[release], ["protocol"]);
+}
+
+/** The same for a preset of another protocol; none for a name that is no such preset. */
+export function shippedOptions(preset: string): ReadonlyMap<string, unknown> {
+  return writtenOptions(shippedWith(preset)?.presets[preset]?.options ?? {}, ["protocol"]);
 }
 
 /** The options of what the nodes of a release publish by themselves, as a scenario would write them. */

@@ -1,11 +1,13 @@
 import * as z from "zod";
 import type { ProtocolOptions } from "../../gossip/options.ts";
 import { type Release, releaseNames, steps } from "../../gossip/versions.ts";
+import { shippedProtocols, shippedWith } from "../../protocols/registry.ts";
 import { defaults } from "../defaults.ts";
 import {
   boolean,
   duration,
   enumOf,
+  hasKey,
   mapping,
   oneOf,
   positiveDuration,
@@ -13,8 +15,9 @@ import {
   share,
   whole,
 } from "../fields.ts";
-import { suggestion } from "../nearest-name.ts";
+import { nearestName, suggestion } from "../nearest-name.ts";
 import { show } from "../written.ts";
+import { moduleSchema, shippedSchema } from "./hosted-schema.ts";
 
 /** The releases whose protocol can be simulated, by name or by number: `cockroach-25.4`, `25.4`. */
 export const version = () =>
@@ -126,8 +129,8 @@ const noRounds = (key: string): [string, string] => [
   `there is no "${key}": this protocol has no rounds: nodes send new infos immediately over open connections; see "minPeers", "peersRoot" and "batchDelay"`,
 ];
 
-/** `protocol`. */
-export const protocolSchema = mapping(
+/** `protocol` with a release of CockroachDB. */
+const releaseSchema = mapping(
   {
     preset: version().prefault(defaults.preset).describe("The release whose options hold where none is given here."),
     ...options,
@@ -135,4 +138,25 @@ export const protocolSchema = mapping(
   new Map(["fanout", "gossipInterval", "interval", "rounds", "period", "gossipNodes"].map(noRounds)),
 );
 
-export type DeclaredProtocol = z.output<typeof protocolSchema>;
+/** By the protocol's name, which the type does not know. */
+const shippedSchemas = Object.fromEntries(
+  shippedProtocols.map((shipped) => [shipped.protocol.name, shippedSchema(shipped)]),
+) as Record<"shipped", ReturnType<typeof shippedSchema>>;
+
+/** `protocol`. */
+export const protocolSchema = oneOf({ release: releaseSchema, ...shippedSchemas, module: moduleSchema }, (value) => {
+  if (hasKey(value, "module")) return "module";
+  const { preset } = Object(value);
+  // A misspelt preset still tells which protocol was meant, whose message will then name its presets.
+  const meant = typeof preset === "string" ? nearestPreset(preset) : undefined;
+  return (shippedWith(meant)?.protocol.name ?? "release") as "shipped" | "release";
+});
+
+function nearestPreset(preset: string): string | undefined {
+  const names = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
+  if (names.includes(preset)) return preset;
+  return nearestName(preset, [...releaseNames, ...names]) ?? names.find((name) => name.split("-")[0] === preset);
+}
+
+export type DeclaredProtocol = z.output<typeof releaseSchema>;
+export type DeclaredHosted = Exclude<z.output<typeof protocolSchema>, DeclaredProtocol>;

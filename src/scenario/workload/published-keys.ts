@@ -3,6 +3,7 @@ import { sentinelKey } from "../../gossip/keys.ts";
 import type { Cluster } from "../cluster/settings.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
+import { isHosted } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { wildcard } from "../wildcard.ts";
 import { type FieldPath, show } from "../written.ts";
@@ -23,6 +24,7 @@ type Publishing = Pick<Scenario, "cluster" | "network" | "protocol" | "workload"
 /** All the keys that can be published in a scenario, by the nodes themselves or as its workload says. */
 export function publishedKeys(scenario: Publishing): KeyForm[] {
   const { cluster, protocol } = scenario;
+  if (isHosted(protocol)) return workloadKeys(scenario);
   const each = (form: string): KeyForm => ({ form, nodes: upTo(cluster.nodes.length), of: [] });
   return [
     ...(cluster.descriptors ? [each("node:{node}")] : []),

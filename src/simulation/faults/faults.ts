@@ -4,7 +4,6 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import { across, between, incidentTo, type LinkSelector } from "../../network/rules/link-selector.ts";
 import type { PacketVerdict } from "../../network/rules/rules.ts";
 import type { Affected, Fault, LinkFault } from "../../scenario/faults/settings.ts";
-import { upgraded } from "../../scenario/workload/group-releases.ts";
 import type { Machine } from "../machine.ts";
 import type { World } from "../world.ts";
 import { scheduleChurn } from "./churn.ts";
@@ -227,7 +226,7 @@ class Schedule {
     const nodes = idsOf(machines);
     for (const id of nodes) this.#world.announceStop(id);
     this.#timeline.after(drain, () => {
-      for (const machine of machines) machine.software = upgraded(machine.software, to);
+      for (const id of nodes) this.#world.upgrade(id, to);
       this.#hold(machines, { state: "down", lasts: restart, effect: { kind: "upgrade", nodes, to } });
     });
   }

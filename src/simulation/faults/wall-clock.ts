@@ -1,4 +1,3 @@
-import { later, type Stamp } from "../../gossip/stamp.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 
 /** By how much one cause makes a clock wrong: an offset, and so much more for each nanosecond since then. */
@@ -21,10 +20,10 @@ export class WallClock {
     this.#skews.delete(skew);
   }
 
-  /** What it shows at that true time. */
-  read(now: Time): Stamp {
+  /** How far it is ahead at that true time. */
+  errorAt(now: Time): Duration {
     let error = 0;
     for (const { offset, drift, since } of this.#skews) error += offset + Math.round(drift * (now - since));
-    return later(now, error);
+    return error;
   }
 }

@@ -9,12 +9,12 @@ import { Network } from "../../../src/network/network.ts";
 import { across } from "../../../src/network/rules/link-selector.ts";
 import type { Rule } from "../../../src/network/rules/rules.ts";
 import { overheadOf } from "../../../src/network/tcp/overhead.ts";
+import { Host } from "../../../src/protocols/cockroach/host.ts";
+import { AddressStorage } from "../../../src/protocols/cockroach/storage.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { Host } from "../../../src/simulation/host.ts";
 import { SingleCore } from "../../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../../src/simulation/run-queue.ts";
-import { AddressStorage } from "../../../src/simulation/storage.ts";
 import type { Trace } from "../../../src/simulation/trace.ts";
 import { descriptor } from "../support.ts";
 

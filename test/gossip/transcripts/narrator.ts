@@ -7,7 +7,7 @@ import { compareUtf8 } from "../../../src/gossip/varint.ts";
 import { assert } from "../../../src/kernel/assert.ts";
 import { second, type Time } from "../../../src/kernel/time.ts";
 import { formatDuration } from "../../../src/kernel/units.ts";
-import type { Host } from "../../../src/simulation/host.ts";
+import type { Host } from "../../../src/protocols/cockroach/host.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 
 /** How much is told: all; what happens to connections and nodes; nothing. */

@@ -1,0 +1,49 @@
+// @ts-check
+// Rumour mongering with feedback and a counter (Demers et al., 1987): a node pushes a rumour to a random peer in each round,
+// and loses interest after `k` pushes in a row to peers that knew it when the round began. Some nodes never hear it: the residue.
+
+/** @typedef {import("gossipsim").Item} Item */
+/** @typedef {{ item: Item, knew?: boolean }} Message */
+
+/** @type {import("gossipsim").Protocol<{ interval: number, k: number }, Message>} */
+export default {
+  name: "rumour",
+  kinds: ["rumour", "feedback"],
+  metrics: { removed: { label: "rumours given up" } },
+  options: {
+    interval: { type: "duration", default: "200 ms", min: 1 },
+    k: { type: "integer", default: 2, min: 1 },
+  },
+  start(host, { interval, k }) {
+    /** @type {Map<string, { item: Item, heardIn: number, useless: number }>} */
+    const rumours = new Map();
+    let rounds = 0;
+    const learn = (/** @type {Item} */ item) => void rumours.set(item.key, { item, heardIn: rounds, useless: 0 });
+    const round = () => {
+      rounds++;
+      for (const { item, useless } of rumours.values()) {
+        if (useless >= k) continue;
+        const peer = 1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes);
+        host.send(peer, { item }, { bytes: 8 + item.key.length + item.bytes, items: [item] });
+      }
+      host.after(interval, round);
+    };
+    host.after(interval, round);
+    return {
+      publish: learn,
+      receive(from, { item, knew }) {
+        const own = rumours.get(item.key);
+        if (knew === undefined) {
+          const isNew = own === undefined || item.version > own.item.version;
+          host.send(from, { item, knew: !isNew && own.heardIn < rounds }, { kind: "feedback", bytes: 9 });
+          if (!isNew) return;
+          learn(item);
+          host.deliver(item, from);
+        } else if (own?.item === item && own.useless < k) {
+          own.useless = knew ? own.useless + 1 : 0;
+          if (own.useless === k) host.count("removed");
+        }
+      },
+    };
+  },
+};

@@ -1,0 +1,42 @@
+import { whyNotMeant } from "../metrics/meaning.ts";
+import { checkedProtocol } from "../protocol/declarations.ts";
+import type { OptionValue } from "../protocol/options.ts";
+import type { Host, Node, Protocol } from "../protocol/protocol.ts";
+import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
+import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";
+import { remarksOn } from "../scenario/remarks.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+
+/** A `Protocol`, whatever the types of its options and messages. */
+export type AnyProtocol = Pick<Protocol, "name"> & { start(host: Host<never>, options: never): Pick<Node, "publish"> };
+
+interface Given {
+  readonly protocol?: unknown;
+  readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
+  readonly allowCode?: boolean;
+}
+
+/** The scenario as it runs with these options. Throws if its protocol is a module that may not run, or if it cannot run the given one. */
+export function withProtocol(caller: string, scenario: Scenario, given: Given): Scenario {
+  const hasModule = protocolModuleOf(scenario) !== null;
+  if (given.protocol === undefined) {
+    if (given.protocolOptions !== undefined) throw new Error(`${caller}: protocolOptions goes with protocol`);
+    if (!hasModule || given.allowCode === true) return scenario;
+    throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);
+  }
+  const { name, membership = false } = checkedProtocol(given.protocol);
+  const written = hasModule && isHosted(scenario.protocol) ? scenario.protocol.options : {};
+  const settings = { preset: name, options: given.protocolOptions ?? written, module: null };
+  const whole = withHosted(scenario, { settings, hasMembership: membership });
+  const [problem] = [
+    ...cockroachOnlyIn(whole).map(([, what]) => `only CockroachDB's protocol can have ${what}`),
+    ...(whole.invariants === "converge" ? ["only CockroachDB's protocol can have `invariants: converge`"] : []),
+    ...(whole.stop !== null && !whole.cluster.descriptors ? ["`stop` needs a protocol that reports membership"] : []),
+    ...whole.expect.flatMap(({ metric }) => {
+      const why = whyNotMeant(metric, whole);
+      return why === null ? [] : `expect: ${metric} ${why}`;
+    }),
+  ];
+  if (problem !== undefined) throw new Error(`${caller}: ${problem}`);
+  return { ...whole, remarks: remarksOn(whole) };
+}

@@ -1,0 +1,23 @@
+import type { Driver } from "../simulation/driver.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { ProtocolCounts } from "./measurements.ts";
+
+/** Sums up a protocol's own counters, and the parts of its messages. */
+export function protocolCountsProbe({ parts, metrics }: Driver): Probe & { measurement(): ProtocolCounts } {
+  const counts = new Map<string, number>();
+  const bytes = Object.fromEntries(parts.map((part) => [part, 0]));
+  const ofParts: Probe = {
+    messageSent(_, __, { parts: sent }) {
+      for (const part in sent) bytes[part] = (bytes[part] ?? 0) + (sent[part] ?? 0);
+    },
+  };
+  return {
+    borrowsMessages: true,
+    ...(parts.length > 0 ? ofParts : {}),
+    counted: (_, __, name, amount) => void counts.set(name, (counts.get(name) ?? 0) + amount),
+    measurement: () => ({
+      counters: Object.entries(metrics).map(([name, { label }]) => ({ name, label, value: counts.get(name) ?? 0 })),
+      parts: { ...bytes },
+    }),
+  };
+}

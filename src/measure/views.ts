@@ -1,0 +1,149 @@
+import type { Duration, Time } from "../kernel/time.ts";
+import type { PeerState } from "../protocol/protocol.ts";
+import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
+import { isMemberState } from "../simulation/membership.ts";
+import type { Probe } from "../simulation/trace.ts";
+import { withOverdue } from "./detection.ts";
+import type { DetectionMeasurement, ViewCounts } from "./measurements.ts";
+import { everything, type Part } from "./part.ts";
+import { type Summary, summarize } from "./statistics.ts";
+
+const states: readonly (PeerState | undefined)[] = [undefined, "alive", "suspect", "dead", "left"];
+
+/** A time that a node was down, or back. */
+interface Change {
+  readonly node: number;
+  readonly since: Time;
+  /** Until all live nodes had noticed; null: they have not. */
+  took: Duration | null;
+  /** Until the next change, or the end of the run. */
+  lasted: Duration | null;
+}
+
+/** Holds the views that nodes report against the truth: false alarms, and how long it takes until all have noticed a death or a return. */
+export class ViewsProbe implements Probe {
+  readonly #part: Part;
+  /** By observer, while its process lives: by subject, an index into `states`. */
+  readonly #views = new Map<number, Uint8Array>();
+  /** By subject: the other observers that take it for a member. */
+  readonly #believers: Int32Array;
+  /** Nodes that have crashed or stopped with their memory kept. */
+  readonly #gone = new Set<number>();
+  readonly #counts = { suspicions: 0, falseSuspicions: 0, falseDeaths: 0 };
+  readonly #deaths: Change[] = [];
+  readonly #returns: Change[] = [];
+  /** By node: its latest change, until all have noticed. */
+  readonly #pending = new Map<number, Change>();
+  readonly #hasRun = new Set<number>();
+
+  /** `part` restricts the counts. */
+  constructor(nodes: number, part: Part = everything) {
+    this.#part = part;
+    this.#believers = new Int32Array(nodes + 1);
+  }
+
+  nodeUp(time: Time, node: number): void {
+    this.#views.set(node, new Uint8Array(this.#believers.length));
+    if (this.#hasRun.has(node)) this.#begin(time, node, this.#returns);
+    this.#hasRun.add(node);
+  }
+
+  nodeDown(time: Time, node: number): void {
+    if (!this.#gone.delete(node)) this.#countView(node, -1);
+    this.#views.delete(node);
+    this.#begin(time, node, this.#deaths);
+  }
+
+  fault(time: Time, effect: FaultEffect, isActive: boolean): void {
+    if (!("memory" in effect) || effect.memory !== "kept") return;
+    for (const node of effect.nodes) {
+      if (!this.#views.has(node) || this.#gone.has(node) === isActive) continue;
+      if (isActive) this.#gone.add(node);
+      else this.#gone.delete(node);
+      this.#countView(node, isActive ? -1 : 1);
+      this.#begin(time, node, isActive ? this.#deaths : this.#returns);
+    }
+  }
+
+  viewChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    const view = this.#views.get(node);
+    const before = states[view?.[peer] ?? 0];
+    if (view === undefined || peer === node || state === before) return;
+    view[peer] = states.indexOf(state);
+    const change = Number(isMemberState(state)) - Number(before !== undefined && isMemberState(before));
+    if (!this.#gone.has(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
+    this.#review(time, peer);
+    const { from, to, hasNode } = this.#part;
+    if (time < from || time >= to || !hasNode(node)) return;
+    const isFalse = this.#isLive(peer);
+    if (state === "suspect") this.#counts.suspicions++;
+    if (state === "suspect" && isFalse) this.#counts.falseSuspicions++;
+    if (state === "dead" && isFalse) this.#counts.falseDeaths++;
+  }
+
+  ended(time: Time): void {
+    for (const change of this.#pending.values()) change.lasted = time - change.since;
+  }
+
+  counts(): ViewCounts {
+    return { ...this.#counts };
+  }
+
+  /** A node that was back before all had noticed its death gives no sample. */
+  dead(): Summary<Duration> {
+    const atEnd = this.#deaths.filter((death) => death.took !== null || this.#pending.get(death.node) === death);
+    return summaryOf(atEnd, false);
+  }
+
+  detection(isSplit: boolean): DetectionMeasurement {
+    const none = summarize([]);
+    const undetected = [...this.#deaths, ...this.#returns].filter(({ took }) => took === null).length;
+    return { connections: none, liveness: none, returned: summaryOf(this.#returns, isSplit), undetected };
+  }
+
+  /** Until all had noticed that these nodes went down at that time. Null: not all did; undefined: none went down then. */
+  noticed(nodes: readonly number[], since: Time): Duration | null | undefined {
+    const deaths = this.#deaths.filter((death) => death.since === since && nodes.includes(death.node));
+    if (deaths.length === 0) return undefined;
+    return deaths.reduce<Duration | null>(
+      (most, { took }) => (most === null || took === null ? null : Math.max(most, took)),
+      0,
+    );
+  }
+
+  #isLive(node: number): boolean {
+    return this.#views.has(node) && !this.#gone.has(node);
+  }
+
+  #countView(observer: number, change: 1 | -1): void {
+    for (const [peer, index] of this.#views.get(observer)?.entries() ?? []) {
+      const state = states[index];
+      if (state !== undefined && isMemberState(state)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
+    }
+  }
+
+  #begin(time: Time, node: number, changes: Change[]): void {
+    const before = this.#pending.get(node);
+    if (before !== undefined) before.lasted = time - before.since;
+    const change = { node, since: time, took: null, lasted: null };
+    changes.push(change);
+    this.#pending.set(node, change);
+    // The observers have changed too.
+    for (const subject of this.#pending.keys()) this.#review(time, subject);
+  }
+
+  #review(time: Time, subject: number): void {
+    const change = this.#pending.get(subject);
+    if (change === undefined) return;
+    const due = this.#isLive(subject) ? this.#views.size - this.#gone.size - 1 : 0;
+    if (this.#believers[subject] !== due) return;
+    change.took = time - change.since;
+    this.#pending.delete(subject);
+  }
+}
+
+function summaryOf(changes: readonly Change[], isInVain: boolean): Summary<Duration> {
+  const known = changes.flatMap(({ took }) => took ?? []);
+  const awaited = changes.flatMap(({ took, lasted }) => (took === null ? (lasted ?? []) : []));
+  return withOverdue(known, awaited, isInVain);
+}

@@ -1,0 +1,49 @@
+import type { Protocol } from "./protocol.ts";
+
+export function kindsOf({ kinds }: Pick<Protocol, "kinds">): readonly string[] {
+  return kinds ?? ["message"];
+}
+
+/** The metrics that runs of this protocol have beside the common ones. */
+export function ownMetricsOf(protocol: Protocol): string[] {
+  return [
+    ...kindsOf(protocol).flatMap((kind) => [`bytes.${kind}`, `messages.${kind}`]),
+    ...(protocol.parts ?? []).map((part) => `parts.${part}`),
+    ...Object.keys(protocol.metrics ?? {}),
+  ].map((name) => `protocol.${name}`);
+}
+
+/** Names become parts of metric names, CSV columns and OpenMetrics labels. */
+const plainName = /^[A-Za-z][\w-]{0,39}$/;
+
+/** These begin the names of other metrics, or are members of every object. */
+const isReserved = (name: string) => ["bytes", "messages", "parts"].includes(name) || name in Object.prototype;
+
+/** Throws `TypeError` unless a user's value is a protocol. */
+export function checkedProtocol(value: unknown): Protocol {
+  const { name, start, kinds = ["message"], parts = [], metrics = {}, invariants = {} } = Object(value);
+  if (typeof name !== "string" || typeof start !== "function")
+    throw new TypeError('expected a protocol: { name: "…", start(host, options) { … } }');
+  if (!Array.isArray(kinds) || kinds.length === 0) throw new TypeError("kinds: expected a list of at least one name");
+  if (!Array.isArray(parts)) throw new TypeError("parts: expected a list of names");
+  checkNames("kinds", kinds);
+  checkNames("parts", parts);
+  checkNames("metrics", Object.keys(Object(metrics)));
+  for (const [counter, spec] of Object.entries(metrics)) {
+    if (typeof Object(spec).label !== "string") throw new TypeError(`metrics.${counter}: expected { label: "…" }`);
+  }
+  for (const [invariant, check] of Object.entries(invariants)) {
+    if (typeof check !== "function") throw new TypeError(`invariants.${invariant}: expected a function of a node`);
+  }
+  return value as Protocol;
+}
+
+function checkNames(field: string, names: readonly unknown[]): void {
+  for (const [index, name] of names.entries()) {
+    const shown = JSON.stringify(name);
+    if (typeof name !== "string" || !plainName.test(name))
+      throw new TypeError(`${field}: expected a name of letters, digits and hyphens, found ${shown}`);
+    if (isReserved(name)) throw new TypeError(`${field}: the name ${shown} is reserved`);
+    if (names.indexOf(name) < index) throw new TypeError(`${field}: duplicate ${shown}`);
+  }
+}

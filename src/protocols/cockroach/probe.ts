@@ -1,0 +1,25 @@
+import type { Info } from "../../gossip/info.ts";
+import type { Request, Response } from "../../gossip/messages.ts";
+import type { GossipOptions } from "../../gossip/options.ts";
+import type { Stamp } from "../../gossip/stamp.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { OverlayNode, PeerSlots, TracedStreamEnd } from "../../simulation/traced.ts";
+
+/** A probe for runs of CockroachDB's protocol alone, which sees the core's own types. */
+export type CockroachProbe = Probe<{
+  readonly info: Info;
+  readonly message: Request | Response;
+  readonly node: TracedGossip;
+  readonly end: TracedStreamEnd;
+}>;
+
+/** A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
+export interface TracedGossip extends OverlayNode {
+  /** Of its release, with those of the scenario. */
+  readonly options: GossipOptions;
+  readonly server: {
+    readonly incoming: PeerSlots;
+    connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];
+  };
+  readonly store: { readonly highWater: { get(nodeId: number): Stamp } };
+}

@@ -1,0 +1,332 @@
+import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../../gossip/descriptors.ts";
+import type { Gossip } from "../../gossip/gossip.ts";
+import type { Dialect } from "../../gossip/info.ts";
+import { KeyTable } from "../../gossip/key-table.ts";
+import { clusterIdKey } from "../../gossip/keys.ts";
+import { fixedPolicy } from "../../gossip/policy/fixed.ts";
+import type { PolicyFactory } from "../../gossip/policy/policy.ts";
+import { shippedPolicy } from "../../gossip/policy/shipped.ts";
+import { Records } from "../../gossip/records/records.ts";
+import type { Release } from "../../gossip/versions.ts";
+import { Codec } from "../../gossip/wire.ts";
+import { present } from "../../kernel/assert.ts";
+import { second, type Time } from "../../kernel/time.ts";
+import type { Endpoint } from "../../network/endpoint.ts";
+import type { NetworkOptions } from "../../network/network.ts";
+import { founderOf } from "../../scenario/cluster/founder.ts";
+import { tiersOfGroups } from "../../scenario/cluster/placeholders.ts";
+import { overlayNeighbours } from "../../scenario/overlay/graph.ts";
+import { cockroachSettings } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { clusterRelease, type NodeRelease, upgraded } from "../../scenario/workload/group-releases.ts";
+import { fitsAny, workloadKeys } from "../../scenario/workload/published-keys.ts";
+import type { BackgroundSettings } from "../../scenario/workload/settings.ts";
+import { addressOf } from "../../simulation/address.ts";
+import type { Machine } from "../../simulation/machine.ts";
+import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
+import { World, type WorldOptions } from "../../simulation/world.ts";
+import { snappyLengths } from "./compression.ts";
+import { Host, type HostOptions } from "./host.ts";
+import { JoinRound } from "./join-round.ts";
+import { AddressStorage, type BootstrapRecord } from "./storage.ts";
+import { dropFreeJobs } from "./stream-adapters.ts";
+import { Applications, type AppWorld } from "./workload/applications.ts";
+import { Background } from "./workload/background.ts";
+
+export interface InspectedNode {
+  readonly id: number;
+  readonly gossip: Gossip;
+  /** Its current release. */
+  readonly release: NodeRelease;
+}
+
+/** Hosts and a transport from outside the simulation, for a run on real sockets. */
+export interface Outside {
+  readonly createHost: (options: HostOptions) => Host;
+  /** The rest of the network stays as the scenario describes it. */
+  readonly network: Partial<Pick<NetworkOptions, "overhead" | "silence" | "observer">>;
+}
+
+/** A run of CockroachDB's protocol: its nodes get ids from their cluster, describe themselves, and have a release and a disk. */
+export class CockroachWorld extends World<Host> implements AppWorld {
+  readonly records: Records;
+  readonly machines: readonly Machine<Host>[];
+  protected readonly workloads: readonly Workload[];
+  readonly descriptors: boolean;
+  #tiersOf: ReturnType<typeof tiersOfGroups> | undefined;
+  readonly #byAddress: ReadonlyMap<string, Endpoint>;
+  /** By node id - 1: whose addresses the node is given at its start. */
+  readonly #joinLists: readonly (readonly number[])[];
+  /** By node id - 1; null without a fixed overlay. */
+  readonly #policies: readonly PolicyFactory[] | null;
+  /** By cluster: the node that makes it, or has made it. */
+  readonly #founders: ReadonlyMap<number, number>;
+  /** By cluster: the addresses of its nodes. */
+  readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
+  /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
+  readonly #publishesClusterId: boolean;
+  /** By node id - 1: the release and options of its next process. */
+  readonly #software: NodeRelease[];
+  /** By node id - 1; null where nothing outlives a process. */
+  readonly #disks: readonly (AddressStorage | null)[];
+  /** By node id. Stores repeat the descriptor of their node each time. */
+  readonly #nodeDescriptors = new Map<
+    number,
+    { readonly software: NodeRelease; readonly descriptor: NodeDescriptor }
+  >();
+  /** Null while messages travel as records. */
+  readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
+  readonly #compressedLength: ((payload: unknown) => number) | null;
+  readonly #createHost: Outside["createHost"];
+
+  constructor(scenario: Scenario, options: WorldOptions & { readonly outside?: Outside }) {
+    const { encodes, outside, onGrowth } = options;
+    super(scenario, options, outside?.network);
+    const { cluster, network, host } = scenario;
+    const protocol = cockroachSettings(scenario);
+    this.records = new Records({
+      isChecked: scenario.invariants !== null,
+      keys: new KeyTable({ isPermanent: true }),
+      onGrowth,
+    });
+    this.descriptors = cluster.descriptors;
+    const release = clusterRelease(protocol, scenario.workload);
+    const groupReleases = new Map(scenario.groupReleases.map((own) => [own.group, own]));
+    this.#software = cluster.nodes.map(({ group }) => groupReleases.get(group) ?? release);
+    this.#disks = cluster.nodes.map((place) =>
+      host.persistAddresses ? new AddressStorage([{ record: this.#knownBefore(place.cluster) }], this.scheduler) : null,
+    );
+    const codecs = { v1: new Codec("v1"), v2: new Codec("v2") };
+    this.#codecs = encodes ? codecs : null;
+    this.#compressedLength =
+      network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
+    this.#createHost = outside?.createHost ?? ((options) => new Host(options));
+    this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? this.joinList(index + 1) : []));
+    this.#policies = fixedPolicies(cluster);
+    this.#founders = this.#foundersOf(cluster);
+    this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
+    this.machines = this.createMachines(
+      (id, place) => cluster.start.ids === "at-start" || this.#founders.get(place.cluster) === id,
+    );
+    this.#byAddress = new Map(this.machines.map(({ id, endpoint }) => [addressOf(id), endpoint]));
+    this.workloads = this.createWorkloads((item, random) =>
+      "module" in item ? new Applications(item, random, this, scenario) : new Background(item, random, this),
+    );
+  }
+
+  override upgrade(id: number, to: Release): void {
+    this.#software[id - 1] = upgraded(this.#softwareOf(id), to);
+  }
+
+  #softwareOf(id: number): NodeRelease {
+    return present(this.#software[id - 1]);
+  }
+
+  override inspected(id: number, { gossip }: Host): InspectedNode {
+    return { id, gossip, release: this.#softwareOf(id) };
+  }
+
+  override finish(): void {
+    dropFreeJobs();
+  }
+
+  // For workloads (see CockroachPublishers).
+
+  get nodeCount(): number {
+    return this.machines.length;
+  }
+
+  publishDescriptor(node: number): void {
+    const { host } = this.machine(node);
+    host?.perform(() => host.gossip.setNodeDescriptor(this.#descriptor(node)));
+  }
+
+  background(node: number): BackgroundSettings {
+    const { background } = this.#softwareOf(node);
+    if (background === null) throw new Error(`node ${node} gossips nothing by itself`);
+    return background;
+  }
+
+  storeDescriptor(node: number, store: { storeId: number; size: number; changes: number }): Uint8Array {
+    const fields = this.#softwareOf(node).protocol.descriptorFields;
+    return encodeStoreDescriptor({ ...store, node: this.#descriptor(node), fields });
+  }
+
+  restore(node: number, origin: number, { key, data }: Publication): void {
+    const { host } = this.machine(node);
+    host?.perform(() => host.gossip.restoreInfo(origin, key, data));
+  }
+
+  readonly clusterOf = (node: number): number => this.machine(node).place.cluster;
+
+  isFounder(node: number): boolean {
+    return this.#founders.get(this.clusterOf(node)) === node;
+  }
+
+  life(node: number): number | null {
+    const { host, life } = this.machine(node);
+    return host === null ? null : life;
+  }
+
+  reaches(from: number, to: number): boolean {
+    const [a, b] = [this.machine(from), this.machine(to)];
+    const bothRun = a.silentSince === null && b.silentSince === null;
+    return bothRun && this.network.passes(a.endpoint, b.endpoint) && this.network.passes(b.endpoint, a.endpoint);
+  }
+
+  silentSince(node: number): Time | null {
+    return this.machine(node).silentSince;
+  }
+
+  // For machines (see MachineOwner).
+
+  launch(machine: Machine<Host>): Host {
+    const { id, place, random, life, isMember } = machine;
+    const software = this.#softwareOf(id);
+    const round = new JoinRound(this.#joinAddresses(machine));
+    const host: Host = this.#createHost({
+      ...this.processOptions(machine),
+      nodeId: isMember ? id : 0,
+      address: addressOf(id),
+      clusterId: clusterIdOf(place.cluster),
+      random: random.fork(`life ${life}`),
+      resolve: (address) => this.#byAddress.get(address) ?? null,
+      gossip: software.protocol,
+      policy: this.#policies?.[id - 1] ?? shippedPolicy,
+      records: this.records,
+      codec: this.#codecs?.[software.protocol.dialect] ?? null,
+      compressedLength: this.#compressedLength,
+      storage: this.#disks[id - 1] ?? null,
+      onConnected: () => {
+        if (machine.isMember) this.#announceConnected(machine);
+        else this.#requestId(machine, host);
+      },
+      onOutsider: (address) => {
+        const next = round.after(address);
+        if (next !== undefined) host.perform(() => host.gossip.connect(next));
+      },
+    });
+    return host;
+  }
+
+  startNode(machine: Machine<Host>, host: Host): void {
+    host.start(this.#joinAddresses(machine), () => {
+      if (machine.isMember) this.#startWork(machine, host);
+    });
+  }
+
+  /** The node takes part: it describes itself, and publishes what the workloads say. */
+  #startWork(machine: Machine<Host>, host: Host): void {
+    const { id, place } = machine;
+    if (this.descriptors) host.gossip.setNodeDescriptor(this.#descriptor(id));
+    if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
+      machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
+    }
+    for (const workload of this.workloads) workload.nodeStarted(id);
+  }
+
+  #joinAddresses({ id }: Machine<Host>): string[] {
+    return present(this.#joinLists[id - 1]).map(addressOf);
+  }
+
+  #foundersOf({ nodes, start }: Scenario["cluster"]): ReadonlyMap<number, number> {
+    const members = new Map<number, number[]>();
+    for (const [index, { cluster }] of nodes.entries()) {
+      const others = members.get(cluster);
+      if (others === undefined) members.set(cluster, [index + 1]);
+      else others.push(index + 1);
+    }
+    // Who has its id from the start needs nobody to find it.
+    const founder = (ids: readonly number[]) =>
+      start.ids === "at-start" ? present(ids[0]) : founderOf(ids, this.#joinLists);
+    return new Map([...members].map(([cluster, ids]) => [cluster, founder(ids)]));
+  }
+
+  /**
+   * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first member that runs. Asks again while
+   * it cannot be reached.
+   */
+  #requestId(machine: Machine<Host>, host: Host): void {
+    if (machine.host !== host) return;
+    const { scheduler, network } = this;
+    const holder = this.machines.find(
+      (other) => other.place.cluster === machine.place.cluster && other.silentSince === null,
+    );
+    const [here, there] = [machine.endpoint, holder?.endpoint];
+    if (there === undefined || !network.passes(here, there) || !network.passes(there, here)) {
+      scheduler.schedule(second, () => this.#requestId(machine, host), machine.id);
+      return;
+    }
+    const { ids } = this.scenario.cluster.start;
+    const wait = typeof ids === "number" ? ids : network.latency(here, there) + network.latency(there, here);
+    const join = () => {
+      machine.join();
+      host.gossip.assignId(machine.id);
+      this.#startWork(machine, host);
+      this.#announceConnected(machine);
+    };
+    scheduler.schedule(wait, () => host.perform(join), machine.id);
+  }
+
+  #announceConnected({ id }: Machine<Host>): void {
+    for (const workload of this.workloads) workload.nodeConnected(id);
+  }
+
+  /** What a node that restarts with its cluster has on its disk. */
+  #knownBefore(cluster: number): BootstrapRecord | null {
+    if (this.scenario.cluster.start.as === "new") return null;
+    let record = this.#bootstrapRecords.get(cluster);
+    if (record === undefined) {
+      const members = this.scenario.cluster.nodes.flatMap((place, index) =>
+        place.cluster === cluster ? [index + 1] : [],
+      );
+      record = { addresses: members.map(addressOf), time: 0 };
+      this.#bootstrapRecords.set(cluster, record);
+    }
+    return record;
+  }
+
+  #descriptor(nodeId: number): NodeDescriptor {
+    const software = this.#softwareOf(nodeId);
+    let known = this.#nodeDescriptors.get(nodeId);
+    if (known?.software !== software) {
+      const size = software.background?.nodeSize ?? 0;
+      const plain = this.#plainDescriptor(nodeId);
+      const { descriptorFields } = software.protocol;
+      known = { software, descriptor: size === 0 ? plain : filledNodeDescriptor(plain, descriptorFields, size) };
+      this.#nodeDescriptors.set(nodeId, known);
+    }
+    return known.descriptor;
+  }
+
+  #plainDescriptor(nodeId: number): NodeDescriptor {
+    this.#tiersOf ??= tiersOfGroups(this.scenario.cluster);
+    const locality = this.#tiersOf(this.machine(nodeId).place.group);
+    return {
+      nodeId,
+      address: addressOf(nodeId),
+      attrs: [],
+      locality: locality.map(({ key, value }) => ({ key, value: this.filledIn(value, nodeId) })),
+      serverVersion: { major: 0, minor: 0, patch: 0, unstable: 0 },
+      buildTag: "",
+      startedAt: 0n,
+      localityAddresses: [],
+    };
+  }
+}
+
+function fixedPolicies({ overlay, nodes }: Scenario["cluster"]): PolicyFactory[] | null {
+  if (overlay === undefined) return null;
+  return overlayNeighbours(overlay, nodes.length).map(({ dials, admits }) =>
+    fixedPolicy({ dials: dials.map(addressOf), admits: admits.map(addressOf) }),
+  );
+}
+
+/** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */
+function clusterIdOf(cluster: number): Uint8Array {
+  return new Uint8Array(16).fill(cluster);
+}
+
+function clusterIdValue(cluster: number): Uint8Array {
+  return new Uint8Array(16).fill(1 + cluster);
+}

@@ -1,0 +1,62 @@
+import * as z from "zod";
+import { exactDuration } from "../../kernel/units.ts";
+import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
+import type { ShippedProtocol } from "../../protocol/protocol.ts";
+import { anyKeys, boolean, duration, enumOf, filePath, mapping, real, share, size, whole } from "../fields.ts";
+
+type Shipped = { readonly preset: string } & Readonly<Record<string, OptionValue>>;
+
+/** `protocol` with a preset of this protocol. */
+export function shippedSchema({ protocol, presets }: ShippedProtocol) {
+  const options = Object.entries(protocol.options ?? {}).map(([name, spec]) => [
+    name,
+    optionField(spec)
+      .exactOptional()
+      .describe(spec.description ?? ""),
+  ]);
+  const described = Object.entries(presets).map(([name, { description }]) => `\`${name}\`: ${description}`);
+  const fields = mapping({
+    preset: enumOf(...(Object.keys(presets) as [string])).describe(described.join(" ")),
+    ...Object.fromEntries(options),
+  }) as z.ZodType as z.ZodType<Shipped, Shipped>;
+  return fields.transform(({ preset, ...options }) => ({ shipped: preset, options }));
+}
+
+function optionField(spec: OptionSpec): z.ZodType {
+  if (spec.type === "choice") return enumOf(...(spec.of as [string]));
+  const { min = 0, max = Number.MAX_SAFE_INTEGER } = spec as { readonly min?: number; readonly max?: number };
+  switch (spec.type) {
+    case "boolean":
+      return boolean();
+    case "share":
+      return share();
+    case "integer":
+      return whole(min, max);
+    case "number":
+      return real(min, max);
+    case "size":
+      return size(min, max);
+    case "duration":
+      return duration().transform((value, context) => {
+        const limit = value < min ? `least ${exactDuration(min)}` : value > max ? `most ${exactDuration(max)}` : null;
+        if (limit !== null) context.addIssue({ code: "custom", message: `expected at ${limit}` });
+        return value;
+      });
+  }
+}
+
+const scalar = z.union([z.string(), z.number(), z.boolean()], { error: "expected a text, a number, true or false" });
+
+/** `protocol` with a user's module. */
+export const moduleSchema = mapping(
+  {
+    module: filePath("a JavaScript or TypeScript file").describe(
+      "File, relative to this one, whose default export is a protocol (protocols.md). It runs only with `--allow-code`.",
+    ),
+    options: anyKeys(scalar, "a mapping such as { fanout: 3 }").exactOptional().describe("The module's options."),
+    membership: boolean()
+      .exactOptional()
+      .describe("Measures membership and failure detection, which the module must report. By default false."),
+  },
+  new Map([["preset", 'expected either "preset" or "module", found both; an empty "preset:" removes that of a base']]),
+);

@@ -1,0 +1,96 @@
+import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
+import type { Duration } from "../../kernel/time.ts";
+import type { Cancellable } from "../../protocol/protocol.ts";
+import type { Job } from "../job.ts";
+import type { Process } from "../process.ts";
+import type { HostedMessage } from "./message.ts";
+
+/** A process that runs a protocol's code. */
+export interface CodeProcess extends Process {
+  /** Calls the protocol. What it throws ends the run, with the node and the time. */
+  call(code: () => void): void;
+}
+
+/** A timer of the protocol: when it goes off, it waits for the processor. */
+export class TimerJob implements Job, Alarmed, Cancellable {
+  readonly host: CodeProcess;
+  readonly cost: Duration;
+  readonly strand = null;
+  next: Job | null = null;
+  #fire: (() => void) | null;
+
+  constructor(host: CodeProcess, delay: Duration, fire: () => void) {
+    this.host = host;
+    this.cost = host.processing.wakeUp;
+    this.#fire = fire;
+    host.scheduler.post(host.scheduler.now + delay, new Alarm(this), host.id);
+  }
+
+  alarm(): void {
+    if (this.#fire !== null) this.host.processor.submitTimed(this);
+  }
+
+  run(): void {
+    if (this.#fire !== null) this.host.call(this.#fire);
+  }
+
+  cancel(): void {
+    this.#fire = null;
+  }
+}
+
+/** A socket of a process. */
+export interface Channel {
+  readonly host: Process;
+  /** Hands a message to the network. */
+  transmit(message: HostedMessage, to: number): void;
+  /** Hands a message to the protocol. */
+  dispatch(message: HostedMessage): void;
+}
+
+/** The processor's work on a message that the node sends, or has received. */
+export class TransferJob implements Job {
+  readonly host: Process;
+  readonly cost: Duration;
+  readonly strand: Channel;
+  next: Job | null = null;
+  readonly #message: HostedMessage;
+  /** 0 for one that has arrived. */
+  readonly #to: number;
+
+  private constructor(channel: Channel, message: HostedMessage, to: number) {
+    const { host } = channel;
+    this.host = host;
+    this.cost = host.processing.message + host.processing.info * message.infoCount;
+    this.strand = channel;
+    this.#message = message;
+    this.#to = to;
+  }
+
+  static send(channel: Channel, message: HostedMessage, to: number): void {
+    const { trace, scheduler, id, processor } = channel.host;
+    trace.messageSent(scheduler.now, id, message, to, null);
+    processor.submitNext(new TransferJob(channel, message, to));
+  }
+
+  static receive(channel: Channel, message: HostedMessage): void {
+    const { trace, scheduler, processor } = channel.host;
+    if (trace.followsMessages) trace.messageReached(scheduler.now, message, "read");
+    processor.submitMessage(new TransferJob(channel, message, 0), channel);
+  }
+
+  run(): void {
+    const { trace, scheduler, id, slowness } = this.host;
+    const { now } = scheduler;
+    const message = this.#message;
+    if (trace.followsMessages) trace.messageReached(now - Math.round(this.cost * slowness), message, "begun");
+    if (this.#to === 0) {
+      trace.messageReceived(now, id, message, message.nodeId, null);
+      if (message.infoCount > 0) trace.combined(now, id, message.infoCount, 0);
+      this.strand.dispatch(message);
+    } else {
+      if (trace.followsMessages) trace.messageReached(now, message, "processed");
+      this.strand.transmit(message, this.#to);
+    }
+  }
+}

@@ -1,0 +1,263 @@
+import type { Random } from "../../kernel/random.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Network } from "../../network/network.ts";
+import { maxDatagramBytes } from "../../network/udp/headers.ts";
+import type {
+  Cancellable,
+  Host,
+  Item,
+  Node,
+  PeerState,
+  Protocol,
+  Size,
+  Stream,
+  StreamListener,
+} from "../../protocol/protocol.ts";
+import type { Machine } from "../machine.ts";
+import { Process, type ProcessOptions } from "../process.ts";
+import type { TracedNode } from "../traced.ts";
+import type { Publication } from "../workload/publishers.ts";
+import type { ProtocolCode } from "./code.ts";
+import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
+import { type Channel, TimerJob, TransferJob } from "./jobs.ts";
+import { HostedMessage, type MessageNames, undeclared } from "./message.ts";
+import { checkListener, HostedStream, type StreamProcess } from "./stream.ts";
+
+/** What the processes of a run share. */
+export interface HostedRun extends MessageNames {
+  readonly protocol: Protocol;
+  readonly code: ProtocolCode;
+  readonly items: ItemMaker;
+  readonly network: Network;
+  readonly machines: readonly Machine[];
+  /** Probes are at work inside a call of the protocol: what is thrown now is not the protocol's error. */
+  isObserved: boolean;
+  seedsOf(id: number): readonly number[];
+  siteOf(id: number): string;
+}
+
+const peerStates: readonly PeerState[] = ["alive", "suspect", "dead", "left"];
+
+/** One life of a node that runs a `Protocol`. It is that node's `Host`, and its UDP socket. */
+export class HostedProcess extends Process implements Host, StreamProcess, Channel, TracedNode {
+  readonly life: number;
+  readonly #run: HostedRun;
+  readonly #random: Random;
+  /** Null until it has started. */
+  #node: Node | null = null;
+  #seeds: readonly number[] | null = null;
+  /** By the index of the key: the version that it holds. */
+  readonly #held: number[] = [];
+
+  constructor(options: ProcessOptions, run: HostedRun, { life, random }: Machine) {
+    super(options);
+    this.life = life;
+    this.#run = run;
+    this.#random = random.fork(`life ${life}`);
+  }
+
+  // For the simulator
+
+  get traced(): TracedNode {
+    return this;
+  }
+
+  get nodeId(): number {
+    return this.id;
+  }
+
+  get node(): Node | null {
+    return this.#node;
+  }
+
+  clientPeers(): readonly number[] {
+    return [];
+  }
+
+  listen(): void {
+    this.endpoint.receiver = this;
+    this.endpoint.listen((end) =>
+      HostedStream.accepted(this, end, (stream) => (this.#node?.accept ? this.#node.accept(stream) : null)),
+    );
+  }
+
+  start(): void {
+    const { protocol, code } = this.#run;
+    if (protocol.membership) this.trace.viewChanged(this.scheduler.now, this.id, this.id, "alive");
+    this.#perform(() => {
+      const node = protocol.start(this, code.options);
+      if (typeof node?.publish !== "function")
+        throw new TypeError("expected start to return a node: { publish(item) { … }, receive(from, message) { … } }");
+      this.#node = node;
+    });
+  }
+
+  publish(publications: readonly Publication[]): void {
+    this.perform(() => {
+      for (const publication of publications) {
+        const record = this.#run.items.make(this.scheduler.now, this.id, publication);
+        this.#hold(record, 0, 0);
+        this.call(() => this.#node?.publish(record.item));
+      }
+    }, this);
+  }
+
+  leave(): void {
+    this.#perform(() => this.#node?.leave?.());
+  }
+
+  call(code: () => unknown): void {
+    try {
+      refusePromise(code());
+    } catch (error) {
+      throw this.#failure(error);
+    }
+  }
+
+  /** In the process's own strand, so that nothing overtakes its start. */
+  #perform(code: () => unknown): void {
+    this.perform(() => this.call(code), this);
+  }
+
+  #failure(error: unknown): unknown {
+    const run = this.#run;
+    return run.isObserved ? error : run.code.failure(error, { node: this.id, time: this.scheduler.now });
+  }
+
+  // Its UDP socket
+
+  get host(): this {
+    return this;
+  }
+
+  transmit(message: HostedMessage, to: number): void {
+    const target = this.#machine("send", to).endpoint;
+    this.#run.network.udp.send(this.endpoint, target, message, message.length, message.compressed);
+  }
+
+  receiveDatagram(_from: number, message: unknown): void {
+    TransferJob.receive(this, message as HostedMessage);
+  }
+
+  /** Like `call`, without a closure for each message. */
+  dispatch({ nodeId, payload }: HostedMessage): void {
+    try {
+      refusePromise(this.#node?.receive?.(nodeId, payload));
+    } catch (error) {
+      throw this.#failure(error);
+    }
+  }
+
+  sendOver(channel: Channel, to: number, payload: unknown, size: Size | number): void {
+    const run = this.#run;
+    const message = new HostedMessage(this.id, payload, size, run);
+    if (channel === this && message.compressed > maxDatagramBytes)
+      throw new RangeError(
+        `a datagram holds at most ${maxDatagramBytes} bytes, not ${message.compressed}; use connect`,
+      );
+    run.isObserved = true;
+    TransferJob.send(channel, message, to);
+    run.isObserved = false;
+  }
+
+  // For the protocol (see Host)
+
+  get nodes(): number {
+    return this.#run.machines.length;
+  }
+
+  get seeds(): readonly number[] {
+    this.#seeds ??= this.#run.seedsOf(this.id);
+    return this.#seeds;
+  }
+
+  get site(): string {
+    return this.#run.siteOf(this.id);
+  }
+
+  now(): Time {
+    return this.scheduler.now;
+  }
+
+  random(): number {
+    return this.#random.uniform();
+  }
+
+  after(delay: Duration, fire: () => void): Cancellable {
+    if (typeof delay !== "number" || !(delay >= 0))
+      throw new RangeError(`after: expected a delay in nanoseconds, found ${shown(delay)}`);
+    if (typeof fire !== "function") throw new TypeError("after: expected a function as the second argument");
+    return new TimerJob(this, Math.min(Math.round(delay), Number.MAX_SAFE_INTEGER - this.scheduler.now), fire);
+  }
+
+  send(to: number, message: unknown, size: Size | number): void {
+    this.#machine("send", to);
+    this.sendOver(this, to, message, size);
+  }
+
+  connect(to: number, listener: StreamListener): Stream {
+    const { endpoint } = this.#machine("connect", to);
+    const run = this.#run;
+    checkListener("connect", listener);
+    run.isObserved = true;
+    const stream = HostedStream.dialled(this, endpoint, listener);
+    run.isObserved = false;
+    return stream;
+  }
+
+  deliver(item: Item, from: number): void {
+    const record = PublishedItem.recordOf(item);
+    if (item.version <= (this.#held[record.key.index] ?? 0)) return;
+    this.#machine("deliver", from);
+    if (record.wasSent[from] === 0)
+      throw new RangeError(`deliver: node ${from} has sent no message with this item; list it in the size's \`items\``);
+    const run = this.#run;
+    run.isObserved = true;
+    this.trace.combined(this.scheduler.now, this.id, 0, 1);
+    this.#hold(record, (record.hops[from] ?? 0) + 1, from);
+    run.isObserved = false;
+  }
+
+  #hold(record: ItemRecord, hops: number, from: number): void {
+    this.#held[record.key.index] = record.item.version;
+    record.hops[this.id] = hops;
+    this.trace.stored(this.scheduler.now, this.id, new HeldItem(record, hops, from));
+  }
+
+  sees(peer: number, state: PeerState): void {
+    const run = this.#run;
+    if (!run.protocol.membership) throw new TypeError("sees: the protocol must declare `membership: true`");
+    this.#machine("sees", peer);
+    if (!peerStates.includes(state))
+      throw new RangeError(`sees: expected ${peerStates.join(", ")}; found ${shown(state)}`);
+    if (peer === this.id) return;
+    run.isObserved = true;
+    this.trace.viewChanged(this.scheduler.now, this.id, peer, state);
+    run.isObserved = false;
+  }
+
+  count(metric: string, amount = 1): void {
+    const { metrics = {} } = this.#run.protocol;
+    if (!Object.hasOwn(metrics, metric)) throw undeclared("metrics", metric, Object.keys(metrics));
+    if (!(Number.isFinite(amount) && amount >= 0))
+      throw new RangeError(`count: expected a number of at least 0, found ${shown(amount)}`);
+    this.trace.counted(this.scheduler.now, this.id, metric, amount);
+  }
+
+  #machine(caller: string, id: number): Machine {
+    const machine = typeof id === "number" ? this.#run.machines[id - 1] : undefined;
+    if (machine !== undefined) return machine;
+    throw new RangeError(`${caller}: expected a node from 1 to ${this.nodes}, found ${shown(id)}`);
+  }
+}
+
+function shown(value: unknown): string {
+  return typeof value === "string" ? JSON.stringify(value) : String(value);
+}
+
+/** A run never yields, so what follows an `await` would happen after it. */
+function refusePromise(result: unknown): void {
+  if (result === undefined || typeof Object(result).then !== "function") return;
+  Promise.resolve(result).catch(() => {});
+  throw new TypeError("a function of the protocol is async, and would resume only after the run; use host.after");
+}

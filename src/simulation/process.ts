@@ -1,0 +1,116 @@
+import type { Scheduler } from "../kernel/scheduler.ts";
+import type { Endpoint } from "../network/endpoint.ts";
+import type { HostSettings } from "../scenario/host/settings.ts";
+import type { WallClock } from "./faults/wall-clock.ts";
+import { CallbackJob, type Job, type Worker } from "./job.ts";
+import type { Processor } from "./processor.ts";
+import type { Trace } from "./trace.ts";
+import type { TracedNode } from "./traced.ts";
+import type { Publication } from "./workload/publishers.ts";
+
+export interface ProcessOptions {
+  readonly id: number;
+  readonly scheduler: Scheduler;
+  readonly trace: Trace;
+  readonly endpoint: Endpoint;
+  readonly settings: HostSettings;
+  /** Its own, or one that it shares with other hosts. */
+  readonly processor: Processor;
+}
+
+/** One life of one node, as faults and workloads see it. A subclass runs a protocol in it. */
+export abstract class Process implements Worker {
+  readonly id: number;
+  readonly scheduler: Scheduler;
+  readonly trace: Trace;
+  readonly endpoint: Endpoint;
+  readonly processor: Processor;
+  readonly processing: HostSettings["processing"];
+  isSuspended = false;
+  slowness = 1;
+  /** A clock that is wrong; null: it shows the true time. */
+  clock: WallClock | null = null;
+  /** Called when the process ends, while its state can still be read. */
+  onExit: (() => void) | null = null;
+  /** Jobs that have come up while it was paused; null while it is not. */
+  #deferred: Job[] | null = null;
+
+  constructor(options: ProcessOptions) {
+    this.id = options.id;
+    this.scheduler = options.scheduler;
+    this.trace = options.trace;
+    this.endpoint = options.endpoint;
+    this.processor = options.processor;
+    this.processing = options.settings.processing;
+  }
+
+  abstract get traced(): TracedNode;
+  /** Opens its sockets. */
+  abstract listen(): void;
+  abstract publish(publications: readonly Publication[]): void;
+
+  /** Frees what the garbage collector does not, once probes have seen it end. */
+  dispose(): void {}
+
+  /** Crashes; peers see connection resets. */
+  crash(): void {
+    this.#die();
+    this.endpoint.crash();
+  }
+
+  /** Ends its streams, then exits. */
+  stop(): void {
+    this.#die();
+    this.endpoint.close();
+  }
+
+  #die(): void {
+    this.isSuspended = true;
+    for (const job of this.#deferred ?? []) job.discard?.();
+    this.#deferred = null;
+    this.onExit?.();
+  }
+
+  get isPaused(): boolean {
+    return this.#deferred !== null;
+  }
+
+  /** Does no work and reads nothing until `resume`; its timers go off late. */
+  pause(): void {
+    this.#suspend();
+    this.endpoint.pause();
+  }
+
+  /** The same with its sockets closed, which it notices when it resumes. */
+  suspend(graceful: boolean): void {
+    this.#suspend();
+    if (graceful) this.endpoint.close();
+    else this.endpoint.crash();
+  }
+
+  #suspend(): void {
+    this.isSuspended = true;
+    this.#deferred ??= [];
+    if (!this.endpoint.isUp) this.listen();
+  }
+
+  /** Continues with what it was doing, then with the jobs that have come up, then with what has arrived. */
+  resume(): void {
+    const deferred = this.#deferred ?? [];
+    this.isSuspended = false;
+    this.#deferred = null;
+    if (!this.endpoint.isUp) this.listen();
+    for (const job of deferred) this.processor.submit(job);
+    this.endpoint.resume();
+  }
+
+  /** Runs `task` as soon as the processor is free; `strand` as in `Job`. */
+  perform(task: () => void, strand: object | null = null): void {
+    this.processor.submit(new CallbackJob(this, 0, task, strand));
+  }
+
+  defer(job: Job): void {
+    if (this.#deferred === null) job.discard?.();
+    else this.#deferred.push(job);
+  }
+}

@@ -1,0 +1,118 @@
+// What probes see of infos, messages and nodes, whatever the protocol. CockroachDB's own records have these shapes, so they are traced without copies.
+
+/** A time on a node's wall clock. A bigint lies beyond all virtual time. */
+export type ClockTime = number | bigint;
+
+export interface TracedKey {
+  readonly text: string;
+  /** A small number, unique in the run. */
+  readonly index: number;
+  /** The node that holders of this key know of; null unless the protocol gossips membership as infos. */
+  readonly nodeId: number | null;
+}
+
+/** One version of a key: the same object at all nodes. */
+export interface TracedVersion {
+  readonly key: TracedKey;
+  /** When it was published; of two versions of a key, the later one is newer. */
+  readonly time: ClockTime;
+  /** Its origin. */
+  readonly nodeId: number;
+}
+
+/** A version as one node holds it. */
+export interface TracedInfo {
+  readonly record: TracedVersion;
+  readonly key: string;
+  readonly keyIndex: number;
+  /** Its origin. */
+  readonly nodeId: number;
+  readonly hops: number;
+  /** The node from which it came; 0 at the origin. */
+  readonly peerId: number;
+  /** When it expires. */
+  readonly ttlStamp: ClockTime;
+  /** Whether it has no data, and so deletes its key. */
+  readonly isEmpty: boolean;
+  /** Bytes without its key, and as a part of a message. */
+  readonly length: number;
+  readonly entryLength: number;
+}
+
+export interface TracedMessage {
+  readonly kind: string;
+  readonly length: number;
+  /** They add up to `length`. */
+  readonly lengths: Readonly<Record<"infos" | "stamps" | "identity" | "envelope", number>>;
+  /** Of the envelope: the bytes of a protocol's own parts. */
+  readonly parts?: Readonly<Record<string, number>> | undefined;
+  /** Its sender's id as a node of the cluster; 0 while that has none. */
+  readonly nodeId: number;
+  /** The node to which it forwards its receiver. */
+  readonly alternate?: { readonly nodeId: number } | null;
+  /** How many entries of a version vector it carries, and how many of these are new to the receiver. */
+  readonly stampCount: number;
+  readonly changeCount: number;
+  /** Its infos. The members below cost far less. */
+  readonly delta: readonly TracedInfo[];
+  readonly infoCount: number;
+  keyIndexAt(place: number): number;
+  entryLengthAt(place: number): number;
+}
+
+/** A live view of a node, until `nodeDown` returns. */
+export interface TracedNode {
+  /** Its id as a node of the cluster; 0 while it has none. */
+  readonly nodeId: number;
+  /** The peers of the lasting connections that it has dialled. */
+  clientPeers(): readonly number[];
+}
+
+/** The same where it has lasting connections, and so reports `connection` events. */
+export interface OverlayNode extends TracedNode {
+  readonly outgoing: PeerSlots;
+  readonly server: { readonly incoming: PeerSlots };
+}
+
+export interface PeerSlots {
+  readonly size: number;
+  readonly maxSize: number;
+  ids(): readonly number[];
+}
+
+/** The end of a lasting stream at which a message was sent or received. */
+export interface TracedStreamEnd {
+  /** 0: the end that dialled. */
+  readonly side: 0 | 1;
+  readonly isOpen: boolean;
+  /** The same object at both ends. */
+  readonly stream: { readonly dialler: number; readonly listener: number };
+}
+
+/** A change of the overlay, in a protocol that keeps connections open. */
+export type OverlayEvent =
+  | {
+      readonly type: "dialled";
+      readonly address: string;
+      readonly cause: "bootstrap" | "forward" | "tighten" | "call" | "policy";
+    }
+  /** A client's connection ended or never came up. */
+  | { readonly type: "hung-up"; readonly address: string; readonly peerId: number; readonly reason: string }
+  | { readonly type: "refused"; readonly peerId: number; readonly alternateId: number }
+  | { readonly type: "accepted" | "duplicate" | "left" | "culled"; readonly peerId: number };
+
+/** The types in a probe's events. A protocol's own probes narrow them. */
+export interface Traced {
+  readonly info: TracedInfo;
+  readonly message: TracedMessage;
+  readonly node: TracedNode;
+  readonly end: TracedStreamEnd | null;
+}
+
+/** An invariant of the protocol that did not hold. */
+export interface BrokenInvariant {
+  readonly invariant: string;
+  /** In words. */
+  readonly text: string;
+  readonly time: number;
+}

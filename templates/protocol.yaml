@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../schema/scenario.schema.json
+name: protocol
+description: How fast does a gossip protocol of your own spread a value, and for how many bytes?
+duration: 12 s
+
+protocol:
+  module: ./push.mjs                  # runs only with --allow-code
+  options: { interval: 200 ms, fanout: 2 }
+
+cluster:
+  nodes: 64
+
+network:
+  sites: { latency: 1 ms }
+  loss: 1 %
+
+workload:                             # each value becomes an item for the protocol's `publish`
+  - { key: config, size: 100 B, from: 1, at: 1 s, every: 4 s }
+
+expect:
+  dissemination.t100: { max: 3 s }
