@@ -37,7 +37,7 @@ describe("links", () => {
 
 test("docs/architecture.md lists every layer, each below the layers that it imports", () => {
   const [, table] = read("docs/architecture.md").split("## Layers");
-  const layers = [...table!.matchAll(/^\| `src\/(\w+)` \|/gm)].map(([, layer]) => layer!);
+  const layers = [...table!.matchAll(/^\| `src\/([\w-]+)` \|/gm)].map(([, layer]) => layer!);
   const folders = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect([...layers].sort()).toEqual(folders.map(({ name }) => name).sort());
   const upwards = layers.flatMap((layer, index) =>
