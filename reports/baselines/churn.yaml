@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/churn.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: churn
 settings: "d6e91efa"
 seeds: [1]
@@ -8,10 +8,12 @@ metrics:
   membership.time: [3144456874]
   membership.share: [1]
   membership.lost: [4]
-  settled.time: [3112569214]
+  settled.time: [null]
   dissemination.published: [4710]
   dissemination.complete: [4710]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [260]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [36794196.38683652]
   dissemination.t50.p50: [27687879]
   dissemination.t50.p90: [31441116]
@@ -44,6 +46,7 @@ metrics:
   age.max: [119967678172]
   bytes.total: [562899229]
   bytes.wire: [639840169]
+  bytes.crossSite: [0]
   bytes.messages: [875509]
   bytes.infos: [58407255]
   bytes.stamps: [487322822]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [14487675]
   coldStart.wire: [16700700]
   coldStart.bytesPerNode: [362191.875]
-  steady.bytesPerSecond: [4945238.285714285]
-  steady.wirePerSecond: [5620538.571428572]
-  steady.bytesPerSecondPerNode: [123630.95714285714]
-  steady.messagesPerSecond: [7689.214285714285]
+  steady.bytesPerSecond: [4521760.333333333]
+  steady.wirePerSecond: [5137165.8]
+  steady.bytesPerSecondPerNode: [113044.00833333333]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [7032.566666666667]
   infos.sent: [658939]
   infos.received: [658178]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [89186755]
   recovery.connections: [null]
   recovery.dissemination: [149808832]
+  recovery.bytes: [0.9030659352128354]
   overlay.edges: [90]
   overlay.diameter: [5]
   overlay.degree.max: [7]
-  bound.time: [10000000]
-  bound.stretch.mean: [16.47334023707006]
-  bound.stretch.p50: [4.1293564]
-  bound.stretch.p90: [5.2591778]
-  bound.stretch.p99: [195.0470804]
-  bound.stretch.max: [304.2288416]
-  bound.bytes: [16171731]
-  bound.overhead: [34.80760525883098]
+  bound.time: [10128000]
+  bound.stretch.mean: [16.265146363615777]
+  bound.stretch.p50: [4.077168641390205]
+  bound.stretch.p90: [5.192711097946288]
+  bound.stretch.p99: [192.5820304107425]
+  bound.stretch.max: [300.3839273301738]
+  bound.bytes: [15161816]
+  bound.overhead: [37.126108706239414]
   infos.bytes.cluster-id: [2958337]
   infos.sent.cluster-id: [37507]
   infos.bytes.distsql-draining: [275151]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "5bbd5130"
+digest: "9c816de7"

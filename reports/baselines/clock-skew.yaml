@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: clock-skew
 settings: "1ada39f4"
 seeds: [1]
@@ -8,10 +8,12 @@ metrics:
   membership.time: [1081755251]
   membership.share: [1]
   membership.lost: [0]
-  settled.time: [1084814602]
+  settled.time: [66907955546]
   dissemination.published: [987]
   dissemination.complete: [986]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [73]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [13561409.073022312]
   dissemination.t50.p50: [10272000]
   dissemination.t50.p90: [10740000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [89967678172]
   bytes.total: [4045944]
   bytes.wire: [6018038]
+  bytes.crossSite: [0]
   bytes.messages: [18851]
   bytes.infos: [1331216]
   bytes.stamps: [2365272]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [96652]
   coldStart.wire: [123452]
   coldStart.bytesPerNode: [10739.111111111111]
-  steady.bytesPerSecond: [19886.125]
-  steady.wirePerSecond: [30919.375]
-  steady.bytesPerSecondPerNode: [2209.5694444444443]
-  steady.messagesPerSecond: [90.875]
+  steady.bytesPerSecond: [57909.318181818184]
+  steady.wirePerSecond: [84623.31818181818]
+  steady.bytesPerSecondPerNode: [6434.368686868687]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [279.3636363636364]
   infos.sent: [15055]
   infos.received: [15044]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [0]
   recovery.connections: [26907955546]
   recovery.dissemination: [21375251]
+  recovery.bytes: [null]
   overlay.edges: [14]
   overlay.diameter: [2]
   overlay.degree.max: [7]
-  bound.time: [5000000]
-  bound.stretch.mean: [12.66225641825557]
-  bound.stretch.p50: [2.0888]
-  bound.stretch.p90: [4.1776]
-  bound.stretch.p99: [201.3873548]
-  bound.stretch.max: [248.6990452]
-  bound.bytes: [685702]
-  bound.overhead: [5.900440716229499]
+  bound.time: [5128000]
+  bound.stretch.mean: [12.346193855553404]
+  bound.stretch.p50: [2.0366614664586584]
+  bound.stretch.p90: [4.073322932917317]
+  bound.stretch.p99: [196.36052535101405]
+  bound.stretch.max: [242.49126872074882]
+  bound.bytes: [618070]
+  bound.overhead: [6.546093484556765]
   infos.bytes.cluster-id: [109366]
   infos.sent.cluster-id: [1402]
   infos.bytes.distsql-draining: [5338]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "bbc74d50"
+digest: "d53ad010"

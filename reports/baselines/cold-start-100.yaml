@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: cold-start-100
 settings: "1f58e406"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [null]
   dissemination.published: [866]
   dissemination.complete: [846]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [322]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [210995302.65850815]
   dissemination.t50.p50: [25161906]
   dissemination.t50.p90: [966061670]
@@ -44,6 +46,7 @@ metrics:
   age.max: [967678172]
   bytes.total: [14600390]
   bytes.wire: [15313537]
+  bytes.crossSite: [0]
   bytes.messages: [5691]
   bytes.infos: [9654228]
   bytes.stamps: [4870320]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [14600390]
   coldStart.wire: [15313537]
   coldStart.bytesPerNode: [146003.9]
-  steady.bytesPerSecond: [null]
-  steady.wirePerSecond: [null]
-  steady.bytesPerSecondPerNode: [null]
-  steady.messagesPerSecond: [null]
+  steady.bytesPerSecond: [7515646]
+  steady.wirePerSecond: [7894073]
+  steady.bytesPerSecondPerNode: [75156.46]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [3808]
   infos.sent: [79959]
   infos.received: [75471]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [99]
   overlay.diameter: [7]
   overlay.degree.max: [6]
-  bound.time: [500000]
-  bound.stretch.mean: [1409.8256466193875]
-  bound.stretch.p50: [1934.311436]
-  bound.stretch.p90: [2064.254896]
-  bound.stretch.p99: [2098.410784]
-  bound.stretch.max: [2098.410784]
-  bound.bytes: [7702014]
-  bound.overhead: [1.895658719914038]
+  bound.time: [628000]
+  bound.stretch.mean: [1122.4726485823128]
+  bound.stretch.p50: [1540.0568757961782]
+  bound.stretch.p90: [1643.5150445859872]
+  bound.stretch.p99: [1670.7092229299362]
+  bound.stretch.max: [1670.7092229299362]
+  bound.bytes: [5795634]
+  bound.overhead: [2.519204973951081]
   infos.bytes.cluster-id: [30583]
   infos.sent.cluster-id: [389]
   infos.bytes.distsql-draining: [787453]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "8984427f"
+digest: "797706e6"

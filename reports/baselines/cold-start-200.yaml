@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: cold-start-200
 settings: "37777ed4"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [null]
   dissemination.published: [6088]
   dissemination.complete: [5752]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [4672]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [76136885.22846313]
   dissemination.t50.p50: [19916975]
   dissemination.t50.p90: [145347789]
@@ -44,6 +46,7 @@ metrics:
   age.max: [967678172]
   bytes.total: [1481933037]
   bytes.wire: [1566023310]
+  bytes.crossSite: [0]
   bytes.messages: [530866]
   bytes.infos: [344049748]
   bytes.stamps: [1126967556]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [1481930156]
   coldStart.wire: [1566023310]
   coldStart.bytesPerNode: [7409650.78]
-  steady.bytesPerSecond: [null]
-  steady.wirePerSecond: [null]
-  steady.bytesPerSecondPerNode: [null]
-  steady.messagesPerSecond: [null]
+  steady.bytesPerSecond: [913225962]
+  steady.wirePerSecond: [965412341]
+  steady.bytesPerSecondPerNode: [4566129.81]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [349585]
   infos.sent: [3564045]
   infos.received: [3483288]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [929]
   overlay.diameter: [null]
   overlay.degree.max: [12]
-  bound.time: [500000]
-  bound.stretch.mean: [1434.8944232670408]
-  bound.stretch.p50: [1626.328198]
-  bound.stretch.p90: [2191.60865]
-  bound.stretch.p99: [2387.988358]
-  bound.stretch.max: [2409.600798]
-  bound.bytes: [104400893]
-  bound.overhead: [14.194639474970774]
+  bound.time: [628000]
+  bound.stretch.mean: [1142.4318656584692]
+  bound.stretch.p50: [1294.8472914012739]
+  bound.stretch.p90: [1744.9113455414013]
+  bound.stretch.p99: [1901.2646162420383]
+  bound.stretch.max: [1918.4719729299363]
+  bound.bytes: [53538076]
+  bound.overhead: [27.679983064763103]
   infos.bytes.cluster-id: [269941]
   infos.sent.cluster-id: [3407]
   infos.bytes.distsql-draining: [10753977]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "c4d6b240"
+digest: "a7f0a4ec"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: cold-start-400
 settings: "f6fd5db8"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [null]
   dissemination.published: [15100]
   dissemination.complete: [12373]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [10172]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [165627415.65604118]
   dissemination.t50.p50: [30715179]
   dissemination.t50.p90: [551027501]
@@ -44,6 +46,7 @@ metrics:
   age.max: [1967678172]
   bytes.total: [13614991055]
   bytes.wire: [14353635375]
+  bytes.crossSite: [0]
   bytes.messages: [2803369]
   bytes.infos: [2419772390]
   bytes.stamps: [11136779390]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [13614991055]
   coldStart.wire: [14353635375]
   coldStart.bytesPerNode: [34037477.6375]
-  steady.bytesPerSecond: [null]
-  steady.wirePerSecond: [null]
-  steady.bytesPerSecondPerNode: [null]
-  steady.messagesPerSecond: [null]
+  steady.bytesPerSecond: [4180979717.5000005]
+  steady.wirePerSecond: [4406196677.5]
+  steady.bytesPerSecondPerNode: [10452449.293750001]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [939551.5]
   infos.sent: [24228383]
   infos.received: [23689388]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [2599]
   overlay.diameter: [null]
   overlay.degree.max: [16]
-  bound.time: [500000]
-  bound.stretch.mean: [3052.3580445809316]
-  bound.stretch.p50: [3003.337292]
-  bound.stretch.p90: [4377.376742]
-  bound.stretch.p99: [4700.644398]
-  bound.stretch.max: [4728.97373]
-  bound.bytes: [546518962]
-  bound.overhead: [24.91220250652529]
+  bound.time: [628000]
+  bound.stretch.mean: [2430.221373073996]
+  bound.stretch.p50: [2391.192111464968]
+  bound.stretch.p90: [3485.1725652866244]
+  bound.stretch.p99: [3742.5512722929934]
+  bound.stretch.max: [3765.1064729299364]
+  bound.bytes: [282217349]
+  bound.overhead: [48.242927315570526]
   infos.bytes.cluster-id: [1145497]
   infos.sent.cluster-id: [14402]
   infos.bytes.distsql-draining: [63378847]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "e5be3024"
+digest: "7a4f9290"

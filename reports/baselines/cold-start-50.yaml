@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: cold-start-50
 settings: "a53cf507"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [null]
   dissemination.published: [420]
   dissemination.complete: [400]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [136]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [112629232.36206897]
   dissemination.t50.p50: [4972058]
   dissemination.t50.p90: [959495269]
@@ -44,6 +46,7 @@ metrics:
   age.max: [967678172]
   bytes.total: [3736326]
   bytes.wire: [4182029]
+  bytes.crossSite: [0]
   bytes.messages: [2950]
   bytes.infos: [2355574]
   bytes.stamps: [1343034]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [3736326]
   coldStart.wire: [4182029]
   coldStart.bytesPerNode: [74726.52]
-  steady.bytesPerSecond: [null]
-  steady.wirePerSecond: [null]
-  steady.bytesPerSecondPerNode: [null]
-  steady.messagesPerSecond: [null]
+  steady.bytesPerSecond: [2263830]
+  steady.wirePerSecond: [2562436]
+  steady.bytesPerSecondPerNode: [45276.6]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [2023]
   infos.sent: [19115]
   infos.received: [18800]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [47]
   overlay.diameter: [null]
   overlay.degree.max: [5]
-  bound.time: [500000]
-  bound.stretch.mean: [1508.2380543000017]
-  bound.stretch.p50: [1901.706478]
-  bound.stretch.p90: [1976.78352]
-  bound.stretch.p99: [2009.374502]
-  bound.stretch.max: [2009.374502]
-  bound.bytes: [1718134]
-  bound.overhead: [2.1746417916181158]
+  bound.time: [628000]
+  bound.stretch.mean: [1200.8264763535035]
+  bound.stretch.p50: [1514.0975143312103]
+  bound.stretch.p90: [1573.872229299363]
+  bound.stretch.p99: [1599.8204633757962]
+  bound.stretch.max: [1599.8204633757962]
+  bound.bytes: [1312638]
+  bound.overhead: [2.8464252901409224]
   infos.bytes.cluster-id: [13757]
   infos.sent.cluster-id: [175]
   infos.bytes.distsql-draining: [183425]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "c6110f4d"
+digest: "dea64716"

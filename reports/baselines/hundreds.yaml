@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/hundreds.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: hundreds
 settings: "60061c07"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [null]
   dissemination.published: [11230]
   dissemination.complete: [11230]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8548]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [94666231.75253785]
   dissemination.t50.p50: [25375233]
   dissemination.t50.p90: [316289596]
@@ -44,6 +46,7 @@ metrics:
   age.max: [3717678172]
   bytes.total: [10268634649]
   bytes.wire: [10865532676]
+  bytes.crossSite: [0]
   bytes.messages: [2244350]
   bytes.infos: [1390356959]
   bytes.stamps: [8832081462]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [2930239124.1025643]
   steady.wirePerSecond: [3108142529.7435894]
   steady.bytesPerSecondPerNode: [9767463.747008547]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [640871.282051282]
   infos.sent: [14405927]
   infos.received: [14190620]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [1859]
   overlay.diameter: [6]
   overlay.degree.max: [14]
-  bound.time: [500000]
-  bound.stretch.mean: [1145.3789580283167]
-  bound.stretch.p50: [1038.6031]
-  bound.stretch.p90: [2331.732902]
-  bound.stretch.p99: [2804.658956]
-  bound.stretch.max: [2835.609374]
-  bound.bytes: [301564460]
-  bound.overhead: [34.05120964519493]
+  bound.time: [628000]
+  bound.stretch.mean: [911.9259219970617]
+  bound.stretch.p50: [826.9132961783439]
+  bound.stretch.p90: [1856.47524044586]
+  bound.stretch.p99: [2233.008722929936]
+  bound.stretch.max: [2257.650775477707]
+  bound.bytes: [177173800]
+  bound.overhead: [57.95797487551771]
   infos.bytes.cluster-id: [1807853]
   infos.sent.cluster-id: [22740]
   infos.bytes.distsql-draining: [27509509]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "e24439b2"
+digest: "6f2ed28a"

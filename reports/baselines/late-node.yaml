@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/late-node.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: late-node
 settings: "d69f9a6d"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1042825670]
   dissemination.published: [680]
   dissemination.complete: [680]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [50]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [46396959.09558824]
   dissemination.t50.p50: [2320073]
   dissemination.t50.p90: [3634113]
@@ -44,6 +46,7 @@ metrics:
   age.max: [29967678172]
   bytes.total: [4383228]
   bytes.wire: [5682226]
+  bytes.crossSite: [0]
   bytes.messages: [10904]
   bytes.infos: [1234658]
   bytes.stamps: [3029124]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [147734]
   steady.wirePerSecond: [192237.5]
   steady.bytesPerSecondPerNode: [7034.952380952381]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [385]
   infos.sent: [13301]
   infos.received: [13276]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [20]
   overlay.diameter: [6]
   overlay.degree.max: [4]
-  bound.time: [500000]
-  bound.stretch.mean: [300.35840067058814]
-  bound.stretch.p50: [7.478478]
-  bound.stretch.p90: [1881.932114]
-  bound.stretch.p99: [2003.248812]
-  bound.stretch.max: [2003.248812]
-  bound.bytes: [1102193]
-  bound.overhead: [3.9768243855658674]
+  bound.time: [628000]
+  bound.stretch.mean: [239.13885403709273]
+  bound.stretch.p50: [5.954202229299363]
+  bound.stretch.p90: [1498.3535939490446]
+  bound.stretch.p99: [1594.943321656051]
+  bound.stretch.max: [1594.943321656051]
+  bound.bytes: [1005773]
+  bound.overhead: [4.358068868422596]
   infos.bytes.cluster-id: [100813]
   infos.sent.cluster-id: [1283]
   infos.bytes.distsql-draining: [31034]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "b6db7a2a"
+digest: "ddccabfa"

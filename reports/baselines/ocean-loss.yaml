@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: ocean-loss
 settings: "27565350"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2316908842]
   dissemination.published: [2437]
   dissemination.complete: [2435]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [163]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [82658018.9080837]
   dissemination.t50.p50: [52222475]
   dissemination.t50.p90: [135128225]
@@ -44,6 +46,7 @@ metrics:
   age.max: [59967678172]
   bytes.total: [53980468]
   bytes.wire: [63387283]
+  bytes.crossSite: [24818457]
   bytes.messages: [80287]
   bytes.infos: [8711018]
   bytes.stamps: [44484188]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [883595.2321428572]
   steady.wirePerSecond: [1038539.4821428572]
   steady.bytesPerSecondPerNode: [22089.88080357143]
+  steady.crossSiteBytesPerSecond: [403546.16071428574]
   steady.messagesPerSecond: [1340.4464285714287]
   infos.sent: [95468]
   infos.received: [94613]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [39]
   overlay.diameter: [7]
   overlay.degree.max: [5]
-  bound.time: [40000000]
-  bound.stretch.mean: [9.646009896745388]
-  bound.stretch.p50: [6.139026075]
-  bound.stretch.p90: [27.9722741]
-  bound.stretch.p99: [45.7461195]
-  bound.stretch.max: [50.82910655]
-  bound.bytes: [8285022]
-  bound.overhead: [6.515428444245531]
+  bound.time: [40128000]
+  bound.stretch.mean: [9.615241125144918]
+  bound.stretch.p50: [6.119443854665072]
+  bound.stretch.p90: [27.883048345295055]
+  bound.stretch.p99: [45.600198863636365]
+  bound.stretch.max: [50.666972238835726]
+  bound.bytes: [7653663]
+  bound.overhead: [7.052893235565768]
   infos.bytes.cluster-id: [387924]
   infos.sent.cluster-id: [4924]
   infos.bytes.distsql-draining: [124765]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "3746a68e27b8f91d", events: 405515, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvcTuwKHCR0Hx1J8ff6axmMbOntXsvpdrPJu7QWf_oL4OljDM51ELgkn2QaW_PWBwdx3mX6W7OSbmxLthbL3PPHhiaCLhr9didii38_y7FXokhbuvRwigsyZYkgZxXAzYwDO7fgVWhjlAy0AOEzDxFl3Ts8CHQiNAbS_pSgHo0TgjlHMBgZAQr_t9qom5RYe86z23wv6wWqaL_Ly0c31JmRbx3kT1MiwrpDaqyjUYbrgDiVTrFOaq" }
-digest: "6d608818"
+digest: "14932a4f"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/partition.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: partition
 settings: "7c275e17"
 seeds: [1]
@@ -8,10 +8,12 @@ metrics:
   membership.time: [1360060425]
   membership.share: [1]
   membership.lost: [0]
-  settled.time: [1465106820]
+  settled.time: [32836691211]
   dissemination.published: [2540]
   dissemination.complete: [2540]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [953]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [466446994.33740157]
   dissemination.t50.p50: [3917633]
   dissemination.t50.p90: [813708512]
@@ -44,6 +46,7 @@ metrics:
   age.max: [59967678172]
   bytes.total: [222967561]
   bytes.wire: [252297762]
+  bytes.crossSite: [60311632]
   bytes.messages: [343232]
   bytes.infos: [24794831]
   bytes.stamps: [191686558]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [2778960]
   coldStart.wire: [3182946]
   coldStart.bytesPerNode: [69474]
-  steady.bytesPerSecond: [805235.625]
-  steady.wirePerSecond: [945193.625]
-  steady.bytesPerSecondPerNode: [20130.890625]
-  steady.messagesPerSecond: [1231.75]
+  steady.bytesPerSecond: [5690868.884615385]
+  steady.wirePerSecond: [6467616.923076923]
+  steady.bytesPerSecondPerNode: [142271.72211538462]
+  steady.crossSiteBytesPerSecond: [1808622.5384615385]
+  steady.messagesPerSecond: [8886.615384615385]
   infos.sent: [279624]
   infos.received: [275922]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [0]
   recovery.connections: [2836691211]
   recovery.dissemination: [150034041]
+  recovery.bytes: [7.067333719388515]
   overlay.edges: [116]
   overlay.diameter: [5]
   overlay.degree.max: [10]
-  bound.time: [20000000]
-  bound.stretch.mean: [163.23366438316927]
-  bound.stretch.p50: [3.2875649]
-  bound.stretch.p90: [608.6405476]
-  bound.stretch.p99: [1004.9501611]
-  bound.stretch.max: [1008.6405476]
-  bound.bytes: [8411047]
-  bound.overhead: [26.50889490927824]
+  bound.time: [20128000]
+  bound.stretch.mean: [162.19561246340373]
+  bound.stretch.p50: [3.266658286963434]
+  bound.stretch.p90: [604.7700194753577]
+  bound.stretch.p99: [998.5593810612082]
+  bound.stretch.max: [1002.2262992845787]
+  bound.bytes: [6406313]
+  bound.overhead: [34.80435017770752]
   infos.bytes.cluster-id: [1174104]
   infos.sent.cluster-id: [14880]
   infos.bytes.distsql-draining: [129623]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [41]
 runs:
   - { seed: 1, fingerprint: "0ceabd534901c17e", events: 1268835, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34PqgnpUuCcK8zuGQC6cs0lbRSyPbyJXH9eSMb9Nq0_ATW5unLjSaSoWlJQ-BPS4MOjKJdrfoTt1id1h5kxvEDHbWdjPQ7ex7ZGp0VHDz9-tQWm49IXID1-eSpqXZbw4mZhInm9qqGJmOzuT1r" }
-digest: "37b0fae7"
+digest: "a998b384"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/quickstart.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: quickstart
 settings: "b8411428"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1034950352]
   dissemination.published: [177]
   dissemination.complete: [177]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [18]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [77537403.74011299]
   dissemination.t50.p50: [1096000]
   dissemination.t50.p90: [3262000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [10967678172]
   bytes.total: [341445]
   bytes.wire: [490936]
+  bytes.crossSite: [0]
   bytes.messages: [1164]
   bytes.infos: [173641]
   bytes.stamps: [152334]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [22038.125]
   steady.wirePerSecond: [34097.625]
   steady.bytesPerSecondPerNode: [2203.8125]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [98.25]
   infos.sent: [1634]
   infos.received: [1634]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [9]
   overlay.diameter: [5]
   overlay.degree.max: [4]
-  bound.time: [250000]
-  bound.stretch.mean: [1094.1915935819216]
-  bound.stretch.p50: [8.296]
-  bound.stretch.p90: [3915.030132]
-  bound.stretch.p99: [3999.274096]
-  bound.stretch.max: [3999.274096]
-  bound.bytes: [139674]
-  bound.overhead: [2.4445852485072384]
+  bound.time: [378000]
+  bound.stretch.mean: [723.6716888769317]
+  bound.stretch.p50: [5.4867724867724865]
+  bound.stretch.p90: [2589.305642857143]
+  bound.stretch.p99: [2645.0225502645503]
+  bound.stretch.max: [2645.0225502645503]
+  bound.bytes: [126924]
+  bound.overhead: [2.690153162522454]
   infos.bytes.cluster-id: [16608]
   infos.sent.cluster-id: [212]
   infos.bytes.distsql-draining: [6507]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "e3f6c56f"
+digest: "986dea21"

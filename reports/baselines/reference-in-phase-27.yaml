@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-27.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-in-phase-27
 settings: "e1bb4eed"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1003376085]
   dissemination.published: [1708]
   dissemination.complete: [1708]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [139]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [13027308.721896956]
   dissemination.t50.p50: [9112702]
   dissemination.t50.p90: [22940000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999992692]
   bytes.total: [44923147]
   bytes.wire: [54164747]
+  bytes.crossSite: [0]
   bytes.messages: [89748]
   bytes.infos: [9459459]
   bytes.stamps: [33786648]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [625697.5882352941]
   steady.wirePerSecond: [754217.0588235294]
   steady.bytesPerSecondPerNode: [23173.984749455336]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [1254.8382352941176]
   infos.sent: [113727]
   infos.received: [113703]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [53]
   overlay.diameter: [5]
   overlay.degree.max: [7]
-  bound.time: [180000]
-  bound.stretch.mean: [123.99014508521981]
-  bound.stretch.p50: [114.85]
-  bound.stretch.p90: [194.88716666666667]
-  bound.stretch.p99: [771.2744888888889]
-  bound.stretch.max: [1090.8818444444444]
-  bound.bytes: [3639896]
-  bound.overhead: [12.341876526142505]
+  bound.time: [210000]
+  bound.stretch.mean: [106.27726721590275]
+  bound.stretch.p50: [98.44285714285714]
+  bound.stretch.p90: [167.04614285714285]
+  bound.stretch.p99: [661.092419047619]
+  bound.stretch.max: [935.041580952381]
+  bound.bytes: [3244991]
+  bound.overhead: [13.843843326530028]
   infos.bytes.cluster-id: [174351]
   infos.sent.cluster-id: [2213]
   infos.bytes.first-range: [236315]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [2453]
 runs:
   - { seed: 1, fingerprint: "8cc6830dca6fa554", events: 376079, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-Gwn1Tt1yNvuMcg1MzrBYVDQwjRq5_EbBjBR4cWwznI8HvfC8OA3gvCMFKSG391g3llqaIHA3v4NW1xTZNzv-R615y374D3PtPPfC6vtPEJ-dN8McudzDx_yfkJCaSOE3PNN4g9ud83EQJb6_Sv2HBf4vjpeEiG6JtYWgS9ScnByWK1yd-sr7kPwzUdXmWYmp14D3eKouiHG_HWXpEqv47RS2YLezbaVWzyG1lfgAwWMe7EnrzSTd9UUQl7ZrVMvHFIO4sauNGbtmMqerg3ExWH-IGp0ewW5cQxjnh0yMPK3V8DYWN4N6AZRGGUQXt9u0ytaLkazDwOHiTIRU4-C26ECzdcSgtgQFgHtf5uchJ7GMyAwMzOXbA-Kmk04INLf1VuYS7s2V6Det74RJ78H4N6K9D3IN9ukJbh25NDlhaNWuMg07n_9iLg81R1Ou-QREkGLZ2tke2Gwg0nGr1n1Zb--jlXz5iwDdjysQ5tI3UNMo" }
-digest: "4ad128d9"
+digest: "95fe347b"

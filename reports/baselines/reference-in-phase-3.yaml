@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-3.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-in-phase-3
 settings: "c2b04ffb"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1002927878]
   dissemination.published: [260]
   dissemination.complete: [260]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [4]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [347713.27692307695]
   dissemination.t50.p50: [220000]
   dissemination.t50.p90: [228000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999515173]
   bytes.total: [76338]
   bytes.wire: [160641]
+  bytes.crossSite: [0]
   bytes.messages: [573]
   bytes.infos: [41220]
   bytes.stamps: [23730]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [1055.2941176470588]
   steady.wirePerSecond: [2207.0882352941176]
   steady.bytesPerSecondPerNode: [351.7647058823529]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [7.985294117647059]
   infos.sent: [523]
   infos.received: [522]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
-  bound.time: [180000]
-  bound.stretch.mean: [2.511816623931621]
-  bound.stretch.p50: [1.4277777777777778]
-  bound.stretch.p90: [2.5722222222222224]
-  bound.stretch.p99: [21.509444444444444]
-  bound.stretch.max: [21.910233333333334]
-  bound.bytes: [42476]
-  bound.overhead: [1.7972031264714192]
+  bound.time: [210000]
+  bound.stretch.mean: [2.152985677655676]
+  bound.stretch.p50: [1.223809523809524]
+  bound.stretch.p90: [2.204761904761905]
+  bound.stretch.p99: [18.436666666666667]
+  bound.stretch.max: [18.7802]
+  bound.bytes: [39874]
+  bound.overhead: [1.9144806139338917]
   infos.bytes.cluster-id: [4800]
   infos.sent.cluster-id: [64]
   infos.bytes.first-range: [6592]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "10022b03"
+digest: "79356f91"

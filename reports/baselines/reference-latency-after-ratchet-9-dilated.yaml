@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-after-ratchet-9-dilated
 settings: "cdd45d37"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1080207621]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [23644151.123102866]
   dissemination.t50.p50: [20075115]
   dissemination.t50.p90: [30115765]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999854]
   bytes.total: [993224]
   bytes.wire: [1561740]
+  bytes.crossSite: [0]
   bytes.messages: [4342]
   bytes.infos: [387630]
   bytes.stamps: [541856]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13580.85294117647]
   steady.wirePerSecond: [21427.823529411766]
   steady.bytesPerSecondPerNode: [1508.9836601307188]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [60.19117647058823]
   infos.sent: [4865]
   infos.received: [4819]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10015000]
-  bound.stretch.mean: [3.1731593895834176]
-  bound.stretch.p50: [3.006888267598602]
-  bound.stretch.p90: [4.011423364952571]
-  bound.stretch.p99: [12.018517723414877]
-  bound.stretch.max: [12.023421467798302]
-  bound.bytes: [382384]
-  bound.overhead: [2.5974517762249465]
+  bound.time: [10027800]
+  bound.stretch.mean: [3.1691090056321354]
+  bound.stretch.p50: [3.0030501206645526]
+  bound.stretch.p90: [4.0063029777219334]
+  bound.stretch.p99: [12.003176668860567]
+  bound.stretch.max: [12.008074153852291]
+  bound.bytes: [360848]
+  bound.overhead: [2.7524719549505607]
   infos.bytes.cluster-id: [20365]
   infos.sent.cluster-id: [263]
   infos.bytes.first-range: [27729]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "9949a9baa4bd78ac", events: 23325, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutYJWt0fHZrqchK3fip9iZv2zwO7p2PLjYmwMnfHytgmMXH2ZuaWDqQg5wdd_kjmLBsO_U0YXmDxocKUIJEscqJ8bwEse4bliKiWWO8k5mNEGQUmrxg1BSeo5yVGxJSdoSppqo5-lpoq9a-ZJZOletmU_jxhtmTOtYlvZnZ69K__CYsyPUxwVzrD61CRCsDQqqU_4fzyVdCerev7wPyor_JtlHhe3K-v97-NILgSDx9vhlSmzkiNDelSehxmPpYkwvkAAHK_KBld-kd919HzTiaFuDVD4lXvsgQgIBC7NVc6ma" }
-digest: "4ed5beec"
+digest: "b57229fd"

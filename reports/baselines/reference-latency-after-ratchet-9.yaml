@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-after-ratchet-9
 settings: "47bad4a4"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082220852]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [24289750.114671163]
   dissemination.t50.p50: [20775495]
   dissemination.t50.p90: [31152673]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [960598]
   bytes.wire: [1505084]
+  bytes.crossSite: [0]
   bytes.messages: [4107]
   bytes.infos: [388466]
   bytes.stamps: [512218]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13066.441176470587]
   steady.wirePerSecond: [20553.058823529413]
   steady.bytesPerSecondPerNode: [1451.826797385621]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [56.5735294117647]
   infos.sent: [4877]
   infos.received: [4831]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.2172872753553343]
-  bound.stretch.p50: [3.0650418719211823]
-  bound.stretch.p90: [4.115931133004926]
-  bound.stretch.p99: [12.210659014778326]
-  bound.stretch.max: [12.227773201970443]
-  bound.bytes: [382384]
-  bound.overhead: [2.5121291685844596]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.177219872042874]
+  bound.stretch.p50: [3.0268705000972953]
+  bound.stretch.p90: [4.064672212492703]
+  bound.stretch.p99: [12.05859009534929]
+  bound.stretch.max: [12.07549114613738]
+  bound.bytes: [361512]
+  bound.overhead: [2.6571676735488725]
   infos.bytes.cluster-id: [20365]
   infos.sent.cluster-id: [263]
   infos.bytes.first-range: [27729]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fce8dddcbfc2c508", events: 22466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgunsd0bb_Vcx-ikLpXwCgVT8hpKD1p8UL3Bv2RTeFNYR8Tx10apYTLfa4I1al4XPJ2MWQFjEggwLN2jAkJ0IzYDi2Z17i_3hZfaOkSZbI7BuLOozWOMPOypYAtmoaCszaGz9aH7mVa8S_RQb2Xfk0RbCNglZEvIUm_VssBhG6v4tqChQ9LcDY45Hkd9jA8paPbs4Soe7FC4RZs2VuJvzEGSfmKnckfxOa59gWAECQ5agcKubXOrfdu8wHj0JKl99_ishbQpAQkM2FPt9LNJ_guqX3BNuEt-ALSm3APJAVyc3N" }
-digest: "f14f545a"
+digest: "7f2c62fc"

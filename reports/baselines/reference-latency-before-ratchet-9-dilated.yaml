@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-before-ratchet-9-dilated
 settings: "a856f22c"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1110294101]
   dissemination.published: [594]
   dissemination.complete: [594]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [10]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [18418068.281144783]
   dissemination.t50.p50: [10071611]
   dissemination.t50.p90: [30141299]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999854]
   bytes.total: [3415057]
   bytes.wire: [4266121]
+  bytes.crossSite: [0]
   bytes.messages: [7952]
   bytes.infos: [2277001]
   bytes.stamps: [994364]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [47237.98529411765]
   steady.wirePerSecond: [59099.367647058825]
   steady.bytesPerSecondPerNode: [5248.665032679739]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [110.6029411764706]
   infos.sent: [29510]
   infos.received: [29091]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [9]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10015000]
-  bound.stretch.mean: [3.085522787703963]
-  bound.stretch.p50: [3.007710234648028]
-  bound.stretch.p90: [4.0157104343484775]
-  bound.stretch.p99: [12.022128307538692]
-  bound.stretch.max: [12.029448627059411]
-  bound.bytes: [383216]
-  bound.overhead: [8.91157206379692]
+  bound.time: [10027800]
+  bound.stretch.mean: [3.0815842676215333]
+  bound.stretch.p50: [3.003871038512934]
+  bound.stretch.p90: [4.010584574881829]
+  bound.stretch.p99: [12.006782644248988]
+  bound.stretch.max: [12.01409361973713]
+  bound.bytes: [361785]
+  bound.overhead: [9.43946542836215]
   infos.bytes.cluster-id: [98875]
   infos.sent.cluster-id: [1281]
   infos.bytes.first-range: [134743]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "682fa5c27b2c5f59", events: 34984, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDODToQpgAf2cfyeXtR-ebvjeLGs-aL3Qh1Vt6vDtfigl-JZjQN2UJtK9BIhvB-rVoQy1wlP_ahyeWAE7AiwDn96w6rqZV0VImYhAxMEmku-GW3WWD9KYlWMQGndnMzrWpJv_-kpDealmGAkGzcCTHtRLIooVZK5ox2yF0Cs0dZuN4k-av_Roapj5EjcrwP1_bIULr6rBUGlII8MTEjUr4VYNZHaCLjCx3rarJzAFMjuwpbxrt6sxEed3jPux5U3JRo1Gdj2xC8rW5qvE_F7WnFCWLFIFIlJqhogodKUeM9lRT61R267ACIrN1LQnWmv0JNbCX6" }
-digest: "3d2b7541"
+digest: "b1f73db6"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-before-ratchet-9
 settings: "96b5e477"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1113009263]
   dissemination.published: [594]
   dissemination.complete: [594]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [19239503.55892256]
   dissemination.t50.p50: [10646170]
   dissemination.t50.p90: [31354817]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [3407315]
   bytes.wire: [4283050]
+  bytes.crossSite: [0]
   bytes.messages: [8269]
   bytes.infos: [2221107]
   bytes.stamps: [1034292]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [47405.75]
   steady.wirePerSecond: [59636.632352941175]
   steady.bytesPerSecondPerNode: [5267.305555555556]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [115.52941176470588]
   infos.sent: [28685]
   infos.received: [28357]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [9]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.174318962697582]
-  bound.stretch.p50: [3.078754975369458]
-  bound.stretch.p90: [4.142240689655172]
-  bound.stretch.p99: [12.188565320197045]
-  bound.stretch.max: [12.25694039408867]
-  bound.bytes: [383216]
-  bound.overhead: [8.89136935827314]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.1347866775034525]
+  bound.stretch.p50: [3.040412823506519]
+  bound.stretch.p90: [4.09065411558669]
+  bound.stretch.p99: [12.036771550885387]
+  bound.stretch.max: [12.104295096322241]
+  bound.bytes: [361717]
+  bound.overhead: [9.41983650201677]
   infos.bytes.cluster-id: [103831]
   infos.sent.cluster-id: [1345]
   infos.bytes.first-range: [141491]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "62b694bca08a15ff", events: 36013, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0_-5l6ZVzPYUctmehwxV_Q952q5GVEUH1wKWrIAgFv1b_-7Kat3EzH8jomJiqepwYPdxwc8S3vcTIUXB29dDogP4fBAXNLd1lan3Hmu463g7Z1ROYBT_JS5zzVVHOXrMBrFDywRdP-AvnGygfqno3BYS-ZiwCUDcP7glatPPjoOaL0-JXOVaWNVuHEgc7aa51Jm0Rcvktkou_nM_bR4lOwq9Tgnk-loNbxNNAwNRRgq8bw_o8EXvOlpCzoxkrsKNbVKXXFNihRFPCLKGk-cYoquWi0WXEQKnjRRAzc4lhUR51iAOSGlSav_qfwia6l3y2R8Sp" }
-digest: "86bfdd3a"
+digest: "958568dd"

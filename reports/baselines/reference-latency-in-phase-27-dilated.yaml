@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1080259308]
   dissemination.published: [1747]
   dissemination.complete: [1747]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [156]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [34784611.50715512]
   dissemination.t50.p50: [20127426]
   dissemination.t50.p90: [40177481]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999123]
   bytes.total: [75311024]
   bytes.wire: [90360819]
+  bytes.crossSite: [0]
   bytes.messages: [157470]
   bytes.infos: [12926596]
   bytes.stamps: [59354764]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [1039307.4264705882]
   steady.wirePerSecond: [1247524.2205882352]
   steady.bytesPerSecondPerNode: [38492.867647058825]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [2181.794117647059]
   infos.sent: [155155]
   infos.received: [154503]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [60]
   overlay.diameter: [4]
   overlay.degree.max: [7]
-  bound.time: [10015000]
-  bound.stretch.mean: [4.342964976404884]
-  bound.stretch.p50: [3.0105566650024964]
-  bound.stretch.p90: [6.012689965052421]
-  bound.stretch.p99: [25.050820269595608]
-  bound.stretch.max: [31.065186020968547]
-  bound.bytes: [3729518]
-  bound.overhead: [20.193232476690017]
+  bound.time: [10027800]
+  bound.stretch.mean: [4.337421392398619]
+  bound.stretch.p50: [3.0067138355372065]
+  bound.stretch.p90: [6.005015058138375]
+  bound.stretch.p99: [25.018844113364846]
+  bound.stretch.max: [31.025532818763836]
+  bound.bytes: [3323710]
+  bound.overhead: [22.65872293310788]
   infos.bytes.cluster-id: [241264]
   infos.sent.cluster-id: [3060]
   infos.bytes.first-range: [326944]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "d331681e"
+digest: "cea48189"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-in-phase-27
 settings: "aadd88ce"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082361200]
   dissemination.published: [1728]
   dissemination.complete: [1728]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [143]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [36886935.59375]
   dissemination.t50.p50: [30938161]
   dissemination.t50.p90: [41681483]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999995128]
   bytes.total: [71946183]
   bytes.wire: [86305505]
+  bytes.crossSite: [0]
   bytes.messages: [149363]
   bytes.infos: [12775973]
   bytes.stamps: [56298578]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [995590.5]
   steady.wirePerSecond: [1194589.5]
   steady.bytesPerSecondPerNode: [36873.72222222222]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [2074.073529411765]
   infos.sent: [153343]
   infos.received: [152851]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [59]
   overlay.diameter: [4]
   overlay.degree.max: [7]
-  bound.time: [10150000]
-  bound.stretch.mean: [4.736078582147424]
-  bound.stretch.p50: [4.086473399014778]
-  bound.stretch.p90: [5.1680329064039405]
-  bound.stretch.p99: [24.54156266009852]
-  bound.stretch.max: [31.59851645320197]
-  bound.bytes: [3695900]
-  bound.overhead: [19.466485294515543]
+  bound.time: [10278000]
+  bound.stretch.mean: [4.677096478769822]
+  bound.stretch.p50: [4.035581338781864]
+  bound.stretch.p90: [5.10367133683596]
+  bound.stretch.p99: [24.23592732049037]
+  bound.stretch.max: [31.204995329830705]
+  bound.bytes: [3307169]
+  bound.overhead: [21.75461338685746]
   infos.bytes.cluster-id: [245767]
   infos.sent.cluster-id: [3117]
   infos.bytes.first-range: [333043]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [3098]
 runs:
   - { seed: 1, fingerprint: "944f8090f67c60e1", events: 574954, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-5yot8UXpjxOGdcgbe7kx2ywMSTSYOj6rdXzslz6iH3Ak_sy5-9Awev2oVy7d8pQ_ewn67iHKje2pD1zoMluJ70YuWMFzsG1051deOCi2acpqKJq1UsQTdBd6Il9kjNyBNv0HHTSKneRtOxz89sPkKdJ6NVwmViTs-LkkwQcmxAToeHVQpaB4UzCDfirQDdstiXCxvQ7KaFSQzEcJaC2DbuVnVYA0J1QW2jJi77PIX_FY-p9JO-r03EcRsQqTQjkl4vBbGc7H2PtRgMBD4VXEOrgmA373cq9TaoN1POZzyLbMO-692QpaML5N6mCCLF205eHUImQ8Q4L-Q1mAonTTTzwyTInikgGK861lTbTHhP0khVOWOvLGlOIFPCEt1lltaW28f6wi3RrqHPWddESd2p6b2UmKBIgrYDeRwbGOGwGnRraMvILjvMf4PBmk0GsAXfX1a6kDrN5mpn07w7OT9XDO5Em3cLuXdn17ysaiurJuKxSXZ7lHMxCi_MBYGQQC4" }
-digest: "4d1321a4"
+digest: "8b66f054"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082252028]
   dissemination.published: [260]
   dissemination.complete: [260]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [4]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [12872608.45]
   dissemination.t50.p50: [10349727]
   dissemination.t50.p90: [10445660]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999870713]
   bytes.total: [73719]
   bytes.wire: [156989]
+  bytes.crossSite: [0]
   bytes.messages: [529]
   bytes.infos: [41291]
   bytes.stamps: [21896]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [1017]
   steady.wirePerSecond: [2157.0882352941176]
   steady.bytesPerSecondPerNode: [339]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [7.367647058823529]
   infos.sent: [524]
   infos.received: [523]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
-  bound.time: [10150000]
-  bound.stretch.mean: [1.5741411655930262]
-  bound.stretch.p50: [1.027208669950739]
-  bound.stretch.p90: [2.050480197044335]
-  bound.stretch.p99: [8.117273497536946]
-  bound.stretch.max: [8.132766699507389]
-  bound.bytes: [42476]
-  bound.overhead: [1.7355447782277051]
+  bound.time: [10278000]
+  bound.stretch.mean: [1.5545371502986205]
+  bound.stretch.p50: [1.014416034247908]
+  bound.stretch.p90: [2.0249439579684765]
+  bound.stretch.p99: [8.016182720373614]
+  bound.stretch.max: [8.031482973341117]
+  bound.bytes: [39874]
+  bound.overhead: [1.848798715955259]
   infos.bytes.cluster-id: [4800]
   infos.sent.cluster-id: [64]
   infos.bytes.first-range: [6592]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "5775a63b"
+digest: "1a64f503"

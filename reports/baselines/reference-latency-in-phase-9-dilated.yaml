@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-in-phase-9-dilated
 settings: "f8b9cd5d"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1080209786]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [25622436.74198988]
   dissemination.t50.p50: [20074392]
   dissemination.t50.p90: [30124280]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999854]
   bytes.total: [940623]
   bytes.wire: [1485680]
+  bytes.crossSite: [0]
   bytes.messages: [4102]
   bytes.infos: [372767]
   bytes.stamps: [509026]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13263.29411764706]
   steady.wirePerSecond: [20896.882352941175]
   steady.bytesPerSecondPerNode: [1473.6993464052289]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [58.05882352941177]
   infos.sent: [4655]
   infos.received: [4632]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10015000]
-  bound.stretch.mean: [3.345398366531144]
-  bound.stretch.p50: [3.006850624063904]
-  bound.stretch.p90: [4.011559360958562]
-  bound.stretch.p99: [16.0277404892661]
-  bound.stretch.max: [16.031488766849726]
-  bound.bytes: [382384]
-  bound.overhead: [2.4598911042303024]
+  bound.time: [10027800]
+  bound.stretch.mean: [3.3411281278854226]
+  bound.stretch.p50: [3.0030125251799995]
+  bound.stretch.p90: [4.006438800135623]
+  bound.stretch.p99: [16.0072818564391]
+  bound.stretch.max: [16.01102534952831]
+  bound.bytes: [352960]
+  bound.overhead: [2.6649563689936535]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "ec37095f"
+digest: "e81d4f05"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/neither-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-neither-9
 settings: "6cb13b33"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082127975]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [24283742.456998315]
   dissemination.t50.p50: [20745792]
   dissemination.t50.p90: [31170503]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [979708]
   bytes.wire: [1536668]
+  bytes.crossSite: [0]
   bytes.messages: [4244]
   bytes.infos: [388466]
   bytes.stamps: [529368]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13345.176470588236]
   steady.wirePerSecond: [21014.823529411766]
   steady.bytesPerSecondPerNode: [1482.797385620915]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [58.55882352941177]
   infos.sent: [4877]
   infos.received: [4831]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.2172219099676846]
-  bound.stretch.p50: [3.066352512315271]
-  bound.stretch.p90: [4.115813497536946]
-  bound.stretch.p99: [12.210659014778326]
-  bound.stretch.max: [12.227773201970443]
-  bound.bytes: [382384]
-  bound.overhead: [2.5621051090003766]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.177155320701693]
+  bound.stretch.p50: [3.028164818057988]
+  bound.stretch.p90: [4.064556042031524]
+  bound.stretch.p99: [12.05859009534929]
+  bound.stretch.max: [12.07549114613738]
+  bound.bytes: [361512]
+  bound.overhead: [2.7100289893558167]
   infos.bytes.cluster-id: [20365]
   infos.sent.cluster-id: [263]
   infos.bytes.first-range: [27729]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "195b56b201bc26e4", events: 22941, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgKoKXVcq9mQWSuwPAP40Yvn7KSRhKgujtI0okC8RDIFWbOm_PAhKMwpbAVX4fIXWY73aewhiYH9rpfsFmQqjKmouyshaT27o4ZwSSuHXpW6rDeIzCmKvGJg_H9bS5nUdgkh3yhoHJ-74MtR2c-OekGrFWc34_L4XHD4OKoUHnF13pSydzp_RVfrwwYiJSeee8hruyD_bDnkKbzzw3I7SG_CuxiP9Ho0ImLzQ-X4W10SqZr1AyQSzRoSr3sNF1W5C6k1xkDKRtlRDIxGz78IukayMEcLEC5qLft8BKdLHpCya1" }
-digest: "20c065b8"
+digest: "52ec096e"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1080215736]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [26247141.84822934]
   dissemination.t50.p50: [20074338]
   dissemination.t50.p90: [30121701]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999854]
   bytes.total: [937065]
   bytes.wire: [1484175]
+  bytes.crossSite: [0]
   bytes.messages: [4107]
   bytes.infos: [367637]
   bytes.stamps: [509586]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13287.5]
   steady.wirePerSecond: [20926.70588235294]
   steady.bytesPerSecondPerNode: [1476.388888888889]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [58.13235294117647]
   infos.sent: [4604]
   infos.received: [4586]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10015000]
-  bound.stretch.mean: [3.345303235197793]
-  bound.stretch.p50: [3.0067533699450824]
-  bound.stretch.p90: [4.011297353969047]
-  bound.stretch.p99: [16.025272191712432]
-  bound.stretch.max: [16.030077883175238]
-  bound.bytes: [382384]
-  bound.overhead: [2.4505863216034145]
+  bound.time: [10027800]
+  bound.stretch.mean: [3.3410331179825947]
+  bound.stretch.p50: [3.0029153952013403]
+  bound.stretch.p90: [4.006177127585313]
+  bound.stretch.p99: [16.00481670954746]
+  bound.stretch.max: [16.009616266778355]
+  bound.bytes: [352960]
+  bound.overhead: [2.654875906618314]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "f242277d"
+digest: "ad7b585e"

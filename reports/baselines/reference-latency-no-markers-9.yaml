@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-no-markers-9
 settings: "b93b1749"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082153570]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [27080198.20910624]
   dissemination.t50.p50: [20754978]
   dissemination.t50.p90: [31191355]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [921539]
   bytes.wire: [1456910]
+  bytes.crossSite: [0]
   bytes.messages: [3996]
   bytes.infos: [367567]
   bytes.stamps: [495558]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13050.441176470587]
   steady.wirePerSecond: [20514.352941176472]
   steady.bytesPerSecondPerNode: [1450.049019607843]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [56.4264705882353]
   infos.sent: [4603]
   infos.received: [4585]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.4168775293032843]
-  bound.stretch.p50: [3.0668532019704435]
-  bound.stretch.p90: [4.115204827586207]
-  bound.stretch.p99: [16.266107586206896]
-  bound.stretch.max: [16.288845024630543]
-  bound.bytes: [382384]
-  bound.overhead: [2.409983158291142]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.3743244719233645]
+  bound.stretch.p50: [3.028659272231952]
+  bound.stretch.p90: [4.063954952325355]
+  bound.stretch.p99: [16.063532983070637]
+  bound.stretch.max: [16.085987254329638]
+  bound.bytes: [352960]
+  bound.overhead: [2.61088791931097]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f729220517b8a2ac", events: 21980, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0hJ8xEuI4bKCNepGZN40O3BAcvDvG4Swt__qY2MEAh4PGMs2M_HvfY-vq6ReS8CIps_iuszoKu4lIDOi26XG2ahM_jvzPZkVEvhsAENuSouPVga1lm3HDmLMXIWQCPhymScA69N0MFKKBSjpgtLZGeEi2PY2guCR4YQCszwJjijAbeL7NnLT9YxwOT_lw0MJKXjKmTJwY2HskYavqVgCOwAVj5eIemaOhXjRq3bdJaiQPP7kKrnNHVfViIXeGpSX7f14FCUyNM_A1MTq35LGSzpDgJX2kOe_miHg6Sk2fzFIS" }
-digest: "cf9131d4"
+digest: "58670723"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-no-wait-9-dilated
 settings: "5954450f"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1080193425]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [8]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [25554960.10286678]
   dissemination.t50.p50: [20074884]
   dissemination.t50.p90: [30125608]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999854]
   bytes.total: [964558]
   bytes.wire: [1512533]
+  bytes.crossSite: [0]
   bytes.messages: [4121]
   bytes.infos: [392024]
   bytes.stamps: [513912]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13089.735294117647]
   steady.wirePerSecond: [20620.647058823528]
   steady.bytesPerSecondPerNode: [1454.4150326797385]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [56.89705882352941]
   infos.sent: [4907]
   infos.received: [4865]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
-  bound.time: [10015000]
-  bound.stretch.mean: [3.173251555213552]
-  bound.stretch.p50: [3.006606590114828]
-  bound.stretch.p90: [4.0114686969545685]
-  bound.stretch.p99: [12.018768447329007]
-  bound.stretch.max: [12.025739490763854]
-  bound.bytes: [382384]
-  bound.overhead: [2.5224852504288884]
+  bound.time: [10027800]
+  bound.stretch.mean: [3.1692010536173196]
+  bound.stretch.p50: [3.002768802728415]
+  bound.stretch.p90: [4.00634825185983]
+  bound.stretch.p99: [12.00342707273779]
+  bound.stretch.max: [12.010389217974032]
+  bound.bytes: [360848]
+  bound.overhead: [2.673031304039374]
   infos.bytes.cluster-id: [20365]
   infos.sent.cluster-id: [263]
   infos.bytes.first-range: [27729]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fac876fa4f62a274", events: 22539, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutiuq0AN8XchqST7LvT4QYRoH0xtJW7mjF4jEZl_Fak3CWpClr1i3aWc0H_ZysxAGNr7bPhV2Hdi6sWxHDoi1yGQoGF76FKUEYRdTIUdUr4meMHFl9wa-faJ0LuUFas9VxKFKzCYRLxYCarR5UDHyn-nEzw0tT8JmRl7lu_wZjuISIYepz5nRJMOimAkhm5idxwlxJ2JJoAD8WYSjz7vEOovfNtTlLrJafRUwZwYBL2zXhsBcCkZW3Aob3shQVSzSPFSuqzjViDtqnxMdGvK0RC8f4yBO3ysjPcS2eIYgj16bH" }
-digest: "09a42b58"
+digest: "e481efdf"

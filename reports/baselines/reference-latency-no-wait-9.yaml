@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-no-wait-9
 settings: "ca7d5dc8"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082270355]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [7]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [26378986.200674538]
   dissemination.t50.p50: [20768050]
   dissemination.t50.p90: [31236718]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [973956]
   bytes.wire: [1528743]
+  bytes.crossSite: [0]
   bytes.messages: [4191]
   bytes.infos: [391988]
   bytes.stamps: [522858]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13232.529411764706]
   steady.wirePerSecond: [20871]
   steady.bytesPerSecondPerNode: [1470.281045751634]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [57.970588235294116]
   infos.sent: [4906]
   infos.received: [4866]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.2234866813979197]
-  bound.stretch.p50: [3.0673150738916255]
-  bound.stretch.p90: [4.111276748768473]
-  bound.stretch.p99: [12.17411842364532]
-  bound.stretch.max: [12.22442472906404]
-  bound.bytes: [382384]
-  bound.overhead: [2.5470626386041255]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.183342072016818]
+  bound.stretch.p50: [3.02911539209963]
+  bound.stretch.p90: [4.0600757929558275]
+  bound.stretch.p99: [12.0225045728741]
+  bound.stretch.max: [12.072184374391904]
+  bound.bytes: [360783]
+  bound.overhead: [2.699561786447809]
   infos.bytes.cluster-id: [20365]
   infos.sent.cluster-id: [263]
   infos.bytes.first-range: [27729]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7b424cc06b49eecd", events: 22797, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgg8ahOQkWo52xrYxTWJFW5LJ_pe0wjjP_hLd_NcDFN9lIA8RFHLutLsr6YDpRSA5opTPq5fuLyaQ9kicCuG90eYKP5GZNn0Jz6icMwCib5a4BqxA-Q4FShnFWpQp5_YSHqPyZd1W_O6JVqj8fWRBRWEyC0sl3_bVlsm7e_kbIwO3ZLSqP_ZnTVmYiyU0tsrjXD9va32gg4CV1UFXyflHuvGL0x1fWCFCkxB6sUE_IZRqO_7BwyfnC-ZHyCSSz29VAdanhe8sGZ-m0wfa8QJBZTuVgPKVC8nuNBhRPv60MhAzk" }
-digest: "a3f8bb47"
+digest: "58dd988b"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1653427803]
   dissemination.published: [1659]
   dissemination.complete: [1659]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [121]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [70538772.92224231]
   dissemination.t50.p50: [30619506]
   dissemination.t50.p90: [60907277]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999999123]
   bytes.total: [50792149]
   bytes.wire: [61530723]
+  bytes.crossSite: [21858085]
   bytes.messages: [109725]
   bytes.infos: [7561035]
   bytes.stamps: [41267002]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [722351.2205882353]
   steady.wirePerSecond: [874397.1617647059]
   steady.bytesPerSecondPerNode: [26753.748910675382]
+  steady.crossSiteBytesPerSecond: [310200.8823529412]
   steady.messagesPerSecond: [1563.764705882353]
   infos.sent: [92071]
   infos.received: [91794]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [44]
   overlay.diameter: [5]
   overlay.degree.max: [6]
-  bound.time: [60015000]
-  bound.stretch.mean: [1.856388141565523]
-  bound.stretch.p50: [1.0150311422144465]
-  bound.stretch.p90: [2.2283200399925014]
-  bound.stretch.p99: [12.260872111479097]
-  bound.stretch.max: [16.762922589514467]
-  bound.bytes: [3502902]
-  bound.overhead: [14.500019983430882]
+  bound.time: [60027800]
+  bound.stretch.mean: [1.8560466738734058]
+  bound.stretch.p50: [1.0148203874153732]
+  bound.stretch.p90: [2.2279636326376586]
+  bound.stretch.p99: [12.25891105340894]
+  bound.stretch.max: [16.760241453594876]
+  bound.bytes: [3148120]
+  bound.overhead: [16.13412099919952]
   infos.bytes.cluster-id: [147525]
   infos.sent.cluster-id: [1875]
   infos.bytes.first-range: [200025]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "c9a45b22"
+digest: "b671a15c"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-regions-27
 settings: "2e62e298"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2063338641]
   dissemination.published: [1661]
   dissemination.complete: [1661]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [116]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [73879678.74894641]
   dissemination.t50.p50: [31797356]
   dissemination.t50.p90: [62691478]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999990255]
   bytes.total: [57968015]
   bytes.wire: [69895533]
+  bytes.crossSite: [30272249]
   bytes.messages: [123552]
   bytes.infos: [9159963]
   bytes.stamps: [46501700]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [823986.1212121212]
   steady.wirePerSecond: [992955.3181818182]
   steady.bytesPerSecondPerNode: [30518.00448933782]
+  steady.crossSiteBytesPerSecond: [431127.3181818182]
   steady.messagesPerSecond: [1761.3636363636363]
   infos.sent: [110999]
   infos.received: [110767]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [48]
   overlay.diameter: [5]
   overlay.degree.max: [5]
-  bound.time: [60150000]
-  bound.stretch.mean: [1.8556826004448075]
-  bound.stretch.p50: [1.0412395012468827]
-  bound.stretch.p90: [2.163994572676232]
-  bound.stretch.p99: [12.680747211478478]
-  bound.stretch.max: [17.816403131628196]
-  bound.bytes: [3526458]
-  bound.overhead: [16.438027902218032]
+  bound.time: [60278000]
+  bound.stretch.mean: [1.8522736680027367]
+  bound.stretch.p50: [1.0390284349182122]
+  bound.stretch.p90: [2.1605441715040237]
+  bound.stretch.p99: [12.660528276738335]
+  bound.stretch.max: [17.787995602780338]
+  bound.bytes: [3176110]
+  bound.overhead: [18.251261763603907]
   infos.bytes.cluster-id: [177466]
   infos.sent.cluster-id: [2254]
   infos.bytes.first-range: [240578]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "964f26de"
+digest: "38c0583a"

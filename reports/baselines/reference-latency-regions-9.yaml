@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1004160390]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [67208053.34738617]
   dissemination.t50.p50: [31051072]
   dissemination.t50.p90: [111419310]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [996842]
   bytes.wire: [1589166]
+  bytes.crossSite: [596454]
   bytes.messages: [4497]
   bytes.infos: [374110]
   bytes.stamps: [560238]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [14074.70588235294]
   steady.wirePerSecond: [22397.176470588234]
   steady.bytesPerSecondPerNode: [1563.8562091503268]
+  steady.crossSiteBytesPerSecond: [8399.470588235294]
   steady.messagesPerSecond: [64.05882352941177]
   infos.sent: [4666]
   infos.received: [4655]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [60150000]
-  bound.stretch.mean: [2.1572462932022143]
-  bound.stretch.p50: [1.8433903241895262]
-  bound.stretch.p90: [2.144938727386151]
-  bound.stretch.p99: [11.169620336868372]
-  bound.stretch.max: [12.666583767935121]
-  bound.bytes: [382384]
-  bound.overhead: [2.606913469182811]
+  bound.time: [60278000]
+  bound.stretch.mean: [2.153168753771157]
+  bound.stretch.p50: [1.8394758950197418]
+  bound.stretch.p90: [2.14151870998281]
+  bound.stretch.p99: [11.151810832357558]
+  bound.stretch.max: [12.646387416228606]
+  bound.bytes: [352960]
+  bound.overhead: [2.824235040797824]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "757a5daf"
+digest: "3081853c"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2552699485]
   dissemination.published: [591]
   dissemination.complete: [590]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [21]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [111238456.55160744]
   dissemination.t50.p50: [60536972]
   dissemination.t50.p90: [141343988]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69990254966]
   bytes.total: [1028887]
   bytes.wire: [1645361]
+  bytes.crossSite: [899154]
   bytes.messages: [4722]
   bytes.infos: [372921]
   bytes.stamps: [587090]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [14547.348484848484]
   steady.wirePerSecond: [23277.5]
   steady.bytesPerSecondPerNode: [1616.3720538720538]
+  steady.crossSiteBytesPerSecond: [12731.09090909091]
   steady.messagesPerSecond: [67.46969696969697]
   infos.sent: [4662]
   infos.received: [4655]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [60150000]
-  bound.stretch.mean: [3.6694946770073984]
-  bound.stretch.p50: [2.341710207813799]
-  bound.stretch.p90: [3.023070374064838]
-  bound.stretch.p99: [37.26356222776392]
-  bound.stretch.max: [37.26537845386534]
-  bound.bytes: [381272]
-  bound.overhead: [2.698564279569441]
+  bound.time: [60278000]
+  bound.stretch.mean: [3.6624214919512146]
+  bound.stretch.p50: [2.3367375991240587]
+  bound.stretch.p90: [3.016650900826172]
+  bound.stretch.p99: [37.18443325923222]
+  bound.stretch.max: [37.18624562858754]
+  bound.bytes: [352633]
+  bound.overhead: [2.917727495725017]
   infos.bytes.cluster-id: [19771]
   infos.sent.cluster-id: [257]
   infos.bytes.first-range: [26967]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "76771195"
+digest: "aee93b7e"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27-dilated.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-staggered-27-dilated
 settings: "5e8c959f"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2180472850]
   dissemination.published: [1651]
   dissemination.complete: [1651]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [110]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [56449962.36644458]
   dissemination.t50.p50: [30095536]
   dissemination.t50.p90: [40169486]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69990254966]
   bytes.total: [52094964]
   bytes.wire: [62992341]
+  bytes.crossSite: [0]
   bytes.messages: [113527]
   bytes.infos: [7256686]
   bytes.stamps: [42733894]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [744496.803030303]
   steady.wirePerSecond: [900121.4242424242]
   steady.bytesPerSecondPerNode: [27573.955667789]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [1628.121212121212]
   infos.sent: [88336]
   infos.received: [88268]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [42]
   overlay.diameter: [5]
   overlay.degree.max: [6]
-  bound.time: [10015000]
-  bound.stretch.mean: [11.257178835139175]
-  bound.stretch.p50: [4.009968247628557]
-  bound.stretch.p90: [8.29678352471293]
-  bound.stretch.p99: [161.45025531702447]
-  bound.stretch.max: [194.73417743384923]
-  bound.bytes: [3490812]
-  bound.overhead: [14.92345162099821]
+  bound.time: [10027800]
+  bound.stretch.mean: [11.242809592724123]
+  bound.stretch.p50: [4.004849717784559]
+  bound.stretch.p90: [8.286193083228625]
+  bound.stretch.p99: [161.24417190211213]
+  bound.stretch.max: [194.48560870779232]
+  bound.bytes: [3149230]
+  bound.overhead: [16.542127440675976]
   infos.bytes.cluster-id: [147920]
   infos.sent.cluster-id: [1880]
   infos.bytes.first-range: [200560]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [1810]
 runs:
   - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
-digest: "a689b5c9"
+digest: "06cd5b50"

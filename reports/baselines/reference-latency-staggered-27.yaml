@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-staggered-27
 settings: "f6f5a1f7"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2220988446]
   dissemination.published: [1667]
   dissemination.complete: [1667]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [112]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [56078988.09118176]
   dissemination.t50.p50: [20935195]
   dissemination.t50.p90: [41730630]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69990254966]
   bytes.total: [58367112]
   bytes.wire: [70548457]
+  bytes.crossSite: [0]
   bytes.messages: [126995]
   bytes.infos: [8175220]
   bytes.stamps: [47837748]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [828321.8787878788]
   steady.wirePerSecond: [1001485.7727272727]
   steady.bytesPerSecondPerNode: [30678.58810325477]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [1810.0454545454545]
   infos.sent: [99381]
   infos.received: [99294]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [44]
   overlay.diameter: [6]
   overlay.degree.max: [6]
-  bound.time: [10150000]
-  bound.stretch.mean: [11.27260050437203]
-  bound.stretch.p50: [4.103739014778325]
-  bound.stretch.p90: [7.44763802955665]
-  bound.stretch.p99: [159.47970029556652]
-  bound.stretch.max: [192.32549359605912]
-  bound.bytes: [3531008]
-  bound.overhead: [16.529872489668673]
+  bound.time: [10278000]
+  bound.stretch.mean: [11.132213963745487]
+  bound.stretch.p50: [4.052631932282545]
+  bound.stretch.p90: [7.354886748394629]
+  bound.stretch.p99: [157.49357443082312]
+  bound.stretch.max: [189.93031329052346]
+  bound.bytes: [3188808]
+  bound.overhead: [18.30373983005562]
   infos.bytes.cluster-id: [165300]
   infos.sent.cluster-id: [2100]
   infos.bytes.first-range: [224100]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [1981]
 runs:
   - { seed: 1, fingerprint: "761ceb1f802639da", events: 494150, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-0j9D3rVhhVEJ1XTplb7TOVKNczlNq6WrAD86RtSoWHP0H5_rBy1V99EXYb2F1g6N6cA9uIqm-tVzAPX_laJvENO6fUZU8uyp39V6Tb1DzEtJruOiW9iz7fYEmRq5nXUm4NpvCCcsc0krCq4cSLJOSZBmwrs01g9HhHXf25tbYG8ranhbcKXEn-dY2XAXVNsjgO6nLJD8-2Wezj6Xo0j5szjhNeX8h60y0OUwgYpLDLXlIlg8-Eja7j93q6Y5L29h_7a42ByNWVT2vNPtBag0AKhvvwD3s13u1EoN6Z7DBkUud9TjVF5XOZXanswSfAkI8APFsOezhj96I9YoBJV92rfY0V168FxvFapbeKCc7Uesh2RJjM87V8SP4fHs9nqqJtfVYP_3DiC90MtKEnuoMB-f-jYWmYok-ccx9-A1Biy1PiQjStF_UMGStlXcjFSacrWWkTQj9NfS9X8oODIeOvEF4eaem-SwnDvlFnVIefsO" }
-digest: "ffd5e9f7"
+digest: "b1a2287c"

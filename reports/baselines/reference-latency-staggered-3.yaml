@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-staggered-3
 settings: "89994109"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2212393480]
   dissemination.published: [259]
   dissemination.complete: [259]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [7]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [29393866.316602316]
   dissemination.t50.p50: [10349227]
   dissemination.t50.p90: [10457306]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69353563427]
   bytes.total: [73700]
   bytes.wire: [159144]
+  bytes.crossSite: [0]
   bytes.messages: [535]
   bytes.infos: [40920]
   bytes.stamps: [22092]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [1012.9090909090909]
   steady.wirePerSecond: [2181.6666666666665]
   steady.bytesPerSecondPerNode: [337.6363636363636]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [7.409090909090909]
   infos.sent: [519]
   infos.received: [518]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
-  bound.time: [10150000]
-  bound.stretch.mean: [5.35126999866862]
-  bound.stretch.p50: [1.0276346798029556]
-  bound.stretch.p90: [2.0497558620689653]
-  bound.stretch.p99: [109.23047507389163]
-  bound.stretch.max: [109.23112098522168]
-  bound.bytes: [42228]
-  bound.overhead: [1.7452874869754664]
+  bound.time: [10278000]
+  bound.stretch.mean: [5.284626433789305]
+  bound.stretch.p50: [1.01483673866511]
+  bound.stretch.p90: [2.0242286437050008]
+  bound.stretch.p99: [107.87014224557306]
+  bound.stretch.max: [107.87078011286242]
+  bound.bytes: [39371]
+  bound.overhead: [1.8719361966929975]
   infos.bytes.cluster-id: [4650]
   infos.sent.cluster-id: [62]
   infos.bytes.first-range: [6386]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "a203fc75"
+digest: "70f5064e"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency-staggered-9
 settings: "35543ac2"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [2002615757]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [22]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [37657832.44182125]
   dissemination.t50.p50: [20668674]
   dissemination.t50.p90: [31212842]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69990254966]
   bytes.total: [1017413]
   bytes.wire: [1633323]
+  bytes.crossSite: [0]
   bytes.messages: [4644]
   bytes.infos: [373935]
   bytes.stamps: [577962]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [14274.09090909091]
   steady.wirePerSecond: [22940.121212121212]
   steady.bytesPerSecondPerNode: [1586.0101010101012]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [65.98484848484848]
   infos.sent: [4673]
   infos.received: [4671]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [10.697654902931575]
-  bound.stretch.p50: [3.063309655172414]
-  bound.stretch.p90: [4.110982857142857]
-  bound.stretch.p99: [191.26691645320196]
-  bound.stretch.max: [191.27767960591132]
-  bound.bytes: [382384]
-  bound.overhead: [2.6607101761579983]
+  bound.time: [10278000]
+  bound.stretch.mean: [10.56442861108732]
+  bound.stretch.p50: [3.0251598560031137]
+  bound.stretch.p90: [4.059785561393267]
+  bound.stretch.p99: [188.88491943957968]
+  bound.stretch.max: [188.8955485503016]
+  bound.bytes: [353091]
+  bound.overhead: [2.881446992418385]
   infos.bytes.cluster-id: [19696]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26864]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f8b852332d2cfa73", events: 24696, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOz4BCbCutPXuZVBtLuOh5Ofqng1lSkLFj3suIcS-byRyAWZrKZbxccWH0mJ2wYF8doYr-aRKPm7h-2STxFLGFBJFW7DgKPBr9xLi-PYjSo9LqX2alKNKp28xVzZelYYOM4XLD3_ryccR4Yyp8Z-MFmJc-uY58pmgFdkIPri8aG5xBtgmxX12zchrsHwhDnqxt2qdFF3u_kDz_VSIrevDLPoJOdv54QBN4tPMcQFijE3xzCQkA-j2Zg3MKVCJRJUDg5rdwD8DGWQDpt0zbNV8V2w4QSDxh9QwT0ocMcyuX96F0zNruoBRYLd5rolDGdkNzIF" }
-digest: "3181f5dc"
+digest: "6c34c571"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/base.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-latency
 settings: "4728b316"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1082202390]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [26429715.748735245]
   dissemination.t50.p50: [20732791]
   dissemination.t50.p90: [31213085]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999998051]
   bytes.total: [963527]
   bytes.wire: [1525361]
+  bytes.crossSite: [0]
   bytes.messages: [4264]
   bytes.infos: [372767]
   bytes.stamps: [529158]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [13597.79411764706]
   steady.wirePerSecond: [21458.352941176472]
   steady.bytesPerSecondPerNode: [1510.8660130718954]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [60.39705882352941]
   infos.sent: [4655]
   infos.received: [4632]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [10150000]
-  bound.stretch.mean: [3.4156322873590894]
-  bound.stretch.p50: [3.0666785221674875]
-  bound.stretch.p90: [4.11312197044335]
-  bound.stretch.p99: [16.283771330049262]
-  bound.stretch.max: [16.300355073891627]
-  bound.bytes: [382384]
-  bound.overhead: [2.5197890079082805]
+  bound.time: [10278000]
+  bound.stretch.mean: [3.373094737954347]
+  bound.stretch.p50: [3.028486767853668]
+  bound.stretch.p90: [4.061898034637089]
+  bound.stretch.p99: [16.080976746448727]
+  bound.stretch.max: [16.09735395991438]
+  bound.bytes: [352960]
+  bound.overhead: [2.7298475747960107]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "73f01f87b5f55d53", events: 22958, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0DZA2Uvas-SYNoyexbV_9J4JpvoMrAwcydiW7M2XY8SmZGK8dzQzd98F9PnMmcfrHPB9sCTystVCRsQQTuv7_H9pdJyATs_HZS30Ss405-zb0mJM2mr_uru7185CpmhRPKWCUqU-FM-VPl8604fN3NGCqpjBPDho01GlWfEDPgTmvMEHPXPw9TEhKEsybz7A65wUDBnIh-jJlloAA87cT_CGFmCzyqM8r2h8MdQSDR1UfK2tohWxT8lckU_38JZHk_7uDGZ7F4U8GgNa57PAhnydycl1G9uINhTQLMfvdnf9WH-B" }
-digest: "966ee9af"
+digest: "c9b23afb"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/staggered-9.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference-staggered-9
 settings: "0b35d3ea"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1893225835]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [22]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [16031281.97470489]
   dissemination.t50.p50: [510000]
   dissemination.t50.p90: [731000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69990254966]
   bytes.total: [1046252]
   bytes.wire: [1680908]
+  bytes.crossSite: [0]
   bytes.messages: [4840]
   bytes.infos: [373038]
   bytes.stamps: [603008]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [14827.970588235294]
   steady.wirePerSecond: [23790.29411764706]
   steady.bytesPerSecondPerNode: [1647.5522875816994]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [69.25]
   infos.sent: [4662]
   infos.received: [4660]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [180000]
-  bound.stretch.mean: [438.24037821810003]
-  bound.stretch.p50: [4.533333333333333]
-  bound.stretch.p90: [5.8277777777777775]
-  bound.stretch.p99: [10445.813211111112]
-  bound.stretch.max: [10453.130172222222]
-  bound.bytes: [382384]
-  bound.overhead: [2.7361291267417047]
+  bound.time: [210000]
+  bound.stretch.mean: [375.63460990122866]
+  bound.stretch.p50: [3.8857142857142857]
+  bound.stretch.p90: [4.995238095238095]
+  bound.stretch.p99: [8953.55418095238]
+  bound.stretch.max: [8959.825861904761]
+  bound.bytes: [352761]
+  bound.overhead: [2.9658947559395736]
   infos.bytes.cluster-id: [19696]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26864]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "a91c8901817656e5", events: 25387, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWOLYwcxMh3115FVlUf9QrcpG_gVpHaAhRwDGhoA5xylRtw9aQ806oTahsgpfRprGthUBHLeYbftMOELMcQ6QOFb9W29XJ3jd49h-SX-BAAvvrwUodjvw8uf1SiYBB1kxwqs_Qvsx1_V9flZZSBg9cROGWvE1NI2oYsgHBjKqnYYlBkuq4yVK3vHomOZes_awb4R20C4RfugfcigX77MTx5lG206zVqVLvDDNbtSH9Dyq67nCYB0hhc5811SieFMAIX0hWwvK3iX01rvK0XwLcgrPDnrwHU9DQCAxAhxu7yaExkSdUAIHK18DJlkrWbh_GImmg8JXdbuAHui4eTphrCnK0REPQ-OVph2KSeMW3MFpbBbpm8NitWPVbcBa_cNh5iTGHwIFdsseqK_ZRBkI" }
-digest: "f3fd435f"
+digest: "b9b7c020"

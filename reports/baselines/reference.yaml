@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/base.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: reference
 settings: "9059ef3e"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1002719721]
   dissemination.published: [593]
   dissemination.complete: [593]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [20]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [1339774.6155143338]
   dissemination.t50.p50: [594000]
   dissemination.t50.p90: [1399000]
@@ -44,6 +46,7 @@ metrics:
   age.max: [69999992692]
   bytes.total: [998984]
   bytes.wire: [1565769]
+  bytes.crossSite: [0]
   bytes.messages: [4501]
   bytes.infos: [373268]
   bytes.stamps: [560742]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [14099.911764705883]
   steady.wirePerSecond: [22037.470588235294]
   steady.bytesPerSecondPerNode: [1566.6568627450981]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [63.98529411764706]
   infos.sent: [4656]
   infos.received: [4656]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
-  bound.time: [180000]
-  bound.stretch.mean: [10.107808478546001]
-  bound.stretch.p50: [5.633333333333334]
-  bound.stretch.p90: [10.533333333333333]
-  bound.stretch.p99: [111.91577777777778]
-  bound.stretch.max: [115.90239444444444]
-  bound.bytes: [382384]
-  bound.overhead: [2.612515167998661]
+  bound.time: [210000]
+  bound.stretch.mean: [8.663835838753714]
+  bound.stretch.p50: [4.828571428571428]
+  bound.stretch.p90: [9.028571428571428]
+  bound.stretch.p99: [95.92780952380953]
+  bound.stretch.max: [99.34490952380952]
+  bound.bytes: [353025]
+  bound.overhead: [2.8297825933007577]
   infos.bytes.cluster-id: [19820]
   infos.sent.cluster-id: [256]
   infos.bytes.first-range: [26988]
@@ -192,4 +197,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7597971fb2907d83", events: 23466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e0dKcDW2aLWH16jlzXrVZrZimUP50LFvPv1ubPVfQNp69AWW-ORYBdJgsbwluP8LOFVewP2EuzgszWYdc1Wom8LoZbJlOB4E64wGhTrjGSmj8si32TvsTEdjt0abHIpozcQv53JwEO4c8nFfSMqdfIAE6B3q-MXq9WNi2DrMZI1M-F4I7cHNnNL79eBuO2wzCJTthjahfDHf9RSNcRxXmMn4Hm0bLT_rqFF-NVKWuk3bNYa4WKXfEnDlAFszKn_8XKudxxWk3dsWemopo7NGvecnYibQd0uv4VKAzRHus-FeBaNpvJVMTOu22e6A_LioMfdlrBqPWGBroou6YSU7aR0rvw4eoHPoo_KWyeQEdXYDn3Cm0aJZT45a87Nrt4hgtQWFFHWd1Cy-C-kUBRKRx5fc5" }
-digest: "7c7d2a3b"
+digest: "b20a86d1"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/replay.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: replay
 settings: "e381758b"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1310842823]
   dissemination.published: [970]
   dissemination.complete: [970]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [19]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [32859081.57216495]
   dissemination.t50.p50: [21642509]
   dissemination.t50.p90: [43979383]
@@ -44,6 +46,7 @@ metrics:
   age.max: [59967678172]
   bytes.total: [91448285]
   bytes.wire: [97447171]
+  bytes.crossSite: [58172481]
   bytes.messages: [10293]
   bytes.infos: [89617309]
   bytes.stamps: [1711388]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [1573369.5862068965]
   steady.wirePerSecond: [1675921.2758620689]
   steady.bytesPerSecondPerNode: [131114.13218390805]
+  steady.crossSiteBytesPerSecond: [1000628.4137931034]
   steady.messagesPerSecond: [171.8793103448276]
   infos.sent: [10788]
   infos.received: [10735]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [11]
   overlay.diameter: [4]
   overlay.degree.max: [4]
-  bound.time: [20000000]
-  bound.stretch.mean: [6.036434750309277]
-  bound.stretch.p50: [2.29602215]
-  bound.stretch.p90: [6.9172336]
-  bound.stretch.p99: [53.5361373]
-  bound.stretch.max: [55.09402865]
-  bound.bytes: [89581296]
-  bound.overhead: [1.0208412814210681]
+  bound.time: [20128000]
+  bound.stretch.mean: [5.998047247922581]
+  bound.stretch.p50: [2.281421055246423]
+  bound.stretch.p90: [6.873244833068362]
+  bound.stretch.p99: [53.195684916534184]
+  bound.stretch.max: [54.743669167329095]
+  bound.bytes: [89529080]
+  bound.overhead: [1.0214366661647813]
   infos.bytes.cluster-id: [114467]
   infos.sent.cluster-id: [1465]
   infos.bytes.distsql-draining: [10317]
@@ -202,4 +207,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "07f3a41cca768dd3", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRuzzVfEN8AnFHxTt_oJeGoWtTs2NL-zDYsF1fcQ6" }
-digest: "8d367ebd"
+digest: "36deec67"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/research-network.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: research-network
 settings: "39052e94"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1313157405]
   dissemination.published: [938]
   dissemination.complete: [938]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [164]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [43520549.81130064]
   dissemination.t50.p50: [24289298]
   dissemination.t50.p90: [55995620]
@@ -44,6 +46,7 @@ metrics:
   age.max: [11167678172]
   bytes.total: [31114306]
   bytes.wire: [34765115]
+  bytes.crossSite: [29115518]
   bytes.messages: [32167]
   bytes.infos: [5795350]
   bytes.stamps: [24972472]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [2398887.125]
   steady.wirePerSecond: [2685559.875]
   steady.bytesPerSecondPerNode: [41360.12284482759]
+  steady.crossSiteBytesPerSecond: [2231285.625]
   steady.messagesPerSecond: [2657.375]
   infos.sent: [55819]
   infos.received: [54413]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [58]
   overlay.diameter: [7]
   overlay.degree.max: [5]
-  bound.time: [13925000]
-  bound.stretch.mean: [28.499462132094166]
-  bound.stretch.p50: [3.615051782169673]
-  bound.stretch.p90: [77.47173689220855]
-  bound.stretch.p99: [88.2726199188746]
-  bound.stretch.max: [90.48398101706722]
-  bound.bytes: [4940229]
-  bound.overhead: [6.298150551320597]
+  bound.time: [14053000]
+  bound.stretch.mean: [28.24953874948113]
+  bound.stretch.p50: [3.5755531370038414]
+  bound.stretch.p90: [76.75232436157864]
+  bound.stretch.p99: [87.3081388817755]
+  bound.stretch.max: [89.48656889424733]
+  bound.bytes: [4287712]
+  bound.overhead: [7.2566221798479]
   infos.bytes.cluster-id: [110759]
   infos.sent.cluster-id: [1405]
   infos.bytes.distsql-draining: [261784]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "016ed4d566e83020", events: 171022, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDReoxbwsMy2A66ehY5dNSkxdjKi809eAJvk1qOaL1RmvEtXOBeGcROkvd2KpPIlw-wy5KcIB7N_egYHjLL-fBroJCSCSFmeSrkgacGpCGDGAkRs9m5XwSrXGttd2HHEajf59ay2SDWJm1-qpY_KDFhuDoZNfg9TG_pV46zWE3AXo29U7iVP0FMa_mGvE0lSh4TWuipjoUfz4p5umPargcfPyLg_Ik-mPo3q49YdJgshV-qHms0_w7nJ9Ibhz1Q04PHUfuHFSy7vL3y34Nvl5SPqT3EdRgu7o_nYthCBDx9_fAte5y47Q4_3YzomC1wEXCbJQVCZxIhnBDsfki0sLVNc2gWVTt" }
-digest: "e62535da"
+digest: "29cdec26"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: rolling-restart
 settings: "ba4116b8"
 seeds: [1]
@@ -8,10 +8,12 @@ metrics:
   membership.time: [1043980242]
   membership.share: [1]
   membership.lost: [18]
-  settled.time: [1044926283]
+  settled.time: [109012483206]
   dissemination.published: [2281]
   dissemination.complete: [2274]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [162]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [36058346.39885664]
   dissemination.t50.p50: [2708105]
   dissemination.t50.p90: [5182484]
@@ -44,6 +46,7 @@ metrics:
   age.max: [108922584461]
   bytes.total: [19870897]
   bytes.wire: [25536488]
+  bytes.crossSite: [14702636]
   bytes.messages: [54352]
   bytes.infos: [5332377]
   bytes.stamps: [13631604]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [461958]
   coldStart.wire: [562195]
   coldStart.bytesPerNode: [25664.333333333332]
-  steady.bytesPerSecond: [122474.44444444444]
-  steady.wirePerSecond: [160807.88888888888]
-  steady.bytesPerSecondPerNode: [6804.135802469135]
-  steady.messagesPerSecond: [349.1666666666667]
+  steady.bytesPerSecond: [189613.2]
+  steady.wirePerSecond: [244994.7]
+  steady.bytesPerSecondPerNode: [10534.066666666668]
+  steady.crossSiteBytesPerSecond: [140996.4]
+  steady.messagesPerSecond: [545.9]
   infos.sent: [53497]
   infos.received: [53327]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [13360231]
   recovery.connections: [85012483206]
   recovery.dissemination: [1399068060]
+  recovery.bytes: [1.5481858346866015]
   overlay.edges: [23]
   overlay.diameter: [5]
   overlay.degree.max: [4]
-  bound.time: [1000000]
-  bound.stretch.mean: [151.9162865971856]
-  bound.stretch.p50: [5.220627]
-  bound.stretch.p90: [338.767931]
-  bound.stretch.p99: [2837.046284]
-  bound.stretch.max: [4409.310482]
-  bound.bytes: [3584275]
-  bound.overhead: [5.543909716748854]
+  bound.time: [1128000]
+  bound.stretch.mean: [134.67755904005804]
+  bound.stretch.p50: [4.628215425531915]
+  bound.stretch.p90: [300.326179964539]
+  bound.stretch.p99: [2515.111953900709]
+  bound.stretch.max: [3908.9631932624116]
+  bound.bytes: [3294514]
+  bound.overhead: [6.031510869281478]
   infos.bytes.cluster-id: [464350]
   infos.sent.cluster-id: [5910]
   infos.bytes.config: [638696]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "a99522f53ab11b88", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsQePrFCx77XjhDgEBSRU8dEFiC_DSfVkZe2VRyU83btI7nyFupTXS-aspSpy57KsSQSzx2z1MW9NlfsbFb5ctt4-1LS" }
-digest: "67b9292a"
+digest: "ab1c05b7"

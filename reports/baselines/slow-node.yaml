@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/slow-node.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: slow-node
 settings: "35d3fcb9"
 seeds: [1]
@@ -8,10 +8,12 @@ metrics:
   membership.time: [1046644828]
   membership.share: [1]
   membership.lost: [0]
-  settled.time: [1053818232]
+  settled.time: [40000000000]
   dissemination.published: [2619]
   dissemination.complete: [2619]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [80]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [18415503.02978236]
   dissemination.t50.p50: [4911031]
   dissemination.t50.p90: [6343186]
@@ -44,6 +46,7 @@ metrics:
   age.max: [59967678172]
   bytes.total: [37915006]
   bytes.wire: [45927993]
+  bytes.crossSite: [0]
   bytes.messages: [71140]
   bytes.infos: [7549542]
   bytes.stamps: [29633590]
@@ -103,10 +106,11 @@ metrics:
   coldStart.bytes: [1418841]
   coldStart.wire: [1664528]
   coldStart.bytesPerNode: [47294.7]
-  steady.bytesPerSecond: [628367.3333333334]
-  steady.wirePerSecond: [762186.7777777778]
-  steady.bytesPerSecondPerNode: [20945.57777777778]
-  steady.messagesPerSecond: [1198.8333333333333]
+  steady.bytesPerSecond: [633076.8]
+  steady.wirePerSecond: [767806.8]
+  steady.bytesPerSecondPerNode: [21102.56]
+  steady.crossSiteBytesPerSecond: [0]
+  steady.messagesPerSecond: [1207.2]
   infos.sent: [75976]
   infos.received: [75831]
   infos.refused: [0]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [0]
   recovery.connections: [0]
   recovery.dissemination: [7858884]
+  recovery.bytes: [1.0074947668614218]
   overlay.edges: [29]
   overlay.diameter: [6]
   overlay.degree.max: [5]
-  bound.time: [1000000]
-  bound.stretch.mean: [81.49184369759452]
-  bound.stretch.p50: [7.628148]
-  bound.stretch.p90: [75.745816]
-  bound.stretch.p99: [977.753844]
-  bound.stretch.max: [1005.050285]
-  bound.bytes: [7328905]
-  bound.overhead: [5.173352090114417]
+  bound.time: [1128000]
+  bound.stretch.mean: [72.24454228510156]
+  bound.stretch.p50: [6.76254255319149]
+  bound.stretch.p90: [67.15054609929078]
+  bound.stretch.p99: [866.8030531914893]
+  bound.stretch.max: [891.0020257092199]
+  bound.bytes: [6922654]
+  bound.overhead: [5.476946558357532]
   infos.bytes.cluster-id: [302513]
   infos.sent.cluster-id: [3843]
   infos.bytes.distsql-draining: [65660]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [29]
 runs:
   - { seed: 1, fingerprint: "e276912f564d4b00", events: 352172, marks: "BxpsG7LdHtF_pxEZ3aM5BwZEncqxXuJWVuE75NoHdeWaXke460AbD0Mfhp7kos_p66iU_il6YCbkVR873N1lf05ZCH9IsyZoSQjncaUUqO97ou-NfKywIf6LQgd46mMGwvXZrfAVHZ2uMtug2X68Kt5g2ygjzvPfUeuIVu28XGrRdCsYaXrNqyKSQ7h_ShP1NvhwRbuLeAE-t0KhKXPeigNRx9boFgtoG9cUfXyrx4BHYJL92d2T5glRzu6m6uiHhAU5x0cPvKu5UjhZA8es1Ard2Qh_ECq-08vfbmP_7y4NnJxEMWOeqaN2_cUl7hMm5ttMC2GzTJl0rt-tFXI_-_f8AAa516ouLgWEgIyorBqjL15BiI4EC_PqX49vGmXeKl7uzJG0HMeXKuwUNVQ-tZ07hVq-N2kA6c3ay71TIWYgYRVKAcnMnf3vDjnI6grWpWpZKqJ5XgH07I6x800kHU03KloNLdZU_wQ1HPCAAUexjqa4dOaQqKUUHSTJQamfKPS-v3Ela_teRJk7-fiBameivxAKpwRwagqwzRz_B_ji9c6vuXYybMuvEp" }
-digest: "5cb0ec0d"
+digest: "52a7b255"

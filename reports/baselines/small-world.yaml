@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/small-world.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: small-world
 settings: "0e64a6e1"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [4861920339]
   dissemination.published: [1570]
   dissemination.complete: [1570]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [621]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [127652621.09745222]
   dissemination.t50.p50: [46710158]
   dissemination.t50.p90: [186950406]
@@ -44,6 +46,7 @@ metrics:
   age.max: [14967678172]
   bytes.total: [370961885]
   bytes.wire: [406710018]
+  bytes.crossSite: [370961885]
   bytes.messages: [414467]
   bytes.infos: [34539617]
   bytes.stamps: [328334818]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [20982468.2]
   steady.wirePerSecond: [22921984.4]
   steady.bytesPerSecondPerNode: [349707.80333333334]
+  steady.crossSiteBytesPerSecond: [20982468.2]
   steady.messagesPerSecond: [22723.5]
   infos.sent: [381240]
   infos.received: [371804]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [204]
   overlay.diameter: [5]
   overlay.degree.max: [8]
-  bound.time: [45000000]
-  bound.stretch.mean: [11.60646498728556]
-  bound.stretch.p50: [7.074565911111111]
-  bound.stretch.p90: [23.978890825]
-  bound.stretch.p99: [54.9491767]
-  bound.stretch.max: [78.303859425]
-  bound.bytes: [8346554]
-  bound.overhead: [44.444915230884504]
+  bound.time: [45128000]
+  bound.stretch.mean: [11.57226667118229]
+  bound.stretch.p50: [7.054499778408084]
+  bound.stretch.p90: [23.9024031349681]
+  bound.stretch.p99: [54.808866003032236]
+  bound.stretch.max: [78.05408634868421]
+  bound.bytes: [6711916]
+  bound.overhead: [55.269148928562274]
   infos.bytes.cluster-id: [771316]
   infos.sent.cluster-id: [9774]
   infos.bytes.distsql-draining: [702672]
@@ -200,4 +205,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "580bcfcd"
+digest: "12642b2b"

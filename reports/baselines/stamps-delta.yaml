@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: stamps-delta
 settings: "733bce59"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1479878381]
   dissemination.published: [1848]
   dissemination.complete: [1848]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [194]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [58774846.00541125]
   dissemination.t50.p50: [42945456]
   dissemination.t50.p90: [114814118]
@@ -44,6 +46,7 @@ metrics:
   age.max: [29967678172]
   bytes.total: [12948298]
   bytes.wire: [21443922]
+  bytes.crossSite: [8400277]
   bytes.messages: [74091]
   bytes.infos: [10222676]
   bytes.stamps: [2031974]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [309817.4285714286]
   steady.wirePerSecond: [582708.5]
   steady.bytesPerSecondPerNode: [5163.6238095238095]
+  steady.crossSiteBytesPerSecond: [193313]
   steady.messagesPerSecond: [2432.25]
   infos.sent: [111514]
   infos.received: [108746]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [59]
   overlay.diameter: [6]
   overlay.degree.max: [5]
-  bound.time: [20000000]
-  bound.stretch.mean: [13.825701193290046]
-  bound.stretch.p50: [4.22667185]
-  bound.stretch.p90: [48.1024456]
-  bound.stretch.p99: [56.68463295]
-  bound.stretch.max: [57.23527245]
-  bound.bytes: [9392260]
-  bound.overhead: [1.3786136669981452]
+  bound.time: [20128000]
+  bound.stretch.mean: [13.737779405097442]
+  bound.stretch.p50: [4.199793173688394]
+  bound.stretch.p90: [47.79654769475358]
+  bound.stretch.p99: [56.32415833664547]
+  bound.stretch.max: [56.87129615461049]
+  bound.bytes: [8412168]
+  bound.overhead: [1.5392343567080449]
   infos.bytes.cluster-id: [303899]
   infos.sent.cluster-id: [3857]
   infos.bytes.distsql-draining: [298087]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "81cddeb87c2574aa", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dnZ9g8tFWK88_SJNUX4qu1A7smP3MrIk-nx4pHgYjFv0_1MEtYscDs2_JAFY3U6PyfprpNkbGZoHVSM46d" }
-digest: "f0fc5b73"
+digest: "3cc6b4cb"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: stamps-full
 settings: "d261dacc"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1481314187]
   dissemination.published: [1848]
   dissemination.complete: [1848]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [198]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [55576782.653138526]
   dissemination.t50.p50: [41360767]
   dissemination.t50.p90: [104621518]
@@ -44,6 +46,7 @@ metrics:
   age.max: [29967678172]
   bytes.total: [73787331]
   bytes.wire: [82440861]
+  bytes.crossSite: [41626237]
   bytes.messages: [76325]
   bytes.infos: [10214825]
   bytes.stamps: [62860770]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [2357321.3214285714]
   steady.wirePerSecond: [2634414.3214285714]
   steady.bytesPerSecondPerNode: [39288.68869047619]
+  steady.crossSiteBytesPerSecond: [1313281.107142857]
   steady.messagesPerSecond: [2511.785714285714]
   infos.sent: [111422]
   infos.received: [108649]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [59]
   overlay.diameter: [6]
   overlay.degree.max: [5]
-  bound.time: [20000000]
-  bound.stretch.mean: [13.193918445129873]
-  bound.stretch.p50: [3.36818825]
-  bound.stretch.p90: [48.1024472]
-  bound.stretch.p99: [56.68463455]
-  bound.stretch.max: [57.23527405]
-  bound.bytes: [9392083]
-  bound.overhead: [7.856332934877172]
+  bound.time: [20128000]
+  bound.stretch.mean: [13.110014353268935]
+  bound.stretch.p50: [3.346768928855326]
+  bound.stretch.p90: [47.796549284578695]
+  bound.stretch.p99: [56.324159926470585]
+  bound.stretch.max: [56.871297744435616]
+  bound.bytes: [8409956]
+  bound.overhead: [8.773807021106888]
   infos.bytes.cluster-id: [306506]
   infos.sent.cluster-id: [3890]
   infos.bytes.distsql-draining: [298160]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "ae769ca0b7fa0151", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_RdfcLrWVJc17bkySzyEXVowouXuC5Tfo6zr6DecVPIxNCWvEy9mPl1Urxgph_1H7Q_Hmb_9vpwTdUNjW6QahJU7ZZ4UQX_78-dsx9oCTNMgyp" }
-digest: "31da0774"
+digest: "2ed38746"

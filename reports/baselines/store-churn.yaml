@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/store-churn.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: store-churn
 settings: "3550c8d1"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1170907844]
   dissemination.published: [1471]
   dissemination.complete: [1471]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [148]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [22426120.712440517]
   dissemination.t50.p50: [3777070]
   dissemination.t50.p90: [4596472]
@@ -44,6 +46,7 @@ metrics:
   age.max: [19838390857]
   bytes.total: [60498108]
   bytes.wire: [67503119]
+  bytes.crossSite: [0]
   bytes.messages: [65505]
   bytes.infos: [14829650]
   bytes.stamps: [45022208]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [3198864.611111111]
   steady.wirePerSecond: [3560467.277777778]
   steady.bytesPerSecondPerNode: [63977.29222222222]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [3437.5555555555557]
   infos.sent: [70610]
   infos.received: [70595]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [49]
   overlay.diameter: [7]
   overlay.degree.max: [5]
-  bound.time: [500000]
-  bound.stretch.mean: [223.80234445411284]
-  bound.stretch.p50: [9.57217]
-  bound.stretch.p90: [1435.747608]
-  bound.stretch.p99: [1881.4024]
-  bound.stretch.max: [2000.580268]
-  bound.bytes: [14535987]
-  bound.overhead: [4.161953914790925]
+  bound.time: [628000]
+  bound.stretch.mean: [178.18657997938914]
+  bound.stretch.p50: [7.621154458598726]
+  bound.stretch.p90: [1143.111152866242]
+  bound.stretch.p99: [1497.9318471337579]
+  bound.stretch.max: [1592.818684713376]
+  bound.bytes: [13965507]
+  bound.overhead: [4.331966465664297]
   infos.bytes.cluster-id: [3675]
   infos.sent.cluster-id: [49]
   infos.bytes.gossip-clients: [1836948]
@@ -188,4 +193,4 @@ metrics:
   infos.sent.store: [37290]
 runs:
   - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
-digest: "98e3def9"
+digest: "8e4a94e7"

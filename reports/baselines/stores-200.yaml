@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stores-200.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: stores-200
 settings: "ebd26a33"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1205316730]
   dissemination.published: [3622]
   dissemination.complete: [3621]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [730]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [75068483.33738266]
   dissemination.t50.p50: [5100140]
   dissemination.t50.p90: [23966840]
@@ -44,6 +46,7 @@ metrics:
   age.max: [11838390857]
   bytes.total: [1547401354]
   bytes.wire: [1663388128]
+  bytes.crossSite: [0]
   bytes.messages: [502097]
   bytes.infos: [128472781]
   bytes.stamps: [1414422310]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [146438557.2]
   steady.wirePerSecond: [157389051.4]
   steady.bytesPerSecondPerNode: [732192.786]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [47052.1]
   infos.sent: [675000]
   infos.received: [673414]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [199]
   overlay.diameter: [8]
   overlay.degree.max: [7]
-  bound.time: [500000]
-  bound.stretch.mean: [385.605960571665]
-  bound.stretch.p50: [12.29723]
-  bound.stretch.p90: [1700.983382]
-  bound.stretch.p99: [2007.673934]
-  bound.stretch.max: [2053.50815]
-  bound.bytes: [125219636]
-  bound.overhead: [12.357497621219727]
+  bound.time: [628000]
+  bound.stretch.mean: [307.0111151048293]
+  bound.stretch.p50: [9.79078821656051]
+  bound.stretch.p90: [1354.286132165605]
+  bound.stretch.p99: [1598.4665079617835]
+  bound.stretch.max: [1634.9587181528661]
+  bound.bytes: [115657781]
+  bound.overhead: [13.379137491838963]
   infos.bytes.cluster-id: [14925]
   infos.sent.cluster-id: [199]
   infos.bytes.gossip-clients: [19177568]
@@ -188,4 +193,4 @@ metrics:
   infos.sent.store: [293144]
 runs:
   - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
-digest: "07a7d0ae"
+digest: "1667255f"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ten-thousand.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: ten-thousand
 settings: "dd7bc4be"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [1298320003]
   dissemination.published: [2]
   dissemination.complete: [2]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [0]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [602028480]
   dissemination.t50.p50: [56829978]
   dissemination.t50.p90: [1147226982]
@@ -44,6 +46,7 @@ metrics:
   age.max: [19967678172]
   bytes.total: [8167848]
   bytes.wire: [65547385]
+  bytes.crossSite: [0]
   bytes.messages: [112753]
   bytes.infos: [4998811]
   bytes.stamps: [847070]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [0]
   steady.wirePerSecond: [2155878.4]
   steady.bytesPerSecondPerNode: [0]
+  steady.crossSiteBytesPerSecond: [0]
   steady.messagesPerSecond: [0]
   infos.sent: [41981]
   infos.received: [41954]
@@ -165,21 +169,22 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [15560]
   overlay.diameter: [17]
   overlay.degree.max: [5]
-  bound.time: [5000000]
-  bound.stretch.mean: [124.8976487]
-  bound.stretch.p50: [15.9151026]
-  bound.stretch.p90: [233.8801948]
-  bound.stretch.p99: [233.8801948]
-  bound.stretch.max: [233.8801948]
-  bound.bytes: [1838936]
-  bound.overhead: [4.44161623895557]
+  bound.time: [5128000]
+  bound.stretch.mean: [121.78007868564742]
+  bound.stretch.p50: [15.517845748829954]
+  bound.stretch.p90: [228.0423116224649]
+  bound.stretch.p99: [228.0423116224649]
+  bound.stretch.max: [228.0423116224649]
+  bound.bytes: [1786000]
+  bound.overhead: [4.573263157894737]
   infos.bytes.news: [3365314]
   infos.sent.news: [21035]
   infos.bytes.sentinel: [1633497]
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "59a0d625"
+digest: "5dbacf67"

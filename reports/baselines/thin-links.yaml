@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thin-links.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: thin-links
 settings: "ff228b71"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [7473118519]
   dissemination.published: [1181]
   dissemination.complete: [1157]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [286]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [879661868.7661017]
   dissemination.t50.p50: [626628330]
   dissemination.t50.p90: [1944883249]
@@ -44,6 +46,7 @@ metrics:
   age.max: [15467678172]
   bytes.total: [39888113]
   bytes.wire: [44567079]
+  bytes.crossSite: [23049911]
   bytes.messages: [39886]
   bytes.infos: [7511167]
   bytes.stamps: [32003454]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [2575377.25]
   steady.wirePerSecond: [2885694.125]
   steady.bytesPerSecondPerNode: [42922.95416666667]
+  steady.crossSiteBytesPerSecond: [1465018.5]
   steady.messagesPerSecond: [2766]
   infos.sent: [72436]
   infos.received: [66450]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
-  bound.time: [30000000]
-  bound.stretch.mean: [79.02534366516868]
-  bound.stretch.p50: [70.18248563333333]
-  bound.stretch.p90: [124.0027585]
-  bound.stretch.p99: [198.51332226666668]
-  bound.stretch.max: [243.3272485]
-  bound.bytes: [6286852]
-  bound.overhead: [6.34468777060443]
+  bound.time: [30128000]
+  bound.stretch.mean: [78.68960136600674]
+  bound.stretch.p50: [69.88431256638343]
+  bound.stretch.p90: [123.47592787440254]
+  bound.stretch.p99: [197.66993056293148]
+  bound.stretch.max: [242.2934630576208]
+  bound.bytes: [5141174]
+  bound.overhead: [7.758561176882945]
   infos.bytes.cluster-id: [146922]
   infos.sent.cluster-id: [1866]
   infos.bytes.distsql-draining: [341186]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [64]
 runs:
   - { seed: 1, fingerprint: "5c1881188cee494a", events: 211101, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIDe1lUtkFW3K6R06iHaX9elg199C893MFjnvB42ozR123xj0baLgusxt2jifpMS4Gm6mzi_xNSgaQcpbo9oGVleXJAQkNYLNQKmHzfEZjsb2H-P_kyquYvQsN4OErmM04CB9Mja9SZzy6BZ9kTKMWrld5a6KDKo0mOuBtaWNNPWQ-XZDpGk5EzjgGMFU3cuM684QTTE5cvBd6KaPMaCHry0ksyTOfOgGvUiJpmmg1SEwIpT9sIrpGysJyxK5sYEI" }
-digest: "38b9ba7f"
+digest: "7b347c51"

@@ -1,6 +1,6 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update
-format: gossipsim-baseline/2
+format: gossipsim-baseline/3
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
 seeds: [1]
@@ -11,7 +11,9 @@ metrics:
   settled.time: [4650057904]
   dissemination.published: [3506]
   dissemination.complete: [3486]
+  dissemination.incomplete: [0]
   dissemination.overtaken: [783]
+  dissemination.delivered: [1]
   dissemination.t50.mean: [391220344.57391554]
   dissemination.t50.p50: [231835126]
   dissemination.t50.p90: [874377463]
@@ -44,6 +46,7 @@ metrics:
   age.max: [13567678172]
   bytes.total: [715130363]
   bytes.wire: [768109955]
+  bytes.crossSite: [608916568]
   bytes.messages: [237521]
   bytes.infos: [70945328]
   bytes.stamps: [642099445]
@@ -106,6 +109,7 @@ metrics:
   steady.bytesPerSecond: [53860111.625]
   steady.wirePerSecond: [57974673.875]
   steady.bytesPerSecondPerNode: [276205.7006410256]
+  steady.crossSiteBytesPerSecond: [45968516.125]
   steady.messagesPerSecond: [18364.75]
   infos.sent: [681701]
   infos.received: [640237]
@@ -165,17 +169,18 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
+  recovery.bytes: [null]
   overlay.edges: [194]
   overlay.diameter: [8]
   overlay.degree.max: [7]
-  bound.time: [130500000]
-  bound.stretch.mean: [9.008734209240295]
-  bound.stretch.p50: [9.307449396923078]
-  bound.stretch.p90: [15.986883862318841]
-  bound.stretch.p99: [24.48389775478927]
-  bound.stretch.max: [32.78980953256705]
-  bound.bytes: [63887021]
-  bound.overhead: [11.19367207621091]
+  bound.time: [130628000]
+  bound.stretch.mean: [8.996666027593523]
+  bound.stretch.p50: [9.30012376097597]
+  bound.stretch.p90: [15.972069189447469]
+  bound.stretch.p99: [24.44395350429022]
+  bound.stretch.max: [32.72561216311298]
+  bound.bytes: [52322633]
+  bound.overhead: [13.667705961968695]
   infos.bytes.cluster-id: [457048]
   infos.sent.cluster-id: [5792]
   infos.bytes.distsql-draining: [3318209]
@@ -198,4 +203,4 @@ metrics:
   infos.sent.system-db: [198]
 runs:
   - { seed: 1, fingerprint: "90b929b32ebb2b8f", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOP0G2fiP2a9IooDGaNTBimvH7MEkA1giAhl2sNqLQQOnaNxsKjqvCWLxJTcLHVzmS" }
-digest: "226c8dcb"
+digest: "5937771b"
