@@ -1,3 +1,4 @@
+import type { Io } from "./io.ts";
 import { shellCommand } from "./shell-command.ts";
 
 /** The command that repeats runs of a scenario with these seeds. */
@@ -12,8 +13,18 @@ export function runCommand(
 }
 
 /** The command that repeats a sweep; `seeds` is null when the scenario sets them. */
-export function sweepCommand(file: string, seeds: readonly number[] | null, overrides: readonly string[]) {
-  return scenarioCommand("sweep", file, seeds, overrides);
+export function sweepCommand(
+  file: string,
+  seeds: readonly number[] | null,
+  overrides: readonly string[],
+  ...more: string[]
+) {
+  return scenarioCommand("sweep", file, seeds, overrides, ...more);
+}
+
+/** A command that repeats runs needs the same permission to run their modules. */
+export function codeOption({ code }: Pick<Io, "code">): string[] {
+  return code === "allowed" ? ["--allow-code"] : [];
 }
 
 function scenarioCommand(

@@ -13,7 +13,7 @@ import { exactDuration, formatCount, formatDuration } from "../kernel/units.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { fitsAny, publishedKeys } from "../scenario/workload/published-keys.ts";
-import { runCommand } from "./command-lines.ts";
+import { codeOption, runCommand } from "./command-lines.ts";
 import { type ChartFormat, prepareCharts } from "./draw-charts.ts";
 import { exitCode } from "./exit-code.ts";
 import type { ExportFile } from "./export-files.ts";
@@ -77,7 +77,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
       isReal: () => request.isReal,
       showsEngine: request.verbose,
       isRecorded: request.html && request.out !== null,
-      reproduction: ({ file }, seed) => reproduction(file, seed, request),
+      reproduction: ({ file }, seed) => reproduction(file, seed, request, io),
       // Charts need memory too.
       onSimulated: () => simulator.close(),
       prepare: async () => {
@@ -87,7 +87,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         if (runs.length === 0) return;
         const { reportScenario } = await import("./report-scenario.ts");
         const folder = folders[index];
-        const command = reproduction(file, present(runs[0]).seed, request);
+        const command = reproduction(file, present(runs[0]).seed, request, io);
         const options = {
           folder,
           cwd: io.cwd,
@@ -204,7 +204,7 @@ function exportFiles(scenarios: readonly LoadedScenario[], { exports }: RunReque
   });
 }
 
-function reproduction(file: string, seed: number | readonly number[], request: RunRequest): string {
+function reproduction(file: string, seed: number | readonly number[], request: RunRequest, io: Io): string {
   const { overrides, wire, statusInterval, isReal } = request;
   const status = statusInterval === undefined ? [] : ["--status", exactDuration(statusInterval)];
   return runCommand(
@@ -215,6 +215,7 @@ function reproduction(file: string, seed: number | readonly number[], request: R
     ...status,
     ...exportArguments(request.exports),
     ...(isReal ? ["--real"] : []),
+    ...codeOption(io),
   );
 }
 

@@ -12,6 +12,7 @@ import { settingsOf } from "../report/run/record.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { mapApplication } from "../scenario/workload/settings.ts";
+import { codeOption } from "./command-lines.ts";
 import { exitCode } from "./exit-code.ts";
 import type { EventsQuestion } from "./explain.ts";
 import type { Io } from "./io.ts";
@@ -83,7 +84,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     return exitCode.ok;
   }
   const args = ["verify", file, "--seed", String(seed), "--quiet", ...overrides.flatMap((set) => ["--set", set])];
-  if (io.code === "allowed") args.push("--allow-code");
+  args.push(...codeOption(io));
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),

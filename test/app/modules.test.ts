@@ -142,3 +142,8 @@ test.each([
   const outcome = await gossipsim(project(), ["validate", "s.yaml", "--set", set]);
   expect(outcome).toMatchObject({ code: 2, err: expect.stringContaining(message) });
 });
+
+test("a command that gossipsim prints keeps --allow-code", async () => {
+  const { err } = await gossipsim(project(), ["check", "s.yaml", "--allow-code"]);
+  expect(err).toContain("record it with: npx gossipsim check s.yaml --update --allow-code\n");
+});

@@ -12,7 +12,7 @@ import { compareRecords } from "../../report/compare/comparison.ts";
 import { type Recorded, recordOf, settingsOf } from "../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { runCommand } from "../command-lines.ts";
+import { codeOption, runCommand } from "../command-lines.ts";
 import { exitCode } from "../exit-code.ts";
 import type { Io } from "../io.ts";
 import { locateDivergence } from "../locate-divergence.ts";
@@ -66,12 +66,12 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
       wire: "counted",
       quiet,
       yes: request.yes,
-      reproduction: ({ file }, seed) => runCommand(file, seed, overrides),
+      reproduction: ({ file }, seed) => runCommand(file, seed, overrides, ...codeOption(io)),
       async onDone({ loaded: { file, scenario }, index, runs, failed }) {
         const check = present(inOrder[index]);
         const report = runs.length === 0 ? null : buildReport(scenario, runs, failed);
         const record = report === null || folder === null ? null : folder.heldOf(recordOf(report));
-        if (record !== null) baselines.push({ record, recordedBy: recordingOf(file) });
+        if (record !== null) baselines.push({ record, recordedBy: recordingOf(file, io) });
         checked.set(check, await checkedScenario(check, { report, record, failed }, update ? null : simulator));
       },
     },
@@ -102,7 +102,7 @@ interface PlannedCheck {
 
 function plan(request: CheckRequest, folder: BaselineFolder | null, io: Io): PlannedCheck[] {
   const scenarios = load(request, io);
-  const baselines = folder === null ? [] : readBaselines(scenarios, folder, request);
+  const baselines = folder === null ? [] : readBaselines(scenarios, folder, request, io);
   const files = scenarios.map(({ file }) => file);
   const originals = request.overrides.length === 0 ? [] : loadScenarios(files, [], io).loaded;
   return scenarios.map((loaded, index) => {
@@ -199,18 +199,21 @@ function readBaselines(
   scenarios: readonly LoadedScenario[],
   folder: BaselineFolder,
   { update }: CheckRequest,
+  io: Io,
 ): (Recorded | null)[] {
   const problems: string[] = [];
   const baselines = scenarios.map(({ file, scenario }) => {
     const path = folder.fileOf(scenario.name);
+    const remedy = `record it with: ${recordingOf(file, io)}`;
     try {
       const baseline = folder.read(scenario.name);
-      if (!update) problems.push(...misfits(baseline, scenario.seeds, path, file));
+      if (!update)
+        problems.push(...misfits(baseline, scenario.seeds, path, file).map((misfit) => `${misfit}; ${remedy}`));
       return baseline;
     } catch (error) {
       if (!(error instanceof BaselineError)) throw error;
       const { message, isReplaceable } = error;
-      if (!update || !isReplaceable) problems.push(`${path}: ${message}${isReplaceable ? `; ${remedy(file)}` : ""}`);
+      if (!update || !isReplaceable) problems.push(`${path}: ${message}${isReplaceable ? `; ${remedy}` : ""}`);
       return null;
     }
   });
@@ -219,18 +222,12 @@ function readBaselines(
 }
 
 function misfits(baseline: Recorded | null, seeds: readonly number[], path: string, file: string): string[] {
-  if (baseline === null) return [`${path}: no baseline of ${file}; ${remedy(file)}`];
+  if (baseline === null) return [`${path}: no baseline of ${file}`];
   const recorded = baseline.runs.map(({ seed }) => seed);
   if (recorded.join() === seeds.join()) return [];
-  return [
-    `${path}: recorded with the seeds ${recorded.join(", ")}, but ${file} now has ${seeds.join(", ")}; ${remedy(file)}`,
-  ];
+  return [`${path}: recorded with the seeds ${recorded.join(", ")}, but ${file} now has ${seeds.join(", ")}`];
 }
 
-function remedy(file: string): string {
-  return `record it with: ${recordingOf(file)}`;
-}
-
-function recordingOf(file: string): string {
-  return shellCommand(["npx", "gossipsim", "check", file, "--update"]);
+function recordingOf(file: string, io: Io): string {
+  return shellCommand(["npx", "gossipsim", "check", file, "--update", ...codeOption(io)]);
 }

@@ -3,7 +3,7 @@ import { pageTemplate } from "../../files/page-template.ts";
 import { appendToFile, checkReportFile, sizeOf, writeReportFile } from "../../files/report-file.ts";
 import { UserError } from "../../files/user-error.ts";
 import type { CheckedScenario, Recording } from "../../report/check/checked.ts";
-import { runCommand } from "../command-lines.ts";
+import { codeOption, runCommand } from "../command-lines.ts";
 import type { Io } from "../io.ts";
 import type { Reporter } from "./reporter-choice.ts";
 
@@ -91,7 +91,7 @@ export class Reporters {
         const { renderPage } = await import("../../report/html/page.ts");
         const { checkPage } = await import("../../report/html/check-page.ts");
         const commandOf = ({ file }: CheckedScenario, seed: number) =>
-          runCommand(file, seed, this.#overrides, "--open");
+          runCommand(file, seed, this.#overrides, ...codeOption(this.#io), "--open");
         return renderPage(pageTemplate(), checkPage(all, { recording, commandOf }));
       }
     }

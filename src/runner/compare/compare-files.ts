@@ -8,7 +8,7 @@ import { type NamedReport, type SideFigures, sideBySide } from "../../report/com
 import { recordOf } from "../../report/run/record.ts";
 import { buildReport } from "../../report/run/report.ts";
 import { visibleText } from "../../report/safe-text.ts";
-import { runCommand } from "../command-lines.ts";
+import { codeOption, runCommand } from "../command-lines.ts";
 import type { Io } from "../io.ts";
 import { locateDivergence } from "../locate-divergence.ts";
 import { readRecording } from "../read-recording.ts";
@@ -98,7 +98,7 @@ async function reportsOf(
       yes,
       isReal: (loaded) => isReal && sideOf(loaded).place > 0,
       isRecorded,
-      reproduction: (loaded, seed) => runCommand(loaded.file, seed, sideOf(loaded).overrides),
+      reproduction: (loaded, seed) => runCommand(loaded.file, seed, sideOf(loaded).overrides, ...codeOption(io)),
       async onDone({ loaded, runs, failed, recording }) {
         const { place, name } = sideOf(loaded);
         recordings[place] = recording;

@@ -12,6 +12,7 @@ import {
   onlyPair,
 } from "../../report/compare/comparison-report.ts";
 import { renderPage } from "../../report/html/page.ts";
+import { codeOption } from "../command-lines.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import type { Io } from "../io.ts";
 import { shellCommand } from "../shell-command.ts";
@@ -64,7 +65,7 @@ export async function writeComparison(
   ];
   const warn = (warning: string) => io.err(`gossipsim: ${warning}\n`);
   const charts = await drawCharts(makePictures, files, { charts: request.charts, interrupted: io.interrupted, warn });
-  const command = commandOf(request);
+  const command = commandOf(request, io);
   files.set("summary.md", comparisonSummary(compared, { charts, command }));
   if (request.html) {
     const { comparePage } = await import("../../report/html/compare-page.ts");
@@ -77,13 +78,14 @@ export async function writeComparison(
   await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
 }
 
-function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest): string {
+function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest, io: Io): string {
   const options = [
     ...both.flatMap((override) => ["--set-both", override]),
     ...overrides.flatMap((override) => ["--set", override]),
     ...(vary === null ? [] : ["--vary", `${vary.path}=${vary.values.join(",")}`]),
     ...(seeds === null ? [] : seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")]),
     ...(isReal ? ["--real"] : []),
+    ...codeOption(io),
   ];
   return shellCommand(["npx", "gossipsim", "compare", ...files, ...options]);
 }

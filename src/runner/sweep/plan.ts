@@ -5,7 +5,7 @@ import { UserError } from "../../files/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import type { Study } from "../../scenario/sweep/study.ts";
-import { runCommand, sweepCommand } from "../command-lines.ts";
+import { codeOption, runCommand, sweepCommand } from "../command-lines.ts";
 import { runKeys } from "./run-key.ts";
 import { readWithDigest } from "./source-digest.ts";
 
@@ -45,8 +45,9 @@ export function loadSweep(
       study,
       source: digest,
       seeds: seeds ?? study.scenario.seeds,
-      command: sweepCommand(file, seeds, overrides),
-      commandFor: (point, seed) => runCommand(file, seed, [...overrides, ...study.settingsAt(point)]),
+      command: sweepCommand(file, seeds, overrides, ...codeOption(source)),
+      commandFor: (point, seed) =>
+        runCommand(file, seed, [...overrides, ...study.settingsAt(point)], ...codeOption(source)),
     };
   } catch (error) {
     throw asUserError(error);
