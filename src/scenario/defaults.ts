@@ -8,11 +8,11 @@ export const defaults = {
   placement: "even",
   /** As a cluster is started by hand: every node is told the address of the first. */
   join: "first",
-  /** As in the original. */
+  /** As in CockroachDB. */
   overlay: "self-organizing",
   /** A binary tree, the usual meaning of a tree. */
   treeChildren: 2,
-  /** Even, so that such a graph exists for any number of nodes, and near the three to four peers of the original. */
+  /** Even, so that such a graph exists for any number of nodes, and near the three to four peers of CockroachDB. */
   overlayDegree: 4,
   /** Enough for short paths, while most neighbours stay (Watts and Strogatz 1998). */
   overlayRewired: "10 %",
@@ -28,13 +28,13 @@ export const defaults = {
   startAs: "new",
   /** Joining a cluster means to ask it for an id. */
   startIds: "round-trip",
-  /** The original leaves the node's own address out of its join list. */
+  /** CockroachDB leaves the node's own address out of its join list. */
   dialSelf: false,
   /** A program that is not up yet cannot be reached. */
   listen: "at-start",
   /** Nodes do not wait for each other. */
   startOrder: "any",
-  /** As in the original. */
+  /** As in CockroachDB. */
   descriptors: true,
   /** Name of the only site of a network that has but one. */
   siteName: "site",
@@ -57,24 +57,22 @@ export const defaults = {
   loss: "0 %",
   /** Simulations study the protocol unless a scenario limits the capacity. */
   bandwidth: "unlimited",
-  /** What the original implementation runs over. */
+  /** What CockroachDB runs over. */
   transport: "grpc",
   /**
-   * The original compresses with snappy. To know what that saves, every message has to be really encoded, with which a run takes six to seven
-   * times as long; protobuf bytes do not depend on it.
+   * Compressing makes a run several times slower, and does not change protobuf bytes.
    */
   compression: "none",
-  /** Everything that the original puts on the wire. */
+  /** Everything that CockroachDB puts on the wire. */
   counted: true,
   /** Within a region the round trips of slow start take less time than hosts spend on the message. */
   congestionWindow: "distant",
-  /** The original's RPC heartbeat timeout. */
+  /** CockroachDB's RPC heartbeat timeout. */
   silence: "6 s",
   /** gRPC's write quota of one stream. */
   writeQuota: "64 KiB",
   /**
-   * What the original was measured to spend on a join of 27 nodes, all that its runtime and its connections need included: 69 us for each
-   * message sent or received, with 4.4 infos each. scenarios/reference/base.yaml takes that apart.
+   * Processing costs are calibrated on a recorded join of 27 CockroachDB nodes, Go's runtime included (docs/model.md).
    */
   processing: {
     message: "60 us",
@@ -88,11 +86,11 @@ export const defaults = {
   processor: "own",
   /** The simplest order. scenarios/reference says what Go's changes. */
   order: "arrival",
-  /** 3 of 209 refused streams in a recording of the original. */
+  /** 3 of 209 refused streams in a recording of CockroachDB. */
   receiverFirst: "1.4 %",
-  /** The original's stores keep them. */
+  /** CockroachDB's stores keep them. */
   persistAddresses: true,
-  /** The version whose behaviour is the reference. */
+  /** The release that was compared with recordings. */
   preset: "cockroach-2.1",
   /** From the start of the run. */
   publishAt: "0 s",

@@ -24,11 +24,11 @@ const head = `# Scenario reference
 
 | type | written as |
 | --- | --- |
-| duration | \`ns\`, \`us\`, \`ms\`, \`s\`, \`min\`, \`h\`, \`d\`; a bare \`0\` is allowed |
+| duration | \`ns\`, \`us\`, \`ms\`, \`s\`, \`min\`, \`h\`, \`d\`; \`1m30s\` and a bare \`0\` are allowed |
 | size | \`B\`, \`kB\`, \`MB\`, \`GB\`, \`KiB\`, \`MiB\`, \`GiB\` |
 | rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\`, or a size and \`/s\` |
 | percentage | \`%\` |
-| nodes | a node id, a group, a site, or a list of these |
+| nodes | a node id, a group, a site, a region, or a list of these |
 | release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
 | path | relative to the file in which it is written |
 

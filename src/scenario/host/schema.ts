@@ -88,7 +88,7 @@ export const hostSchema = mapping({
   refusedSends: share()
     .exactOptional()
     .describe(
-      "Share of refused clients that still send their infos before they turn to another node; by default, those that are woken before the refusal arrives. _2,940 of 19,632 in recordings of the original over latencies._",
+      "Share of refused clients that still send their infos before they turn to another node; by default, those that are woken before the refusal arrives.",
     ),
   persistAddresses: boolean()
     .prefault(defaults.persistAddresses)

@@ -26,9 +26,7 @@ const transportSchema = oneOf(
       kind: transportKind().prefault(defaults.transport).describe("gRPC over TCP, over TLS 1.3, or nothing at all."),
       compression: enumOf("none", "snappy")
         .prefault(defaults.compression)
-        .describe(
-          "What messages are compressed with, as the original does with `snappy`; encodes each for it, which takes time.",
-        ),
+        .describe("How messages are compressed; CockroachDB uses `snappy`."),
       headers: boolean()
         .prefault(defaults.counted)
         .describe("Whether TCP/IP headers are counted, and packets that are nothing else."),
