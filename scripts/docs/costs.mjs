@@ -22,7 +22,10 @@ const cases = /** @type {const} */ ([
 export async function costs() {
   const rows = [];
   for (const [what, args] of cases) {
-    const { wall, mebibytes } = await usageOf(args);
+    const { wall, cpu, mebibytes } = await usageOf(args);
+    // On an idle machine a run keeps at least one core busy.
+    if (wall > 1.25 * cpu + 0.5)
+      throw new Error(`the machine is busy: ${args} got ${cpu.toFixed(1)} s of processor time in ${wall.toFixed(1)} s`);
     rows.push([what, `\`${args}\``, `${wall.toFixed(wall < 10 ? 1 : 0)} s`, `${Math.round(mebibytes)} MiB`]);
   }
   const processor = cpus()[0]
@@ -41,7 +44,7 @@ export async function costs() {
 
 /**
  * @param {string} args
- * @returns {Promise<{ wall: number, mebibytes: number }>}
+ * @returns {Promise<{ wall: number, cpu: number, mebibytes: number }>}
  */
 function usageOf(args) {
   return inTemporaryFolder(async (out) => {

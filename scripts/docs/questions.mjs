@@ -85,12 +85,13 @@ async function regions() {
 
 /** @returns {Promise<Answer>} */
 async function compression() {
-  const using = (/** @type {string} */ kind) =>
-    idle("25.4", 27, { set: [`network.transport={ kind: grpc, compression: ${kind} }`] });
-  const wire = async (/** @type {string} */ kind) => rate(await meanOf(using(kind), "steady.wirePerSecond"));
-  const [snappy, none] = await Promise.all([wire("snappy"), wire("none")]);
-  const answer = `27 nodes put ${snappy} on the wire with snappy, and ${none} without. This depends on the padding of our store descriptors.`;
-  return { question: "What does compression save?", answer, first: using("snappy") };
+  const using = (/** @type {string} */ release, /** @type {string} */ kind) =>
+    idle(release, 27, { set: [`network.transport={ kind: grpc, compression: ${kind} }`] });
+  const runs = [using("25.4", "snappy"), using("25.4", "none"), using("24.1", "snappy"), using("24.1", "none")];
+  const wire = await Promise.all(runs.map((one) => meanOf(one, "steady.wirePerSecond")));
+  const [snappy, none, snappyBefore, noneBefore] = wire.map(rate);
+  const answer = `27 nodes of 25.4 put ${snappy} on the wire with snappy, and ${none} without: its framing adds to every message. With the full stamps of 24.1 it is ${snappyBefore} against ${noneBefore}.`;
+  return { question: "What does compression save?", answer, first: using("25.4", "snappy") };
 }
 
 /** @returns {Promise<Answer>} */
