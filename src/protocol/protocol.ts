@@ -27,7 +27,7 @@ export interface Protocol<
   readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
   /** The length of its slowest regular round. Steady traffic is averaged over whole rounds. */
   period?(options: Options): Duration;
-  /** Starts one life of one node, with empty memory. */
+  /** Starts one life of one node, with empty memory. All nodes of a run get the same `options` object. */
   start(host: Host<Message>, options: Options): State;
 }
 
@@ -120,6 +120,8 @@ export interface Stream<Message = unknown> {
 }
 
 export interface StreamListener<Message = unknown> {
+  /** The handshake is over; only at the end that connected. */
+  opened?(): void;
   receive(message: Message): void;
   /** The peer has closed it (null), or the connection was refused, reset or timed out. */
   closed?(reason: string | null): void;

@@ -13,6 +13,7 @@ import { visibleText } from "../report/safe-text.ts";
 import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { mapApplication } from "../scenario/workload/settings.ts";
+import { codeOption } from "./command-lines.ts";
 import { exitCode } from "./exit-code.ts";
 import type { EventsQuestion } from "./explain.ts";
 import type { Io } from "./io.ts";
@@ -84,7 +85,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     return exitCode.ok;
   }
   const args = ["verify", file, "--seed", String(seed), "--quiet", ...overrides.flatMap((set) => ["--set", set])];
-  if (io.code === "allowed") args.push("--allow-code");
+  args.push(...codeOption(io));
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),

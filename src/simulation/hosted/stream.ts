@@ -96,6 +96,9 @@ export class HostedStream implements Stream, Channel, StreamHandler {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
     for (const action of waiting) action();
+    this.#inTurn(() => {
+      if (!this.#isClosed) this.#listener?.opened?.();
+    });
   }
 
   received(message: unknown): void {
