@@ -8,7 +8,7 @@ export const importCommand: Command = {
   positional: {
     name: "files",
     describe:
-      "Answers of /_status/gossip/local and /_status/nodes, debug zips (packed or not), output of debug gossip-values, logs, packet captures",
+      "Answers of /_status/gossip/local and /_status/nodes, debug zips (packed or not), output of debug gossip-values, logs, packet captures; or the configuration files of Mimir, Loki or Consul",
   },
   options: {
     out: { type: "string", describe: 'Where to write the scenario (default "cluster.yaml")' },
@@ -23,6 +23,7 @@ export const importCommand: Command = {
   examples: [
     ["import gossip.json", "write cluster.yaml, a scenario of that cluster"],
     ["import debug.zip --rtt matrix.csv --out prod.yaml", "the same from a support bundle, with measured latencies"],
+    ["import mimir.yaml", "a scenario with the settings of its memberlist block"],
     ["import gossip.json --show", "print nodes, connections and the value of every info"],
   ],
   prepare: (given) => {

@@ -67,3 +67,8 @@ export function exponential(random: Random): number {
 export function logBetween(from: number, to: number, share: number): number {
   return from * Math.exp(share * Math.log(to / from));
 }
+
+/** The natural logarithm, for timeouts that a protocol defines by it. Round the result to well above its last digit. */
+export function logarithm(value: number): number {
+  return Math.log(value);
+}

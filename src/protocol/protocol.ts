@@ -4,6 +4,7 @@
  * @experimental It may change in any release.
  */
 import type { Duration, Time } from "../kernel/time.ts";
+import type { ConfigurationReader } from "./configuration.ts";
 import type { OptionSpecs } from "./options.ts";
 
 /** @experimental */
@@ -131,6 +132,8 @@ export interface StreamListener<Message = unknown> {
 export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly protocol: Protocol<Options>;
   readonly presets: Readonly<Record<string, Preset<Options>>>;
+  /** How `import` reads the configuration files of programs that run it. */
+  readonly configuration?: ConfigurationReader;
   /** Options that contradict each other. */
   problems?(options: Options): readonly { readonly option: string; readonly message: string }[];
 }

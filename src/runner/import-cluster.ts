@@ -19,24 +19,21 @@ import { ScenarioError } from "../scenario/scenario-error.ts";
 import { parseLatencyTable } from "../scenario/sites/latency-table.ts";
 import { exitCode } from "./exit-code.ts";
 import { heardInfo } from "./heard-info.ts";
+import {
+  configurationReaders,
+  findConfiguration,
+  type ImportRequest,
+  importConfiguration,
+} from "./import-configuration.ts";
 import type { Io } from "./io.ts";
 import { scenarioName } from "./scenario-name.ts";
 import { shellCommand } from "./shell-command.ts";
 
-export interface ImportRequest {
-  /** Files, folders and archives. */
-  readonly files: readonly string[];
-  /** `scenario`: writes one. The others print what is known of the cluster, and write nothing. */
-  readonly what: "scenario" | "text" | "json";
-  readonly out: string;
-  /** A table of round-trip times between sites; null to take those that nodes measured, or to assume some. */
-  readonly rtt: string | null;
-  readonly force: boolean;
-}
-
-/** Makes a scenario from the gossip data of a real cluster, or prints the data. */
+/** Makes a scenario from the gossip data or the configuration of a real cluster, or prints the data. */
 export async function importCluster(request: ImportRequest, io: Io): Promise<number> {
   const { what, out, force } = request;
+  const configuration = await findConfiguration(request.files, io);
+  if (configuration !== null) return importConfiguration(configuration, request, io);
   const cluster = await readCluster(request.files, io);
   if (what !== "scenario") {
     io.out(what === "json" ? clusterJson(cluster) : clusterInFull(cluster));
@@ -81,7 +78,8 @@ async function readInto(observer: ClusterObserver, file: string, io: Io): Promis
     return;
   }
   const expected = `expected the answer of /_status/gossip/local, a debug zip, the output of "cockroach debug gossip-values", a log, or packets that are not encrypted`;
-  throw new UserError(problems[0] ?? `${file}: found no gossip of a CockroachDB cluster; ${expected}`);
+  const others = configurationReaders.map(({ reads }) => `; or ${reads}`).join("");
+  throw new UserError(problems[0] ?? `${file}: found no gossip of a CockroachDB cluster; ${expected}${others}`);
 }
 
 /** Whether there is gossip among the packets. */

@@ -1,0 +1,50 @@
+/** What `import` learns of a protocol from a real program's configuration files. */
+export interface ReadConfiguration {
+  /** Whose configuration it is, as in "read the settings of Consul". */
+  readonly program: string;
+  readonly preset: string;
+  readonly settings: readonly ReadSetting[];
+  /** Settings about gossip that have no effect on the scenario. */
+  readonly unused: readonly (ConfigurationPlace & { readonly reason: string })[];
+  /** How many settings are about something else. */
+  readonly unrelated: number;
+  /** What the preset supplies although it may be otherwise in the real cluster. */
+  readonly assumed: readonly string[];
+}
+
+export interface ReadSetting {
+  readonly option: string;
+  /** As a scenario writes it. */
+  readonly value: string;
+  readonly from: ConfigurationPlace;
+}
+
+export interface ConfigurationPlace {
+  readonly file: string;
+  readonly line: number;
+  /** The setting's name in that file. */
+  readonly name: string;
+}
+
+export interface ConfigurationText {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A configuration that cannot be read; the message begins with the file and the line. */
+export class ConfigurationError extends Error {
+  override readonly name = "ConfigurationError";
+
+  constructor({ file, line }: Pick<ConfigurationPlace, "file" | "line">, problem: string) {
+    super(`${file}:${line}: ${problem}`);
+  }
+}
+
+export interface ConfigurationReader {
+  /** For messages: what it reads. */
+  readonly reads: string;
+  /** A quick look at a text, which may be of any kind and size. */
+  recognises(text: string): boolean;
+  /** Later files override earlier ones. Rejects with `ConfigurationError`. */
+  read(files: readonly ConfigurationText[]): Promise<ReadConfiguration>;
+}

@@ -1,0 +1,123 @@
+import type { Item } from "../../../protocol/protocol.ts";
+import type { MemberContext } from "../context.ts";
+import { typeByte } from "../wire/codec.ts";
+import { fillerBytes } from "../wire/filler.ts";
+import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
+import { MessagePackWriter } from "../wire/msgpack.ts";
+import { type Delegate, DelegateQueues } from "./delegate.ts";
+
+const maxEventBytes = 512;
+const queueDepth = 4096;
+/** Events of so many Lamport times are remembered, and sent in each push/pull. */
+const recentTimes = 512;
+/** A version byte, and a map of eight dimensions, an error, an adjustment and a height, each a float64. */
+const coordinateBytes = 130;
+/** The byte after the library's own, in Serf's messages. */
+const serfType = { leave: 0, join: 1, pushPull: 2, event: 3 } as const;
+
+/** Serf: items are user events, which queue behind the intents to join and leave. Push/pull carries each member's clock and the recent events. */
+export class SerfDelegate implements Delegate {
+  readonly ackPayload: Uint8Array;
+  readonly #context: MemberContext;
+  readonly #queues: DelegateQueues;
+  readonly #writer = new MessagePackWriter();
+  /** The Lamport time of each member's last intent, by id. */
+  readonly #intents: Uint32Array;
+  /** By Lamport time. */
+  readonly #recent = new Map<number, UserMessage[]>();
+  #intentClock = 0;
+  #eventClock = 0;
+  #queued = 0;
+
+  constructor(context: MemberContext, wake: () => void) {
+    this.#context = context;
+    this.#queues = new DelegateQueues(context, wake);
+    this.#intents = new Uint32Array(context.host.nodes + 1);
+    this.ackPayload = fillerBytes(`coordinate ${context.host.id}`, coordinateBytes);
+  }
+
+  get isIdle(): boolean {
+    return this.#queues.isIdle;
+  }
+
+  publish(item: Item): void {
+    const clock = this.#eventClock + 1;
+    const writer = this.#writer.byte(typeByte.user).byte(serfType.event).map(4).text("CC").boolean(false);
+    writer.text("LTime").unsigned(clock).text("Name").text(item.key);
+    const bytes = writer
+      .text("Payload")
+      .raw(fillerBytes(`value ${item.version}`, item.bytes))
+      .take();
+    const event = { type: "user", item, origin: item.origin, clock, bytes } as const;
+    if (bytes.length - 1 > maxEventBytes) this.#context.count("oversized");
+    else if (this.#witness(event)) this.#queueEvent(event);
+  }
+
+  announce(intent: "join" | "leave"): void {
+    const { host, codec } = this.#context;
+    const clock = this.#intentClock + 1;
+    const writer = this.#writer.byte(typeByte.user).byte(serfType[intent]).map(2).text("LTime").unsigned(clock);
+    const bytes = writer.text("Node").text(codec.nameOf(host.id)).take();
+    this.#receiveIntent({ type: "user", item: null, origin: host.id, clock, bytes });
+  }
+
+  receive(message: UserMessage, from: number): void {
+    if (message.item === null) {
+      this.#receiveIntent(message);
+      return;
+    }
+    this.#context.host.deliver(message.item, from);
+    if (this.#witness(message)) this.#queueEvent(message);
+  }
+
+  fill(parts: PacketPart[], room: number): void {
+    this.#queues.fill(parts, room);
+  }
+
+  localState(): UserState {
+    const { members, codec } = this.#context;
+    const messages = [...this.#recent.values()].flat();
+    const writer = this.#writer.byte(serfType.pushPull).map(4).text("EventLTime").unsigned(this.#eventClock);
+    writer.text("Events").array(recentTimes);
+    for (let unused = this.#recent.size; unused < recentTimes; unused++) writer.raw(null);
+    for (const { bytes } of messages) writer.append(bytes.subarray(2));
+    writer.text("LTime").unsigned(this.#intentClock).text("StatusLTimes").map(members.length);
+    for (let place = 0; place < members.length; place++) {
+      const id = members.at(place);
+      writer.text(codec.nameOf(id)).unsigned(this.#intents[id] ?? 0);
+    }
+    return { messages, clock: this.#intentClock, bytes: writer.take() };
+  }
+
+  /** Events that arrive this way are not gossiped on. */
+  merge({ messages, clock }: UserState, from: number): void {
+    this.#intentClock = Math.max(this.#intentClock, clock);
+    for (const event of messages) {
+      if (event.item !== null) this.#context.host.deliver(event.item, from);
+      this.#witness(event);
+    }
+  }
+
+  #receiveIntent(intent: UserMessage): void {
+    const { origin, clock } = intent;
+    this.#intentClock = Math.max(this.#intentClock, clock);
+    if (clock <= (this.#intents[origin] ?? 0)) return;
+    this.#intents[origin] = clock;
+    this.#queues.put("first", origin, intent);
+  }
+
+  /** Remembers an event; false if it is known, or too old to tell. */
+  #witness(event: UserMessage): boolean {
+    const { clock } = event;
+    const known = this.#recent.get(clock) ?? [];
+    if (clock <= this.#eventClock - recentTimes || known.includes(event)) return false;
+    this.#recent.set(clock, [...known, event]);
+    for (; this.#eventClock < clock; this.#eventClock++) this.#recent.delete(this.#eventClock + 1 - recentTimes);
+    return true;
+  }
+
+  /** In a full queue it takes the place of the oldest. */
+  #queueEvent(event: UserMessage): void {
+    this.#queues.put("second", this.#queued++ % queueDepth, event);
+  }
+}

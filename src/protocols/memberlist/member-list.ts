@@ -1,0 +1,141 @@
+// biome-ignore-all lint/style/noNonNullAssertion: ids and places are in range by construction.
+
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Host } from "../../protocol/protocol.ts";
+import type { MemberlistOptions } from "./options.ts";
+import { type MemberTable, standing } from "./wire/messages.ts";
+
+type ListHost = Pick<Host, "id" | "nodes" | "now" | "random">;
+
+/** A node's list of members, itself included, in the order in which it probes them. Each node lists all others, so they are numbers in typed arrays. */
+export class MemberList {
+  /** With the dead that are not purged yet. */
+  length = 0;
+  /** How many are alive or suspect. */
+  living = 0;
+  readonly #host: ListHost;
+  readonly #isRecent: boolean;
+  readonly #keepsDead: Duration;
+  readonly #order: Uint32Array;
+  // By id:
+  readonly #standings: Uint8Array;
+  readonly #incarnations: Uint32Array;
+  readonly #goneSince = new Map<number, Time>();
+
+  constructor(host: ListHost, options: MemberlistOptions) {
+    this.#host = host;
+    this.#isRecent = options.release === "v0.6.0";
+    this.#keepsDead = options.gossipToTheDeadTime;
+    this.#order = new Uint32Array(host.nodes);
+    this.#standings = new Uint8Array(host.nodes + 1);
+    this.#incarnations = new Uint32Array(host.nodes + 1);
+  }
+
+  at(place: number): number {
+    return this.#order[place]!;
+  }
+
+  standingOf(id: number): number {
+    return this.#standings[id]!;
+  }
+
+  /** 0 for one that is unknown. */
+  incarnationOf(id: number): number {
+    return this.#incarnations[id]!;
+  }
+
+  isLiving(id: number): boolean {
+    const state = this.#standings[id];
+    return state === standing.alive || state === standing.suspect;
+  }
+
+  /** The dead still get gossip for a while, so that they can refute. */
+  getsGossip(id: number): boolean {
+    return this.isLiving(id) || (this.#standings[id] === standing.dead && !this.#isLongGone(id));
+  }
+
+  /** Adds a member that is unknown. */
+  set(id: number, state: number, incarnation: number): void {
+    if (this.#standings[id] === standing.unknown) this.#insert(id);
+    else if (this.isLiving(id)) this.living--;
+    else this.#goneSince.delete(id);
+    this.#standings[id] = state;
+    this.#incarnations[id] = incarnation;
+    if (this.isLiving(id)) this.living++;
+    else this.#goneSince.set(id, this.#host.now());
+  }
+
+  /** Up to `count` different others. Drawing is given up after three times the list's length, so there may be fewer than could be found. */
+  pick(count: number, isEligible: (id: number) => boolean): number[] {
+    const self = this.#host.id;
+    if (this.#isRecent && this.length < 3 * count) {
+      const all = this.#order.slice(0, this.length);
+      this.#shuffle(all);
+      return [...all].filter((id) => id !== self && isEligible(id)).slice(0, count);
+    }
+    const picked: number[] = [];
+    for (let draws = 3 * this.length; draws > 0 && picked.length < count; draws--) {
+      const id = this.#order[this.#below(this.length)]!;
+      if (id !== self && isEligible(id) && !picked.includes(id)) picked.push(id);
+    }
+    return picked;
+  }
+
+  /** Ends a round of probes: forgets those that are long gone, and shuffles the rest. */
+  startOver(): void {
+    let kept = 0;
+    for (const id of this.#order.subarray(0, this.length)) {
+      if (this.#isPurged(id)) this.#forget(id);
+      else this.#order[kept++] = id;
+    }
+    this.length = kept;
+    this.#shuffle(this.#order.subarray(0, kept));
+  }
+
+  table(): MemberTable {
+    const table = new Uint32Array(3 * this.length);
+    for (let place = 0; place < this.length; place++) {
+      const id = this.#order[place]!;
+      table[3 * place] = id;
+      table[3 * place + 1] = this.#standings[id]!;
+      table[3 * place + 2] = this.#incarnations[id]!;
+    }
+    return table;
+  }
+
+  /** A newcomer takes a random place, so that not all nodes probe it at the same time. */
+  #insert(id: number): void {
+    const place = this.#below(this.length);
+    this.#order[this.length++] = this.#order[place]!;
+    this.#order[place] = id;
+  }
+
+  #isPurged(id: number): boolean {
+    const state = this.#standings[id];
+    const isGone = state === standing.dead || (state === standing.left && this.#isRecent);
+    return isGone && id !== this.#host.id && this.#isLongGone(id);
+  }
+
+  #isLongGone(id: number): boolean {
+    return this.#host.now() - this.#goneSince.get(id)! > this.#keepsDead;
+  }
+
+  #forget(id: number): void {
+    this.#standings[id] = standing.unknown;
+    this.#incarnations[id] = 0;
+    this.#goneSince.delete(id);
+  }
+
+  #shuffle(ids: Uint32Array): void {
+    for (let last = ids.length - 1; last > 0; last--) {
+      const place = this.#below(last + 1);
+      const id = ids[place]!;
+      ids[place] = ids[last]!;
+      ids[last] = id;
+    }
+  }
+
+  #below(bound: number): number {
+    return Math.floor(this.#host.random() * bound);
+  }
+}

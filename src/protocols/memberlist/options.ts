@@ -1,0 +1,85 @@
+import { type Duration, millisecond } from "../../kernel/time.ts";
+import type { OptionSpec, OptionSpecs } from "../../protocol/options.ts";
+
+/** The library's `Config` under its own names, then what the program around the library decides. `memberlistOptions` describes each. */
+export type MemberlistOptions = {
+  readonly probeInterval: Duration;
+  readonly probeTimeout: Duration;
+  readonly indirectChecks: number;
+  readonly disableTcpPings: boolean;
+  readonly awarenessMaxMultiplier: number;
+  readonly suspicionMult: number;
+  readonly suspicionMaxTimeoutMult: number;
+  readonly retransmitMult: number;
+  readonly gossipInterval: Duration;
+  readonly gossipNodes: number;
+  readonly gossipToTheDeadTime: Duration;
+  readonly pushPullInterval: Duration;
+  readonly tcpTimeout: Duration;
+  readonly udpBufferSize: number;
+  readonly compression: boolean;
+  readonly encryption: boolean;
+  readonly labelSize: number;
+  readonly nameSize: number;
+  readonly metaSize: number;
+  readonly release: "v0.2.2" | "v0.6.0";
+
+  readonly delegate: "broadcasts" | "serf" | "dskit";
+  readonly joinAt: Duration;
+  readonly joinWithin: Duration;
+  readonly joinRetryInterval: Duration;
+  readonly rejoinInterval: Duration;
+  readonly reconnectInterval: Duration;
+  readonly reconnectTimeout: Duration;
+  readonly leavePropagateDelay: Duration;
+  readonly packetTransport: "udp" | "tcp";
+  readonly maxConcurrentWrites: number;
+  readonly acquireWriterTimeout: Duration;
+  readonly packetDialTimeout: Duration;
+};
+
+const span = (description: string, min = 0): OptionSpec => ({ type: "duration", min, description });
+const count = (description: string, min: number): OptionSpec => ({ type: "integer", min, max: 1000, description });
+const size = (description: string, min: number, max: number): OptionSpec => ({ type: "size", min, max, description });
+const flag = (description: string): OptionSpec => ({ type: "boolean", description });
+const choice = (description: string, ...of: string[]): OptionSpec => ({ type: "choice", of, description });
+
+export const memberlistOptions: OptionSpecs<MemberlistOptions> = {
+  probeInterval: span("Time between probes, and the deadline of a healthy node's probe.", millisecond),
+  probeTimeout: span("Wait for a direct ack before probing indirectly.", millisecond),
+  indirectChecks: count("Members asked to probe indirectly.", 0),
+  disableTcpPings: flag("No TCP ping beside the indirect ones."),
+  awarenessMaxMultiplier: count("How many times longer an unhealthy node's probe may take.", 1),
+  suspicionMult: count("The shortest suspicion, in probe intervals × max(1, log10 n).", 1),
+  suspicionMaxTimeoutMult: count("How many times longer an unconfirmed suspicion lasts.", 1),
+  retransmitMult: count("Transmissions of a message by each node, × ceil(log10(n + 1)).", 1),
+  gossipInterval: span("Time between gossip rounds; 0 leaves only piggybacking."),
+  gossipNodes: count("Receivers of a gossip round.", 0),
+  gossipToTheDeadTime: span("How long a dead member is kept and gossiped to."),
+  pushPullInterval: span("Time between full exchanges, up to 32 nodes; 0 for none."),
+  tcpTimeout: span("Timeout for connecting, and then for a full exchange.", millisecond),
+  udpBufferSize: size("Room in a packet.", 128, 67_108_864),
+  compression: flag("LZW, the library's `EnableCompression`."),
+  encryption: flag("Whether a `SecretKey` is set."),
+  labelSize: size("Length of `Label`.", 0, 255),
+  nameSize: size("Length of a node's name.", 8, 255),
+  metaSize: size("Length of a node's metadata.", 0, 512),
+  release: choice("The library's release; the later one also purges members that left.", "v0.2.2", "v0.6.0"),
+  delegate: choice(
+    "What carries the workload: broadcasts alone, Serf's events, or dskit's store. Push/pull repairs the last two.",
+    "broadcasts",
+    "serf",
+    "dskit",
+  ),
+  joinAt: span("No node joins before this time of the run."),
+  joinWithin: span("Each node waits a random part of this before it joins."),
+  joinRetryInterval: span("Wait after a join that reached nobody; 0 gives up."),
+  rejoinInterval: span("Time between further joins; 0 for none."),
+  reconnectInterval: span("Time between Serf's attempts to join a failed member; 0 for none."),
+  reconnectTimeout: span("How long a failed member is tried."),
+  leavePropagateDelay: span("How long a node runs on once its leave is sent."),
+  packetTransport: choice("`tcp` opens a connection for each packet, as dskit does.", "udp", "tcp"),
+  maxConcurrentWrites: count("Packets that may be connecting at once, over TCP.", 1),
+  acquireWriterTimeout: span("A packet that waits longer for its turn is dropped."),
+  packetDialTimeout: span("Timeout for connecting to send a packet.", millisecond),
+};

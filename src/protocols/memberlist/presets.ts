@@ -1,0 +1,103 @@
+import { hour, millisecond, second } from "../../kernel/time.ts";
+import type { Preset } from "../../protocol/protocol.ts";
+import type { MemberlistOptions } from "./options.ts";
+
+const lan: MemberlistOptions = {
+  probeInterval: second,
+  probeTimeout: 500 * millisecond,
+  indirectChecks: 3,
+  disableTcpPings: false,
+  awarenessMaxMultiplier: 8,
+  suspicionMult: 4,
+  suspicionMaxTimeoutMult: 6,
+  retransmitMult: 4,
+  gossipInterval: 200 * millisecond,
+  gossipNodes: 3,
+  gossipToTheDeadTime: 30 * second,
+  pushPullInterval: 30 * second,
+  tcpTimeout: 10 * second,
+  udpBufferSize: 1400,
+  compression: true,
+  encryption: false,
+  labelSize: 0,
+  nameSize: 8,
+  metaSize: 0,
+  release: "v0.2.2",
+  delegate: "broadcasts",
+  joinAt: 0,
+  joinWithin: 0,
+  // The library never retries, so a node that started before its seeds would stay alone; programs do retry.
+  joinRetryInterval: second,
+  rejoinInterval: 0,
+  reconnectInterval: 0,
+  reconnectTimeout: 24 * hour,
+  leavePropagateDelay: 0,
+  packetTransport: "udp",
+  maxConcurrentWrites: 3,
+  acquireWriterTimeout: 250 * millisecond,
+  packetDialTimeout: 2 * second,
+};
+
+const notRecorded = (program: string) =>
+  `not recorded: ${program} is modelled from a description, and was not compared with a real cluster`;
+
+export const memberlistPresets = {
+  "memberlist-lan": { description: "HashiCorp's memberlist with `DefaultLANConfig`.", options: lan },
+  "memberlist-wan": {
+    description: "memberlist with `DefaultWANConfig`.",
+    options: {
+      ...lan,
+      probeInterval: 5 * second,
+      probeTimeout: 3 * second,
+      suspicionMult: 6,
+      gossipInterval: 500 * millisecond,
+      gossipNodes: 4,
+      gossipToTheDeadTime: 60 * second,
+      pushPullInterval: 60 * second,
+      tcpTimeout: 30 * second,
+    },
+  },
+  "memberlist-local": {
+    description: "memberlist with `DefaultLocalConfig`.",
+    options: {
+      ...lan,
+      probeTimeout: 200 * millisecond,
+      indirectChecks: 1,
+      suspicionMult: 3,
+      retransmitMult: 2,
+      gossipInterval: 100 * millisecond,
+      gossipToTheDeadTime: 15 * second,
+      pushPullInterval: 15 * second,
+      tcpTimeout: second,
+    },
+  },
+  "consul-lan": {
+    description: "Serf over memberlist, as Consul runs it inside a data centre.",
+    remark: notRecorded("Consul's use of memberlist"),
+    options: {
+      ...lan,
+      release: "v0.6.0",
+      delegate: "serf",
+      // An assumption: Consul's tags depend on its version and on the node's role.
+      metaSize: 128,
+      reconnectInterval: 30 * second,
+      reconnectTimeout: 72 * hour,
+      leavePropagateDelay: 3 * second,
+    },
+  },
+  dskit: {
+    description: "memberlist over TCP, as Grafana's dskit runs it in Mimir, Loki and Tempo.",
+    remark: notRecorded("dskit's use of memberlist"),
+    options: {
+      ...lan,
+      release: "v0.6.0",
+      delegate: "dskit",
+      probeInterval: 5 * second,
+      probeTimeout: 2 * second,
+      tcpTimeout: 2 * second,
+      disableTcpPings: true,
+      packetTransport: "tcp",
+      udpBufferSize: 10 * 1024 * 1024,
+    },
+  },
+} as const satisfies Record<string, Preset<MemberlistOptions>>;

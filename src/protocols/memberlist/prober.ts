@@ -1,0 +1,163 @@
+import type { Time } from "../../kernel/time.ts";
+import type { Cancellable } from "../../protocol/protocol.ts";
+import type { MemberContext } from "./context.ts";
+import type { Disseminator } from "./disseminator.ts";
+import { tickAfter } from "./scaling.ts";
+import type { MemberView } from "./view.ts";
+import { type ProbeMessage, standing } from "./wire/messages.ts";
+
+interface RunningProbe {
+  readonly ping: ProbeMessage;
+  /** The target's, when the probe began. */
+  readonly incarnation: number;
+  readonly deadline: Time;
+  timer: Cancellable;
+  helpers: number;
+  nacks: number;
+  hasTcpAck: boolean;
+}
+
+/** A ping on behalf of another node, which waits under its own sequence number. */
+interface Relay {
+  readonly requester: number;
+  readonly sequence: number;
+  readonly timer: Cancellable;
+}
+
+/** The failure detector: probes one member at a time, directly and then through others, and helps with their probes. */
+export class Prober {
+  readonly #context: MemberContext;
+  readonly #disseminator: Disseminator;
+  readonly #view: MemberView;
+  readonly #relays = new Map<number, Relay>();
+  #probe: RunningProbe | null = null;
+  #sequence = 0;
+  #place = 0;
+  #nextTick: Time;
+
+  constructor(context: MemberContext, disseminator: Disseminator, view: MemberView) {
+    this.#context = context;
+    this.#disseminator = disseminator;
+    this.#view = view;
+    this.#nextTick = context.createdAt + context.options.probeInterval;
+    this.#awaitTick();
+  }
+
+  /** Any ack before the deadline ends the probe, also one that a helper passed on. */
+  ack({ sequence }: ProbeMessage): void {
+    if (this.#probe?.ping.sequence === sequence) {
+      this.#probe.timer.cancel();
+      this.#finish(-1);
+      return;
+    }
+    const relay = this.#relays.get(sequence);
+    if (relay === undefined) return;
+    this.#relays.delete(sequence);
+    relay.timer.cancel();
+    this.#disseminator.sendProbe(relay.requester, this.#context.codec.ack(relay.sequence, null));
+  }
+
+  nack({ sequence }: ProbeMessage): void {
+    if (this.#probe?.ping.sequence === sequence) this.#probe.nacks++;
+  }
+
+  /** Pings for another node. The nack tells that node that its own network works. */
+  help(requester: number, { target, sequence }: ProbeMessage): void {
+    const { codec, host, options } = this.#context;
+    const own = ++this.#sequence;
+    const timer = this.#context.after(options.probeTimeout, () => {
+      this.#relays.delete(own);
+      this.#disseminator.sendProbe(requester, codec.nack(sequence));
+    });
+    this.#relays.set(own, { requester, sequence, timer });
+    this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
+  }
+
+  /** Of the ticks that fell into a probe, one is remembered and runs right after it. */
+  #awaitTick(): void {
+    this.#context.after(Math.max(0, this.#nextTick - this.#context.host.now()), this.#tick);
+  }
+
+  readonly #tick = () => {
+    const { host, options, createdAt } = this.#context;
+    this.#nextTick = tickAfter(host.now(), createdAt, options.probeInterval);
+    const target = this.#nextTarget();
+    if (target === null) this.#awaitTick();
+    else this.#begin(target);
+  };
+
+  #nextTarget(): number | null {
+    const { members, host } = this.#context;
+    for (let checked = 0; checked < members.length; checked++) {
+      if (this.#place >= members.length) {
+        members.startOver();
+        this.#place = 0;
+        continue;
+      }
+      const id = members.at(this.#place++);
+      if (id !== host.id && members.isLiving(id)) return id;
+    }
+    return null;
+  }
+
+  /** An unhealthy node gives its probe more time, but does not wait longer for the direct ack. */
+  #begin(target: number): void {
+    const { host, members, codec, options, score } = this.#context;
+    const allowed = options.probeInterval * (score + 1);
+    const ping = codec.ping(host.id, target, ++this.#sequence);
+    const incarnation = members.incarnationOf(target);
+    const timer = this.#context.after(Math.min(options.probeTimeout, allowed), () => this.#askOthers(probe));
+    const probe = { ping, incarnation, deadline: host.now() + allowed, timer, helpers: 0, nacks: 0, hasTcpAck: false };
+    this.#probe = probe;
+    // A suspect is told so, which lets it refute at once.
+    if (members.standingOf(target) === standing.suspect)
+      this.#disseminator.send(target, [ping, codec.accusation("suspect", target, incarnation, host.id)], true);
+    else this.#disseminator.sendProbe(target, ping);
+  }
+
+  #askOthers(probe: RunningProbe): void {
+    const { host, members, codec, options } = this.#context;
+    const { target, sequence } = probe.ping;
+    const helpers = members.pick(
+      options.indirectChecks,
+      (id) => id !== target && members.standingOf(id) === standing.alive,
+    );
+    const request = codec.indirectPing(host.id, target, sequence);
+    for (const helper of helpers) this.#disseminator.sendProbe(helper, request);
+    probe.helpers = helpers.length;
+    this.#context.count("indirectProbes");
+    const left = Math.max(0, probe.deadline - host.now());
+    if (!options.disableTcpPings && left > 0) this.#pingOverTcp(probe, left);
+    probe.timer = this.#context.after(left, () => this.#conclude(probe));
+  }
+
+  /** Its ack is looked at only at the deadline, and a refused connection does not shorten the wait. */
+  #pingOverTcp(probe: RunningProbe, timeout: number): void {
+    const { host, envelopes } = this.#context;
+    const stream = host.connect(probe.ping.target, {
+      opened: () => stream.send(probe.ping, envelopes.tcpProbe(probe.ping)),
+      receive: () => {
+        probe.hasTcpAck = true;
+        stream.close();
+      },
+    });
+    host.after(timeout, () => stream.abort());
+  }
+
+  /** Each helper that stayed silent suggests that the fault is the node's own. */
+  #conclude({ ping, incarnation, helpers, nacks, hasTcpAck }: RunningProbe): void {
+    if (hasTcpAck) {
+      this.#finish(-1);
+      return;
+    }
+    this.#context.count("failedProbes");
+    this.#view.accuse(ping.target, incarnation);
+    this.#finish(helpers === 0 ? 1 : Math.max(0, helpers - nacks));
+  }
+
+  #finish(scoreChange: number): void {
+    this.#context.addToScore(scoreChange);
+    this.#probe = null;
+    this.#awaitTick();
+  }
+}

@@ -1,0 +1,71 @@
+import type { Stream } from "../../protocol/protocol.ts";
+import type { MemberContext } from "./context.ts";
+import type { Delegate } from "./delegates/delegate.ts";
+import { pushPullPeriod } from "./scaling.ts";
+import type { MemberView } from "./view.ts";
+import { type MemberlistMessage, type PushPullMessage, standing } from "./wire/messages.ts";
+
+/** Anti-entropy: two nodes exchange their whole lists, and the application's state, over a new TCP connection. */
+export class PushPull {
+  readonly #context: MemberContext;
+  readonly #view: MemberView;
+  readonly #delegate: Delegate;
+
+  constructor(context: MemberContext, view: MemberView, delegate: Delegate) {
+    this.#context = context;
+    this.#view = view;
+    this.#delegate = delegate;
+    const { pushPullInterval } = context.options;
+    if (pushPullInterval > 0) context.after(context.host.random() * pushPullInterval, () => this.#wait());
+  }
+
+  /** `done` learns whether the peer answered. */
+  exchange(peer: number, isJoin: boolean, done: (isAnswered: boolean) => void): void {
+    const context = this.#context;
+    const finish = (isAnswered: boolean) => {
+      timer.cancel();
+      stream.abort();
+      if (!context.isShutDown) done(isAnswered);
+    };
+    const startTimer = () => context.host.after(context.options.tcpTimeout, () => finish(false));
+    let timer = startTimer();
+    const stream = context.host.connect(peer, {
+      opened: () => {
+        timer.cancel();
+        timer = startTimer();
+        this.#send(stream, isJoin, true);
+      },
+      receive: (message) => {
+        if (message.type === "pushPull" && !context.isShutDown) this.#merge(message, peer);
+        finish(true);
+      },
+      closed: () => finish(false),
+    });
+  }
+
+  /** The answer leaves before the request is merged. */
+  answer(stream: Stream<MemberlistMessage>, request: PushPullMessage): void {
+    this.#send(stream, request.isJoin, false);
+    this.#merge(request, stream.peer);
+  }
+
+  #wait(): void {
+    const { members, options } = this.#context;
+    this.#context.after(pushPullPeriod(options.pushPullInterval, members.length), () => {
+      const [peer] = members.pick(1, (id) => members.standingOf(id) === standing.alive);
+      if (peer === undefined) this.#wait();
+      else this.exchange(peer, false, () => this.#wait());
+    });
+  }
+
+  #send(stream: Stream<MemberlistMessage>, isJoin: boolean, isRequest: boolean): void {
+    const { members, envelopes } = this.#context;
+    const message = { type: "pushPull", isJoin, members: members.table(), user: this.#delegate.localState() } as const;
+    stream.send(message, envelopes.pushPull(message, isRequest));
+  }
+
+  #merge({ members, user }: PushPullMessage, from: number): void {
+    this.#view.merge(members);
+    if (user !== null) this.#delegate.merge(user, from);
+  }
+}

@@ -1,0 +1,112 @@
+// biome-ignore-all lint/style/noNonNullAssertion: a member table has three numbers for each member.
+
+import type { Item, Size } from "../../../protocol/protocol.ts";
+import type { MemberlistOptions } from "../options.ts";
+import { type MemberlistCodec, typeByte } from "./codec.ts";
+import { LzwLength } from "./lzw.ts";
+import type { PacketPart, ProbeMessage, PushPullMessage } from "./messages.ts";
+import { rawLength } from "./msgpack.ts";
+
+export const memberlistKinds = ["gossip", "ping", "indirectPing", "ack", "nack", "pushPull", "tcpPing", "tcpAck"];
+export const memberlistParts = ["probes", "membership", "delegate"];
+
+/** A compound has a type byte and a count, and then two bytes for the length of each message. */
+export const compound = { header: 2, perMessage: 2, maxMessages: 255 } as const;
+const checksum = 5;
+/** Version, nonce and tag of AES-GCM; a stream adds a type byte and a length. */
+const encryptedPacket = 29;
+const encryptedStream = 34;
+/** The type byte, and the map `{ Algo, Buf }` without the value of `Buf`. */
+const compressedHeader = 12;
+
+/** Computes what messages weigh once they are packed, compressed, checksummed, encrypted and labelled, in that order. The nodes of a run share one. */
+export class Envelopes {
+  /** What the messages of a packet may take, with two bytes for each. */
+  readonly room: number;
+  readonly #codec: MemberlistCodec;
+  /** Null without compression. */
+  readonly #lzw: LzwLength | null;
+  readonly #label: number;
+  readonly #aroundPacket: number;
+  readonly #aroundStream: number;
+  readonly #header = new Uint8Array(compound.header + compound.perMessage * compound.maxMessages);
+
+  constructor(codec: MemberlistCodec, options: MemberlistOptions) {
+    this.#codec = codec;
+    this.#lzw = options.compression ? new LzwLength() : null;
+    this.#label = options.labelSize === 0 ? 0 : 2 + options.labelSize;
+    this.#aroundPacket = this.#label + (options.encryption ? encryptedPacket : 0);
+    this.#aroundStream = options.encryption ? encryptedStream : 0;
+    this.room = options.udpBufferSize - compound.header - this.#aroundPacket;
+  }
+
+  /** A packet is of the kind of its probe message, and otherwise gossip. It is compressed only if that makes it shorter. */
+  packet(messages: readonly PacketPart[], hasChecksum: boolean): Size & { readonly compressed: number } {
+    const parts = { probes: 0, membership: 0, delegate: 0 };
+    const items: Item[] = [];
+    let kind = "gossip";
+    let plain = messages.length > 1 ? compound.header + compound.perMessage * messages.length : 0;
+    for (const message of messages) {
+      const { length } = message.bytes;
+      plain += length;
+      if (message.type === "user") {
+        if (message.item !== null) items.push(message.item);
+        parts.delegate += length - (message.item?.bytes ?? 0);
+      } else if ("subject" in message) {
+        parts.membership += length;
+      } else {
+        parts.probes += length;
+        kind = message.type;
+      }
+    }
+    const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
+    const packed = this.#lzw === null ? plain : Math.min(plain, this.#compress(this.#lzw, messages));
+    return { kind, bytes: plain + around, compressed: packed + around, items, parts };
+  }
+
+  tcpProbe({ type, bytes }: ProbeMessage): Size {
+    this.#lzw?.write(bytes);
+    const kind = type === "ping" ? "tcpPing" : "tcpAck";
+    return { kind, parts: { probes: bytes.length }, ...this.#stream(bytes.length, type === "ping") };
+  }
+
+  pushPull(message: PushPullMessage, isRequest: boolean): Size {
+    const { members, user } = message;
+    const header = this.#codec.pushPullHeader(message);
+    this.#lzw?.write(header);
+    let membership = 0;
+    for (let at = 0; at < members.length; at += 3) {
+      const entry = this.#codec.pushPullEntry(members[at]!, members[at + 1]!, members[at + 2]!);
+      this.#lzw?.write(entry);
+      membership += entry.length;
+    }
+    if (user !== null) this.#lzw?.write(user.bytes);
+    const userBytes = user?.bytes.length ?? 0;
+    const items = user?.messages.flatMap(({ item }) => item ?? []) ?? [];
+    const parts = { membership, delegate: items.reduce((rest, item) => rest - item.bytes, userBytes) };
+    return { kind: "pushPull", items, parts, ...this.#stream(header.length + membership + userBytes, isRequest) };
+  }
+
+  /** A stream is compressed even if that makes it longer. Only the side that dialled sends the label. */
+  #stream(plain: number, isRequest: boolean): { bytes: number; compressed: number } {
+    const around = this.#aroundStream + (isRequest ? this.#label : 0);
+    const packed = this.#lzw === null ? plain : compressedHeader + rawLength(this.#lzw.finish());
+    return { bytes: plain + around, compressed: packed + around };
+  }
+
+  #compress(lzw: LzwLength, messages: readonly PacketPart[]): number {
+    if (messages.length > 1) {
+      const header = this.#header;
+      let at = 0;
+      header[at++] = typeByte.compound;
+      header[at++] = messages.length;
+      for (const { bytes } of messages) {
+        header[at++] = bytes.length >>> 8;
+        header[at++] = bytes.length;
+      }
+      lzw.write(header, at);
+    }
+    for (const { bytes } of messages) lzw.write(bytes);
+    return compressedHeader + rawLength(lzw.finish());
+  }
+}

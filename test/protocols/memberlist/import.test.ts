@@ -1,0 +1,104 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { ReadSetting } from "../../../src/protocol/configuration.ts";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+
+const mimir = `target: all
+ingester: { ring: { kvstore: { store: memberlist } } }
+memberlist:
+  join_members: [dns+gossip-ring:7946]
+  retransmit_factor: 2
+  pull_push_interval: 1m30s
+  compression_enabled: no
+  cluster_label: prod-eu
+  leave_timeout: 20s
+`;
+
+const consul = `datacenter = "dc1" # a comment
+encrypt = "c2VjcmV0"
+retry_join = ["a", "b",]
+/* gossip_lan { gossip_nodes = 9 } */
+gossip_lan {
+  gossip_nodes = 4
+  probe_interval = "2s"
+}
+gossip_wan = { probe_timeout = "5s" }
+service "web" { port = 80 }
+`;
+
+async function imported(files: Record<string, string>, ...flags: string[]) {
+  const folder = folderWith(files);
+  return { folder, ...(await gossipsim(folder, ["import", ...Object.keys(files), ...flags])) };
+}
+
+async function settingsOf(files: Record<string, string>) {
+  const { out, err } = await imported(files, "--json");
+  expect(err).toBe("");
+  return JSON.parse(out).settings.map(({ option, value, from }: ReadSetting) => `${from.line} ${option}: ${value}`);
+}
+
+describe("import of a configuration", () => {
+  test("takes Mimir's settings, says what it did not use, and writes a valid scenario", async () => {
+    const { folder, out } = await imported({ "mimir.yaml": mimir });
+    expect(out.split("\n").slice(0, 8)).toEqual([
+      "settings of dskit (Mimir, Loki, Tempo), over the preset dskit:",
+      "  retransmitMult: 2  (memberlist.retransmit_factor, mimir.yaml:5)",
+      "  pushPullInterval: 90 s  (memberlist.pull_push_interval, mimir.yaml:6)",
+      "  compression: false  (memberlist.compression_enabled, mimir.yaml:7)",
+      "  labelSize: 7 B  (memberlist.cluster_label, mimir.yaml:8)",
+      "not used:",
+      expect.stringContaining("memberlist.join_members, mimir.yaml:4: addresses are not simulated"),
+      "  memberlist.leave_timeout, mimir.yaml:9: give it as the `drain` of a `stop` fault",
+    ]);
+    expect(await gossipsim(folder, ["validate", "cluster.yaml"])).toMatchObject({ code: 0 });
+    expect((await gossipsim(folder, ["import", "mimir.yaml"])).err).toContain("exists already");
+  });
+
+  test("takes Consul's from HCL, and never shows the key", async () => {
+    expect(await settingsOf({ "consul.hcl": consul })).toEqual([
+      "2 encryption: true",
+      "6 gossipNodes: 4",
+      "7 probeInterval: 2 s",
+    ]);
+    const { folder, out } = await imported({ "consul.hcl": consul });
+    expect(out).toContain("gossip_wan.probe_timeout, consul.hcl:9: only the LAN pool");
+    expect(out).toContain("2 settings not about gossip");
+    expect(out + readFileSync(join(folder, "cluster.yaml"), "utf8")).not.toContain("c2VjcmV0");
+    expect(await gossipsim(folder, ["validate", "cluster.yaml"])).toMatchObject({ code: 0 });
+  });
+
+  test.each<[string, Record<string, string>, number]>([
+    ["JSON", { "c.json": '{"server":true,"gossip_lan":[{"gossip_nodes":5}]}' }, 1],
+    [
+      "a later file",
+      { "a.hcl": "gossip_lan { gossip_nodes = 4 }", "b.json": '{\n"gossip_lan": {"gossip_nodes": 5}}' },
+      2,
+    ],
+    [
+      "Helm values",
+      { "v.yaml": "memberlist: { service: { a: 1 } }\nloki:\n  memberlistConfig: { gossip_nodes: 5 }" },
+      3,
+    ],
+    ["a ConfigMap", { "m.yaml": "kind: A\n---\ndata:\n  mimir.yaml: |\n    memberlist:\n      gossip_nodes: 5\n" }, 6],
+    ["an anchor", { "a.yaml": "base: &b { gossip_nodes: 5 }\nmemberlist: { <<: *b }" }, 1],
+  ])("finds a setting in %s", async (_, files, line) => {
+    expect(await settingsOf(files)).toEqual([`${line} gossipNodes: 5`]);
+  });
+
+  test.each([
+    ["memberlist:\n  gossip_interval: 200", "2: memberlist.gossip_interval: expected a duration"],
+    ["memberlist:\n  gossip_nodes: $\u007bNODES}", "2: memberlist.gossip_nodes: $\u007bNODES} is filled in elsewhere"],
+    ["memberlist:\n  retransmit_factor: 0", "2: memberlist.retransmit_factor: expected a whole number from 1"],
+    ["memberlist:\n  gossip_nodes: [1", "2: not YAML"],
+    ["a:\n  memberlist: { gossip_nodes: 1 }\nmemberlist: { gossip_nodes: 2 }", "3: this memberlist block differs"],
+    ["gossip_lan {\n  gossip_nodes = 4\n", "2: expected the name of a setting, found the end of the file"],
+  ])("refuses %j with its line, and writes nothing", async (text, message) => {
+    const { folder, code, err } = await imported({ config: text });
+    expect([code, err, existsSync(join(folder, "cluster.yaml"))]).toEqual([
+      2,
+      expect.stringContaining(`config:${message}`),
+      false,
+    ]);
+  });
+});
