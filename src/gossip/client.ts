@@ -1,13 +1,11 @@
 import type { Breakers } from "./breaker.ts";
 import type { Sleeper } from "./callback-queue.ts";
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "./environment.ts";
-import type { Alternate, Request, RequestKind, Response } from "./messages.ts";
+import { type Inbound, type InboundHandler, Link } from "./link.ts";
+import type { Alternate, Request, Response } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
-import type { PeerView } from "./peer-view.ts";
 import type { ProbingBreakers } from "./probing-breaker.ts";
-import { type Delta, emptyDelta } from "./records/info-table.ts";
-import type { MessageId } from "./records/message-records.ts";
 import { isRejection } from "./rejection.ts";
 
 /** What a client needs of its node. */
@@ -40,7 +38,7 @@ export const loopback = "loopback";
  *
  * Rules: L1 to L7.
  */
-export class Client implements ClientStreamHandler, Sleeper, Loops {
+export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandler {
   readonly address: string;
   /** As `Environment.elapsed`. */
   readonly since: number;
@@ -50,7 +48,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   /** The alternate to which the server forwarded it. */
   forwardAddress: string | null = null;
   readonly #node: ClientNode;
-  readonly #view: PeerView;
+  readonly #link: Link<Request>;
   #stream: ClientStream | null = null;
   #sender: Activity | null = null;
   #unregister: (() => void) | null = null;
@@ -70,10 +68,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
     this.#node = node;
     this.address = address;
     this.since = node.environment.elapsed();
-    this.#view = node.views.open();
+    this.#link = new Link(node, this.metrics);
   }
 
-  /** L1. */
+  /** Dials, unless a breaker is open (L1). */
   start(): void {
     const { environment } = this.#node;
     if (this.#mayDial()) this.#stream = environment.dial(this.address, this);
@@ -88,14 +86,14 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   }
 
   opened(): void {
-    const { breakers, options, views } = this.#node;
+    const { breakers, options } = this.#node;
     this.#cameUp = true;
     breakers.succeeded(this.address);
     // A client that was closed while it dialled may still get to send this.
     const isLate = this.#ended;
-    const view = isLate ? views.open() : this.#view;
-    this.#send(view, "request-first", emptyDelta);
-    if (isLate) views.close(view);
+    const link = isLate ? new Link<Request>(this.#node, this.metrics) : this.#link;
+    link.send(this.#stream, "request-first");
+    if (isLate) link.close();
     if (options.firstSend === "at-once") this.#startSending();
     else this.#sender?.setTimer(firstSendAtLatest);
   }
@@ -109,30 +107,20 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   received(response: Response): void {
     if (this.#ended || this.#refusal !== null) return;
     this.metrics.received(response);
-    const { records } = this.#node;
-    const message = records.keep(response);
-    try {
-      this.#handle(message);
-    } finally {
-      records.messages.release(message);
-    }
+    this.#link.receive(response, this);
   }
 
-  /** L2. */
-  #handle(response: MessageId): void {
-    const { store, views, records } = this.#node;
-    const { messages } = records;
-    const hasInfos = messages.infoCountOf(response) > 0;
-    views.learn(this.#view, response);
-    if (hasInfos) {
-      store.combine(response);
-      this.#node.signalTighten();
-    }
-    if (this.peerId === 0 && messages.nodeIdOf(response) !== 0) {
-      this.peerId = messages.nodeIdOf(response);
+  /** Takes in a Response, and hangs up if it was refused or is redundant (L2). */
+  handle(response: Inbound): void {
+    const link = this.#link;
+    link.learn(response);
+    const hasInfos = link.combine(response);
+    if (hasInfos) this.#node.signalTighten();
+    if (this.peerId === 0 && link.senderOf(response) !== 0) {
+      this.peerId = link.senderOf(response);
       this.#node.peerKnown(this);
     }
-    const { alternate } = messages.addressesOf(response);
+    const alternate = link.alternateOf(response);
     if (alternate !== null) {
       this.#refused(alternate);
       return;
@@ -208,26 +196,16 @@ export class Client implements ClientStreamHandler, Sleeper, Loops {
   #sendDelta(): void {
     this.#hasSent = true;
     this.#awaitsBatch = false;
-    const delta = this.#node.views.nextDelta(this.#view);
-    if (delta.length > 0) this.#send(this.#view, "request-delta", delta);
-  }
-
-  #send(view: PeerView, kind: RequestKind, delta: Delta): void {
-    const { views, records } = this.#node;
-    const message = views.compose(view, kind, delta);
-    const request = records.view<Request>(message, views);
-    this.metrics.sent(request);
-    this.#stream?.send(request);
-    records.messages.release(message);
+    this.#link.sendDelta(this.#stream, "request-delta", false);
   }
 
   /** Frees its records, once. */
   dispose(): void {
-    if (!this.#ended) this.#node.views.close(this.#view);
+    if (!this.#ended) this.#link.close();
     this.#ended = true;
   }
 
-  /** L6. */
+  /** The stream is over, or never came up (L6). */
   #end(reason: string): void {
     if (this.#ended) return;
     this.dispose();

@@ -20,16 +20,9 @@ import { stampEntryLength } from "./stamp.ts";
 
 export type PeerView = StampMapId;
 
-const infoPositionAt = 4;
-const stampVersionAt = 6;
-
 /**
  * What a node knows about the other end of each of its streams, and the messages that follow from that. A view is a map of the peer's stamps (the "remote stamps" of
- * V2 and L2), with two more fields in its head. Both are `beforeAll` until their first use.
- *
- *     | offset | type | meaning                                                      | unit    |
- *     | 4      | f64  | the store's arrivals that were sent, or known to the peer    | infos   |
- *     | 6      | f64  | the version of the node's stamps that the peer was sent last | changes |
+ * V2 and L2), with how far the stream has come in the store's arrivals and in the changes of the node's stamps. Both are `beforeAll` until their first use.
  *
  * Rules: V2, V3, V4.6, V6, L2, L4, L7, S7, A.4.
  */
@@ -57,8 +50,8 @@ export class PeerViews implements MessageSender {
   open(): PeerView {
     const { stampMaps } = this.#records;
     const view = stampMaps.create();
-    stampMaps.heads.setDouble(view, infoPositionAt, beforeAll);
-    stampMaps.heads.setDouble(view, stampVersionAt, beforeAll);
+    stampMaps.setInfoPosition(view, beforeAll);
+    stampMaps.setStampVersion(view, beforeAll);
     this.#unconfirmed?.set(view, new IntList());
     return view;
   }
@@ -82,14 +75,14 @@ export class PeerViews implements MessageSender {
   /** The infos that the peer lacks; the first delta of a stream also carries the markers (V3, L4). */
   nextDelta(view: PeerView): Delta {
     const store = this.#store;
-    const { heads } = this.#records.stampMaps;
-    const position = heads.double(view, infoPositionAt);
+    const { stampMaps } = this.#records;
+    const position = stampMaps.infoPositionOf(view);
     const unconfirmed = this.#unconfirmed?.get(view);
     const delta =
       position === beforeAll
         ? store.delta(view, this.#options.startMarkers)
         : store.deltaSince(position, view, unconfirmed);
-    heads.setDouble(view, infoPositionAt, store.arrivals.end);
+    stampMaps.setInfoPosition(view, store.arrivals.end);
     if (unconfirmed === undefined) this.#countAsKnown(view, delta);
     else this.#awaitConfirmation(unconfirmed, delta);
     return delta;
@@ -112,8 +105,8 @@ export class PeerViews implements MessageSender {
   compose(view: PeerView, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
     const { messages, stampMaps } = this.#records;
     const { nodeId } = this.#store;
-    const changed = this.highWater.changedSince(stampMaps.heads.double(view, stampVersionAt));
-    stampMaps.heads.setDouble(view, stampVersionAt, this.highWater.version);
+    const changed = this.highWater.changedSince(stampMaps.stampVersionOf(view));
+    stampMaps.setStampVersion(view, this.highWater.version);
     const message = messages.create(kind, nodeId, delta.length, changed.length);
     const infos = this.#writeInfos(message, delta);
     const stamps = this.#writeStamps(message, changed);

@@ -1,13 +1,11 @@
 import type { Sleeper } from "./callback-queue.ts";
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "./environment.ts";
-import { type Identity, makeResponse, type Request, type Response, type ResponseKind } from "./messages.ts";
+import { type Inbound, type InboundHandler, Link } from "./link.ts";
+import { type Identity, makeResponse, type Request, type Response } from "./messages.ts";
 import { Metrics } from "./metrics.ts";
 import { NodeSet } from "./node-set.ts";
 import type { NodeView } from "./node-view.ts";
 import type { GossipOptions } from "./options.ts";
-import type { PeerView } from "./peer-view.ts";
-import { type Delta, emptyDelta } from "./records/info-table.ts";
-import type { MessageId } from "./records/message-records.ts";
 import { duplicateConnection, notAdmitted } from "./rejection.ts";
 import { sameBytes } from "./same-bytes.ts";
 
@@ -85,15 +83,15 @@ export class Server implements Sleeper {
 }
 
 /** The two loops of a stream: a sender of new infos, and a receiver that handles and acknowledges Requests. */
-class IncomingStream implements ServerStreamHandler, Loops {
+class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
   readonly #server: Server;
   readonly #options: GossipOptions;
   readonly #stream: ServerStream;
-  readonly #view: PeerView;
+  readonly #link: Link<Response>;
   readonly #sender: Activity;
   readonly #receiver: Activity;
-  /** Requests that came before the receiver's first pass; null once it has run. */
-  #inbox: MessageId[] | null = [];
+  /** Requests wait until the receiver's first pass. */
+  #isReceiving = false;
   #address: string | null = null;
   #admitted: ConnectedNode | null = null;
   #decided = false;
@@ -105,7 +103,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
     this.#server = server;
     this.#options = options;
     this.#stream = stream;
-    this.#view = server.node.views.open();
+    this.#link = new Link(server.node, server.metrics);
     this.#sender = environment.activity(this, stream);
     this.#receiver = environment.activity(this, stream);
   }
@@ -113,11 +111,10 @@ class IncomingStream implements ServerStreamHandler, Loops {
   received(request: Request): void {
     this.#server.metrics.received(request);
     if (this.#ended) return;
-    const message = this.#server.node.records.keep(request);
-    if (this.#inbox === null) {
-      this.#consume(message);
+    if (this.#isReceiving) {
+      this.#link.receive(request, this);
     } else {
-      this.#inbox.push(message);
+      const message = this.#link.queue(request);
       if (this.#address === null) this.#begin(message, request.identity);
     }
   }
@@ -136,9 +133,7 @@ class IncomingStream implements ServerStreamHandler, Loops {
   dispose(): void {
     if (this.#ended) return;
     this.#ended = true;
-    const { views, records } = this.#server.node;
-    views.close(this.#view);
-    for (const request of this.#inbox?.splice(0) ?? []) records.messages.release(request);
+    this.#link.close();
   }
 
   wakeSender(): void {
@@ -156,15 +151,15 @@ class IncomingStream implements ServerStreamHandler, Loops {
     this.#receiver.stop();
   }
 
-  /** V1, then both loops start; which runs first is open (V2). */
-  #begin(request: MessageId, identity: Identity | null): void {
+  /** Refuses a node of another cluster (V1). Then both loops start; which runs first is open (V2). */
+  #begin(request: Inbound, identity: Identity | null): void {
     const theirs = identity?.clusterId ?? new Uint8Array(16);
     if (!isZero(theirs) && !sameBytes(theirs, this.#server.node.clusterId())) {
       this.#end("cluster id mismatch");
       return;
     }
     this.#address = identity?.address ?? "";
-    this.#server.node.views.learn(this.#view, request);
+    this.#link.learn(request);
     this.#server.mayHaveSleeper = true;
     this.#sender.claim();
     this.#receiver.claim();
@@ -172,39 +167,29 @@ class IncomingStream implements ServerStreamHandler, Loops {
   }
 
   #receiveFirst(): void {
-    const requests = this.#inbox ?? [];
-    this.#inbox = null;
-    for (const request of requests) this.#consume(request);
+    this.#isReceiving = true;
+    this.#link.drain(this);
   }
 
-  #consume(request: MessageId): void {
-    try {
-      if (!this.#ended) this.#handle(request);
-    } finally {
-      this.#server.node.records.messages.release(request);
-    }
-  }
-
-  /** V3. */
+  /** Sends what the client lacks; some releases answer a new stream even with nothing (V3). */
   #sendDelta(): void {
     this.#server.mayHaveSleeper = true;
-    const delta = this.#server.node.views.nextDelta(this.#view);
     const isFirst = !this.#sentFirst;
     this.#sentFirst = true;
-    if (delta.length === 0 && !(isFirst && this.#options.emptyFirstReply)) return;
-    this.#send(isFirst ? "response-first" : "response-delta", delta);
+    const kind = isFirst ? "response-first" : "response-delta";
+    this.#link.sendDelta(this.#stream, kind, isFirst && this.#options.emptyFirstReply);
   }
 
-  /** V4. */
-  #handle(request: MessageId): void {
-    const { node } = this.#server;
-    const { messages } = node.records;
-    const peerId = messages.nodeIdOf(request);
+  /** Takes in a Request, and acknowledges it (V4). */
+  handle(request: Inbound): void {
+    if (this.#ended) return;
+    const link = this.#link;
+    const peerId = link.senderOf(request);
     if (peerId !== 0 && !this.#decided && !this.#decide(peerId)) return;
-    if (messages.infoCountOf(request) > 0) node.store.combine(request);
-    node.views.learn(this.#view, request);
-    node.signalTighten();
-    this.#send("response-ack", emptyDelta);
+    link.combine(request);
+    link.learn(request);
+    this.#server.node.signalTighten();
+    link.send(this.#stream, "response-ack");
   }
 
   /** V4.1: loopback, duplicate, accepted or refused. False when the stream ended. */
@@ -233,26 +218,14 @@ class IncomingStream implements ServerStreamHandler, Loops {
     const alternate = admission.forwardTo;
     this.#server.metrics.connectionsRefused++;
     observer?.connection({ type: "refused", peerId, alternateId: alternate.peerId });
-    this.#transmit(
-      makeResponse({
-        kind: "response-forward",
-        nodeId: node.nodeId,
-        alternate: { address: alternate.address, nodeId: alternate.peerId },
-      }),
-    );
+    const forward = makeResponse({
+      kind: "response-forward",
+      nodeId: node.nodeId,
+      alternate: { address: alternate.address, nodeId: alternate.peerId },
+    });
+    this.#server.metrics.sent(forward);
+    this.#stream.send(forward);
     return !this.#ended;
-  }
-
-  #send(kind: ResponseKind, delta: Delta): void {
-    const { views, records } = this.#server.node;
-    const response = views.compose(this.#view, kind, delta);
-    this.#transmit(records.view(response, views));
-    records.messages.release(response);
-  }
-
-  #transmit(response: Response): void {
-    this.#server.metrics.sent(response);
-    this.#stream.send(response);
   }
 
   #end(reason: string): void {

@@ -84,7 +84,7 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
     "peer-view",
     "stamps of a peer are ignored",
     "const count = messages.changeCountOf(message);",
-    "const count = stampMaps.heads.double(view, infoPositionAt) === beforeAll ? messages.changeCountOf(message) : 0;",
+    "const count = stampMaps.infoPositionOf(view) === beforeAll ? messages.changeCountOf(message) : 0;",
   ],
   // The server.
   [
