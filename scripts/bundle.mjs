@@ -9,7 +9,7 @@ import { digestOf, root, sourceFiles } from "./sources.mjs";
 const stages = {
   cli: ["cli/process-io", "cli/cli"],
   scenario: ["files/load-scenario"],
-  run: ["runner/run-scenarios", "runner/report-scenario"],
+  run: ["commands/run/run-scenarios", "commands/run/report-scenario"],
   simulation: ["runner/simulate-job"],
   library: ["index"],
 };

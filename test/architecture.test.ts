@@ -18,11 +18,11 @@ const allowed: Record<string, readonly string[]> = {
   compression: ["snappy"],
   network: ["kernel"],
   scenario: [
-    "app",
     "compat",
     "kernel",
     "metrics",
-    "gossip",
+    "protocol",
+    "protocols/registry.ts",
     "yaml",
     "zod",
     "fast-xml-parser",
@@ -30,40 +30,44 @@ const allowed: Record<string, readonly string[]> = {
     "graphology",
     "graphology-components",
   ],
-  // What real clusters are heard to gossip.
-  observed: ["kernel", "gossip", "scenario"],
-  simulation: ["app", "kernel", "compression", "gossip", "network", "scenario"],
-  invariants: ["kernel", "scenario", "simulation", "type:gossip"],
-  measure: ["kernel", "metrics", "network", "simulation", "scenario", "invariants", "type:gossip"],
-  exports: [
+  simulation: ["kernel", "network", "protocol", "scenario", "protocols/drivers.ts"],
+  "protocols/registry.ts": ["protocol", "protocols/memberlist"],
+  "protocols/drivers.ts": ["kernel", "scenario", "simulation", "protocols/cockroach", "protocols/registry.ts"],
+  // What a user's module could import too.
+  "protocols/memberlist": ["kernel", "protocol", "yaml"],
+  "protocols/cockroach": [
+    "app",
+    "compression",
     "kernel",
+    "metrics",
     "gossip",
     "grpc",
-    "simulation",
-    "scenario",
-    "measure",
-    "report",
     "type:network",
+    "scenario",
+    "simulation",
+    "exports",
+    "report",
     "fflate",
-    "protobufjs",
     "zod",
   ],
+  measure: ["kernel", "metrics", "network", "type:protocol", "simulation", "scenario", "protocols/drivers.ts"],
+  exports: ["kernel", "simulation", "scenario", "measure", "report", "protocols/drivers.ts", "protobufjs", "zod"],
   charts: ["kernel", "metrics", "chart.js", "chartjs-node-canvas", "@napi-rs/canvas"],
   report: [
     "compat",
     "kernel",
     "metrics",
     "scenario",
-    "observed",
     "measure",
     "charts",
+    "protocols/registry.ts",
     "yaml",
     "zod",
     "fast-xml-builder",
     "fflate",
     "hyparquet-writer",
   ],
-  explore: ["kernel", "gossip", "metrics", "scenario", "simulation", "measure", "charts", "report"],
+  explore: ["kernel", "metrics", "scenario", "simulation", "measure", "charts", "report"],
   // Runs in a browser.
   web: ["kernel", "measure", "report", "chart.js", "fflate"],
   files: ["compat", "kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
@@ -71,32 +75,65 @@ const allowed: Record<string, readonly string[]> = {
   "real-node": ["kernel", "gossip", "app", "grpc", "files", "node"],
   runner: [
     "app",
-    "real-node",
-    "sucrase",
     "compat",
     "kernel",
+    "metrics",
+    "protocol",
+    "protocols/cockroach",
     "gossip",
     "grpc",
-    "exports",
-    "metrics",
+    "network",
     "scenario",
     "simulation",
-    "network",
     "measure",
-    "charts",
+    "exports",
     "report",
-    "files",
-    "observed",
     "explore",
+    "files",
+    "sucrase",
     "piscina",
     "crc-32",
     "zod",
     "bullmq",
     "ioredis",
     "node",
-    "protobufjs",
   ],
-  library: ["app", "compat", "kernel", "metrics", "scenario", "measure", "report", "files", "runner", "node"],
+  commands: [
+    "app",
+    "compat",
+    "kernel",
+    "metrics",
+    "protocol",
+    "protocols/cockroach",
+    "protocols/registry.ts",
+    "gossip",
+    "grpc",
+    "real-node",
+    "scenario",
+    "simulation",
+    "measure",
+    "charts",
+    "exports",
+    "report",
+    "explore",
+    "files",
+    "runner",
+    "zod",
+    "node",
+  ],
+  library: [
+    "app",
+    "protocol",
+    "compat",
+    "kernel",
+    "metrics",
+    "scenario",
+    "measure",
+    "report",
+    "files",
+    "runner",
+    "node",
+  ],
   cli: [
     "kernel",
     "exports",
@@ -110,7 +147,7 @@ const allowed: Record<string, readonly string[]> = {
     "gossip",
     "grpc",
     "runner",
-    "observed",
+    "commands",
     "yargs",
     "zod",
     "node",
@@ -119,25 +156,69 @@ const allowed: Record<string, readonly string[]> = {
   "compat/definitions.ts": ["scenario"],
   "compat/results.ts": ["type:scenario", "type:measure", "type:report"],
   "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
-  "index.ts": ["type:app", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
+  "index.ts": ["type:app", "type:protocol", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };
+
+const cockroach = ["gossip", "app", "protocols/cockroach"];
+
+/**
+ * The files of the simulator's layers that name CockroachDB: it is the default protocol, whose releases and `use` are fields of the scenario format. Random
+ * worlds are of it alone, and so is the packet capture. The list may only get shorter.
+ */
+const namingCockroach = [
+  "explore/world.ts",
+  "exports/create-exporter.ts",
+  "exports/create-formatter.ts",
+  ...[
+    "cluster/schema",
+    "expect/convergence",
+    "faults/settings",
+    "network/network",
+    "print",
+    "protocol/preset-options",
+    "protocol/schema",
+    "protocol/settings",
+    "remarks",
+    "resolve",
+    "scenario",
+    "workload/application",
+    "workload/published-keys",
+    "workload/schema",
+    "workload/settings",
+    "workload/workload",
+  ].map((file) => `scenario/${file}.ts`),
+];
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
 const impure = (file: string) =>
-  /^(?:cli|library|runner|files|grpc|real-node|web|compression)\//.test(file) || file === "charts/render.ts";
+  /^(?:cli|commands|library|runner|files|grpc|real-node|web|compression)\//.test(file) || file === "charts/render.ts";
 
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => file.endsWith(".ts"))
-  .map((file) => ({ file, folder: file.split("/")[0]!, text: readFileSync(join(src, file), "utf8") }));
+  .map((file) => ({ file, folder: layerOf(file), text: readFileSync(join(src, file), "utf8") }));
 
 describe("layers", () => {
   test.each(files)("$file imports what its layer may", ({ file, folder, text }) => {
     const wrong = importsOf(text)
       .map(({ source, typeOnly }) => ({ target: targetOf(file, source), typeOnly }))
       .filter(({ target }) => target !== folder && !(target === "node" && impure(file)))
+      .filter(({ target }) => !(namingCockroach.includes(file) && cockroach.includes(target)))
       .filter(({ target, typeOnly }) => !allows(file in allowed ? file : folder, target, typeOnly));
     expect(wrong).toEqual([]);
+  });
+
+  test("every file that may name CockroachDB does", () => {
+    const naming = files.filter(({ file, text }) =>
+      importsOf(text).some(({ source }) => cockroach.includes(targetOf(file, source))),
+    );
+    expect(naming.map(({ file }) => file)).toEqual(expect.arrayContaining(namingCockroach));
+  });
+
+  test("clients, servers and policies reach records through the store alone", () => {
+    const near = files.filter(({ file }) => /^gossip\/(?:peers|policy|releases)\//.test(file));
+    expect(near.length).toBeGreaterThan(10);
+    expect(near.filter(({ text }) => text.includes("/records/")).map(({ file }) => file)).toEqual([]);
   });
 
   test("sees the imports of all forms", () => {
@@ -193,7 +274,9 @@ describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
     const loaded = loadedBy("runner/simulation-worker.ts");
     expect(loaded.length).toBeGreaterThan(100);
-    expect(loaded.filter((name) => /^(?:exports|report|charts)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
+    expect(loaded.filter((name) => /^(?:exports|report|charts|commands)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual(
+      [],
+    );
   });
 });
 
@@ -301,7 +384,12 @@ function importsOf(text: string): { source: string; typeOnly: boolean; isDynamic
 function targetOf(file: string, source: string): string {
   if (source.startsWith("node:")) return "node";
   if (!source.startsWith(".")) return source.startsWith("@") ? source.split("/", 2).join("/") : source.split("/")[0]!;
-  return new URL(source, `file:///${file}`).pathname.split("/")[1]!;
+  return layerOf(new URL(source, `file:///${file}`).pathname.slice(1));
+}
+
+/** Each protocol is a layer of its own. */
+function layerOf(file: string): string {
+  return file.split("/", file.startsWith("protocols/") ? 2 : 1).join("/");
 }
 
 function allows(folder: string, target: string, typeOnly: boolean): boolean {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { withBlock } from "../scripts/docs/blocks.mjs";
 import { follow } from "../scripts/docs/transcripts.mjs";
-import { steps } from "../src/gossip/versions.ts";
+import { steps } from "../src/gossip/releases/versions.ts";
 import { folderWith, repository } from "./cli/support.ts";
 
 const read = (page: string) => readFileSync(join(repository, page), "utf8");

@@ -1,19 +1,19 @@
 # Mutants that no test can notice, each with the reason: what is changed to what, or all that may be changed in a line.
-- file: src/gossip/callbacks.ts
+- file: src/gossip/store/callbacks.ts
   code: calls === undefined
   to: "true"
   why: The answer is kept to save time; without it, the same is found again.
-- file: src/gossip/expiry.ts
+- file: src/gossip/store/expiry.ts
   code: ends[parent]! <= end
   to: ends[parent]! < end
   why: Two infos that expire at the same time may change places.
-- file: src/gossip/field-writer.ts
+- file: src/gossip/wire/field-writer.ts
   line: "if (value < 0) this.#int64(BigInt(value));"
   why: Writes the same bytes for all numbers, but slowly.
-- file: src/gossip/infostore.ts
+- file: src/gossip/store/infostore.ts
   line: "if (arrivals === this.#newsArrivals) return this.#news;"
   why: The last answer is kept to save time; without it, the same is found again.
-- file: src/gossip/shuffle.ts
+- file: src/gossip/store/shuffle.ts
   code: items.length < 2
   to: "false"
   why: There is only one order of a single item, or of none.
@@ -137,7 +137,7 @@
 - file: src/network/tcp/recovery.ts
   line: "if (place < 0) return;"
   why: A packet without a place is from a sender that is gone, and hardly anything is kept behind it.
-- file: src/gossip/manage-loop.ts
+- file: src/gossip/peers/manage-loop.ts
   line: "if (!this.#awaitsDisconnect) this.#loop.signal();"
   why: A loop that is woken too early finds nothing to do.
 - file: src/kernel/distributions.ts
@@ -151,7 +151,7 @@
   code: prefix !== undefined
   to: "true"
   why: Only the compiler needs the check, since there are no bits without a prefix, if an empty one.
-- file: src/gossip/field-reader.ts
+- file: src/gossip/wire/field-reader.ts
   code: at + 1
   to: at - 1
   why: The byte before a stamp is its tag, which looks like the end of a short varint. Then protobufjs reads the stamp, only more slowly.

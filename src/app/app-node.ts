@@ -1,5 +1,5 @@
-import { readValue } from "../gossip/address-book.ts";
 import { infoStatus } from "../gossip/info-status.ts";
+import { readValue } from "../gossip/peers/address-book.ts";
 import { exactDuration } from "../kernel/units.ts";
 import type { IdCollisionError } from "./collision-error.ts";
 import type {

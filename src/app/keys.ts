@@ -1,5 +1,5 @@
 import { clusterIdKey, sentinelKey, systemConfigKey } from "../gossip/keys.ts";
-import { utf8Length } from "../gossip/varint.ts";
+import { utf8Length } from "../gossip/wire/varint.ts";
 import { limits } from "./limits.ts";
 
 export const memberPrefix = "gossip-member:";

@@ -1,5 +1,5 @@
-import { hasData, valueData } from "../gossip/checksum.ts";
 import type { Info } from "../gossip/info.ts";
+import { hasData, valueData } from "../gossip/wire/checksum.ts";
 import { isProtocolKey } from "./keys.ts";
 import type { Platform } from "./platform.ts";
 import type { Replica } from "./replica.ts";

@@ -1,4 +1,4 @@
-import { shuffled } from "../gossip/shuffle.ts";
+import { shuffled } from "../gossip/store/shuffle.ts";
 import type { Member } from "./interface.ts";
 import type { Platform } from "./platform.ts";
 import type { Roster } from "./roster.ts";

@@ -1,6 +1,6 @@
-import { encodeValue, hasData, valueData } from "../gossip/checksum.ts";
 import type { Info } from "../gossip/info.ts";
 import { later, never } from "../gossip/stamp.ts";
+import { encodeValue, hasData, valueData } from "../gossip/wire/checksum.ts";
 import { type Duration, hour } from "../kernel/time.ts";
 import { quoted } from "./keys.ts";
 import { limits } from "./limits.ts";

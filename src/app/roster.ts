@@ -1,4 +1,4 @@
-import { valueData } from "../gossip/checksum.ts";
+import { valueData } from "../gossip/wire/checksum.ts";
 import type { Member, NodeEvents } from "./interface.ts";
 import { memberKey, memberPrefix } from "./keys.ts";
 import type { Replica } from "./replica.ts";

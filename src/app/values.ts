@@ -1,5 +1,5 @@
 import protobuf from "protobufjs/light.js";
-import { encodeUtf8 } from "../gossip/utf8.ts";
+import { encodeUtf8 } from "../gossip/wire/utf8.ts";
 import type { ValueCodec } from "./interface.ts";
 import { isWellFormed, quoted } from "./keys.ts";
 import { limits } from "./limits.ts";

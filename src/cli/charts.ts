@@ -1,5 +1,5 @@
+import type { ChartFormat } from "../commands/draw-charts.ts";
 import { UserError } from "../files/user-error.ts";
-import type { ChartFormat } from "../runner/draw-charts.ts";
 import type { Arguments, Command } from "./command.ts";
 
 /** The options that say which pictures a report gets. */

@@ -1,6 +1,6 @@
+import type { CheckRequest } from "../commands/check/check-scenarios.ts";
+import { parseReporters } from "../commands/check/reporter-choice.ts";
 import { UserError } from "../files/user-error.ts";
-import type { CheckRequest } from "../runner/check/check-scenarios.ts";
-import { parseReporters } from "../runner/check/reporter-choice.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";
@@ -45,7 +45,7 @@ export const check: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
-        const { checkScenarios } = await import("../runner/check/check-scenarios.ts");
+        const { checkScenarios } = await import("../commands/check/check-scenarios.ts");
         return checkScenarios(request, simulator, io);
       });
   },

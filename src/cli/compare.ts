@@ -1,5 +1,5 @@
+import type { CompareRequest } from "../commands/compare/compare-files.ts";
 import { UserError } from "../files/user-error.ts";
-import type { CompareRequest } from "../runner/compare/compare-files.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
@@ -44,7 +44,7 @@ export const compare: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
-        const { compareFiles } = await import("../runner/compare/compare-files.ts");
+        const { compareFiles } = await import("../commands/compare/compare-files.ts");
         return compareFiles(request, simulator, io);
       });
   },

@@ -1,7 +1,7 @@
+import type { ExplainRequest } from "../commands/explain/explain-file.ts";
 import { UserError } from "../files/user-error.ts";
 import { distributions, type MetricName, metricByName } from "../metrics/catalog.ts";
 import { explainable, isAboutConnections, isExplainable } from "../metrics/explainable.ts";
-import type { ExplainRequest } from "../runner/explain-file.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Arguments, Command } from "./command.ts";
@@ -41,7 +41,7 @@ export const explain: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: 1 }, async (simulator) => {
-        const { explainFile } = await import("../runner/explain-file.ts");
+        const { explainFile } = await import("../commands/explain/explain-file.ts");
         return explainFile(request, simulator, io);
       });
   },

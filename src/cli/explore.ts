@@ -1,5 +1,5 @@
+import type { ExploreRequest } from "../commands/explore/request.ts";
 import { UserError } from "../files/user-error.ts";
-import type { ExploreRequest } from "../runner/explore/request.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
@@ -48,10 +48,10 @@ export const explore: Command = {
       const request = { ...read, jobs: read.jobs ?? io.cores };
       return withSimulator(io, { min: 1, max: request.jobs }, async (simulator) => {
         if (file === undefined) {
-          const { exploreWorlds } = await import("../runner/explore/explore-worlds.ts");
+          const { exploreWorlds } = await import("../commands/explore/explore-worlds.ts");
           return exploreWorlds(request, simulator, io);
         }
-        const { exploreFile } = await import("../runner/explore/explore-file.ts");
+        const { exploreFile } = await import("../commands/explore/explore-file.ts");
         return exploreFile(file, request, simulator, io);
       });
     };

@@ -1,6 +1,6 @@
+import type { RunRequest } from "../commands/run/run-scenarios.ts";
 import { exportFormatOf, exportFormats, selectable } from "../exports/export-format.ts";
 import { UserError } from "../files/user-error.ts";
-import type { RunRequest } from "../runner/run-scenarios.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readTime } from "./read-time.ts";
 

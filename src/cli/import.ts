@@ -39,6 +39,6 @@ export const importCommand: Command = {
       rtt: given.text("rtt") ?? null,
       force: given.flag("force"),
     };
-    return async (io) => (await import("../runner/import-cluster.ts")).importCluster(request, io);
+    return async (io) => (await import("../commands/import/import-cluster.ts")).importCluster(request, io);
   },
 };

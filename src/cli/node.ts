@@ -1,8 +1,8 @@
+import type { NodeRequest } from "../commands/node/node-request.ts";
 import { UserError } from "../files/user-error.ts";
-import type { Tier } from "../gossip/descriptors.ts";
-import { type Release, releaseNames } from "../gossip/versions.ts";
+import { type Release, releaseNames } from "../gossip/releases/versions.ts";
+import type { Tier } from "../gossip/wire/descriptors.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback } from "../grpc/address.ts";
-import type { NodeRequest } from "../runner/node/node-request.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { readAddress } from "./addresses.ts";
 import type { Arguments, Command } from "./command.ts";
@@ -41,7 +41,7 @@ export const node: Command = {
   prepare: (given) => {
     const request = readRequest(given);
     return async (io) => {
-      const { runNode } = await import("../runner/node/run-node.ts");
+      const { runNode } = await import("../commands/node/run-node.ts");
       return runNode(request, io);
     };
   },

@@ -1,7 +1,7 @@
+import type { RunRequest } from "../commands/run/run-scenarios.ts";
 import { UserError } from "../files/user-error.ts";
 import type { Duration } from "../kernel/time.ts";
 import { parseDuration, QuantityError } from "../kernel/units.ts";
-import type { RunRequest } from "../runner/run-scenarios.ts";
 import type { SimulationJob, Threads } from "../runner/simulator.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import { readReportFormats, reportOptions } from "./charts.ts";
@@ -62,7 +62,7 @@ export const run: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, threadsFor(request, io.cores), async (simulator) => {
-        const { runScenarios } = await import("../runner/run-scenarios.ts");
+        const { runScenarios } = await import("../commands/run/run-scenarios.ts");
         return runScenarios(request, simulator, io);
       });
   },

@@ -1,10 +1,10 @@
+import type { SweepOutput } from "../commands/sweep/finish-sweep.ts";
+import { parseShard } from "../commands/sweep/shard.ts";
 import { UserError } from "../files/user-error.ts";
 import type { Io } from "../runner/io.ts";
 import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
 import type { ExecutorChoice } from "../runner/sweep/executor.ts";
-import type { SweepOutput } from "../runner/sweep/finish-sweep.ts";
 import type { SeededStudy } from "../runner/sweep/plan.ts";
-import { parseShard } from "../runner/sweep/shard.ts";
 import { readReportFormats, reportOptions } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";
@@ -86,7 +86,7 @@ function prepareRun(given: Arguments): (io: Io) => Promise<number> {
   const source = readSource(given);
   return async (io) => {
     const { loadSweep } = await import("../runner/sweep/plan.ts");
-    const { runSweep } = await import("../runner/sweep/run-sweep.ts");
+    const { runSweep } = await import("../commands/sweep/run-sweep.ts");
     const sweep = loadSweep(file, source, io);
     const executor = queue === undefined ? threads : await queueOf(queue, io);
     return runSweep(sweep, { ...options, executor, output: outputOf(sweep, given) }, io);
@@ -104,7 +104,7 @@ function prepareMerge(given: Arguments): (io: Io) => Promise<number> {
   const source = readSource(given);
   return async (io) => {
     const { loadSweep } = await import("../runner/sweep/plan.ts");
-    const { mergeSweep } = await import("../runner/sweep/merge-sweep.ts");
+    const { mergeSweep } = await import("../commands/sweep/merge-sweep.ts");
     const sweep = loadSweep(file, source, io);
     return mergeSweep(sweep, journals, outputOf(sweep, given), io);
   };

@@ -1,7 +1,7 @@
+import type { TapRequest } from "../commands/tap/run-tap.ts";
 import { UserError } from "../files/user-error.ts";
 import { formatAddress } from "../grpc/address.ts";
 import { parseDuration, QuantityError } from "../kernel/units.ts";
-import type { TapRequest } from "../runner/tap/run-tap.ts";
 import { readAddress } from "./addresses.ts";
 import type { Arguments, Command } from "./command.ts";
 
@@ -25,7 +25,7 @@ export const tap: Command = {
   ],
   prepare: (given) => {
     const request = readRequest(given);
-    return async (io) => (await import("../runner/tap/run-tap.ts")).runTap(request, io);
+    return async (io) => (await import("../commands/tap/run-tap.ts")).runTap(request, io);
   },
 };
 

@@ -1,5 +1,5 @@
+import type { VerifyRequest } from "../commands/verify/verify-file.ts";
 import { UserError } from "../files/user-error.ts";
-import type { VerifyRequest } from "../runner/verify-file.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import type { Arguments, Command } from "./command.ts";
 import { setOption } from "./scenario-arguments.ts";
@@ -38,7 +38,7 @@ export const verify: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: Math.min(2, io.cores), max: 2 }, async (simulator) => {
-        const { verifyFile } = await import("../runner/verify-file.ts");
+        const { verifyFile } = await import("../commands/verify/verify-file.ts");
         return verifyFile(request, simulator, io);
       });
   },

@@ -15,6 +15,6 @@ export const view: Command = {
     const report = given.text("report");
     if (report === undefined) throw new UserError("view: expected the folder of a report");
     const request = { report, open: given.flag("open"), quiet: given.flag("quiet") };
-    return async (io) => (await import("../runner/view-report.ts")).viewReport(request, io);
+    return async (io) => (await import("../commands/view-report.ts")).viewReport(request, io);
   },
 };

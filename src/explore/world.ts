@@ -1,8 +1,8 @@
-import { type Release, releaseNames, releases } from "../gossip/versions.ts";
+import { type Release, releaseNames, releases } from "../gossip/releases/versions.ts";
 import { present } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
 import { type Duration, millisecond, second } from "../kernel/time.ts";
-import { recoveryOf, spread } from "../scenario/expect/recovery.ts";
+import { recoveryOf, spread } from "../protocols/cockroach/scenario/recovery.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 

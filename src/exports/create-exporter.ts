@@ -1,4 +1,4 @@
-import { captureExporter } from "./capture/capture-exporter.ts";
+import { captureExporter } from "../protocols/cockroach/capture/capture-exporter.ts";
 import { noteContent } from "./content-notes.ts";
 import { eventExporter } from "./event-notes.ts";
 import type { Exporter, ExportOptions } from "./export.ts";

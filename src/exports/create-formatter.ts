@@ -1,4 +1,4 @@
-import { captureFormatter } from "./capture/capture-formatter.ts";
+import { captureFormatter } from "../protocols/cockroach/capture/capture-formatter.ts";
 import { contentFormatter } from "./content-notes.ts";
 import { eventLinesFormatter } from "./events-jsonl.ts";
 import { eventTableFormatter } from "./events-parquet.ts";

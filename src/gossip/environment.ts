@@ -1,6 +1,6 @@
 import type { Info } from "./info.ts";
-import type { Request, Response } from "./messages.ts";
 import type { Stamp } from "./stamp.ts";
+import type { Request, Response } from "./wire/messages.ts";
 
 /**
  * What a node needs from outside: clock, random numbers, streams, and a scheduler for its activities. The simulation gives it over virtual

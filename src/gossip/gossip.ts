@@ -1,23 +1,23 @@
-import { readValue } from "./address-book.ts";
-import type { BootstrapStorage } from "./bootstrap-addresses.ts";
-import type { InfoCallback } from "./callback-queue.ts";
-import type { ListenerOptions } from "./callbacks.ts";
-import { encodeValue, valueData } from "./checksum.ts";
-import { encodeNodeDescriptor, type NodeDescriptor } from "./descriptors.ts";
 import type { ServerStream, ServerStreamHandler } from "./environment.ts";
 import { Info } from "./info.ts";
-import type { InfoStore } from "./infostore.ts";
-import type { KeyPattern } from "./key-matcher.ts";
 import { clientsKey, nodeKey, sentinelKey, systemConfigKey } from "./keys.ts";
-import { Metrics } from "./metrics.ts";
 import { type NewInfo, NodeServices } from "./node-services.ts";
-import type { NodeSet } from "./node-set.ts";
-import type { GossipOptions } from "./options.ts";
-import type { Server } from "./server.ts";
+import { readValue } from "./peers/address-book.ts";
+import type { BootstrapStorage } from "./peers/bootstrap-addresses.ts";
+import { Metrics } from "./peers/metrics.ts";
+import type { NodeSet } from "./peers/node-set.ts";
+import type { Server } from "./peers/server.ts";
+import type { GossipOptions } from "./releases/options.ts";
 import type { GossipSettings } from "./settings.ts";
 import { later, never } from "./stamp.ts";
 import type { Connectivity, GossipStatus } from "./status.ts";
-import { StoreMap } from "./store-map.ts";
+import type { InfoCallback } from "./store/callback-queue.ts";
+import type { ListenerOptions } from "./store/callbacks.ts";
+import type { InfoStore } from "./store/infostore.ts";
+import type { KeyPattern } from "./store/key-matcher.ts";
+import { StoreMap } from "./store/store-map.ts";
+import { encodeValue, valueData } from "./wire/checksum.ts";
+import { encodeNodeDescriptor, type NodeDescriptor } from "./wire/descriptors.ts";
 
 // K6. The same objects for all nodes of a process.
 const patterns = {

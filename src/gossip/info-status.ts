@@ -1,7 +1,7 @@
 import protobuf from "protobufjs/light.js";
 import type { Gossip } from "./gossip.ts";
 import type { Info } from "./info.ts";
-import type { Metrics } from "./metrics.ts";
+import type { Metrics } from "./peers/metrics.ts";
 import { nanosecondsSince1970, type Stamp } from "./stamp.ts";
 import type { ConnectionStatus } from "./status.ts";
 

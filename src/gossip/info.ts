@@ -1,7 +1,7 @@
-import { hasData } from "./checksum.ts";
 import { Key } from "./keys.ts";
 import { later, never, type Stamp, stampLength, unset } from "./stamp.ts";
-import { fieldLength, varintLength } from "./varint.ts";
+import { hasData } from "./wire/checksum.ts";
+import { fieldLength, varintLength } from "./wire/varint.ts";
 
 /**
  * A value as its origin published it.

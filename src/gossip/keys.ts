@@ -1,4 +1,4 @@
-import { utf8Length } from "./varint.ts";
+import { utf8Length } from "./wire/varint.ts";
 
 /**
  * The key of an info. It has an index once the info is in a `Records`, whose table (key-table.ts) keeps one object for each text.

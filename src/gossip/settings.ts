@@ -1,8 +1,8 @@
-import type { Tier } from "./descriptors.ts";
 import type { Environment, Observer } from "./environment.ts";
-import type { GossipOptions } from "./options.ts";
 import type { PolicyFactory } from "./policy/policy.ts";
-import type { Records } from "./records/records.ts";
+import type { GossipOptions } from "./releases/options.ts";
+import type { Records } from "./store/records/records.ts";
+import type { Tier } from "./wire/descriptors.ts";
 
 /**
  * The settings of a node.

@@ -1,4 +1,4 @@
-import { int64VarintLength, varintLength } from "./varint.ts";
+import { int64VarintLength, varintLength } from "./wire/varint.ts";
 
 /**
  * A moment, exact for every int64 of nanoseconds since 1970 that a message can carry (A.1).

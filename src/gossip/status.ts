@@ -1,4 +1,4 @@
-import type { Metrics } from "./metrics.ts";
+import type { Metrics } from "./peers/metrics.ts";
 
 /** One connection; `age` in nanoseconds. */
 export interface ConnectionStatus {

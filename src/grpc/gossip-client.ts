@@ -1,6 +1,6 @@
 import type { ClientStream, ClientStreamHandler } from "../gossip/environment.ts";
-import type { Request, ResponseKind } from "../gossip/messages.ts";
-import type { Codec } from "../gossip/wire.ts";
+import type { Request, ResponseKind } from "../gossip/wire/messages.ts";
+import type { Codec } from "../gossip/wire/wire.ts";
 import { announcedVersion, anyMaxOffset, decodePong, encodePing, unmeasured } from "./heartbeat.ts";
 import type { Intake } from "./intake.ts";
 import type { Log } from "./log.ts";

@@ -1,7 +1,7 @@
 import type { ServerStream } from "../gossip/environment.ts";
 import type { Gossip } from "../gossip/gossip.ts";
-import type { RequestKind, Response } from "../gossip/messages.ts";
-import type { Codec } from "../gossip/wire.ts";
+import type { RequestKind, Response } from "../gossip/wire/messages.ts";
+import type { Codec } from "../gossip/wire/wire.ts";
 import type { Intake } from "./intake.ts";
 import { paths } from "./paths.ts";
 import { PingService, type PingServiceOptions } from "./ping-service.ts";

@@ -1,6 +1,6 @@
 import protobuf from "protobufjs/light.js";
-import type { ServerVersion } from "../gossip/descriptors.ts";
-import { decodeMessage, fromInt64, type Int64, lookupMessage, toInt64 } from "../gossip/proto.ts";
+import type { ServerVersion } from "../gossip/wire/descriptors.ts";
+import { decodeMessage, fromInt64, type Int64, lookupMessage, toInt64 } from "../gossip/wire/proto.ts";
 
 /** Sent by a client before it opens a stream, and every few seconds from then on. */
 export interface Ping {

@@ -1,10 +1,10 @@
-import { FieldReader } from "../gossip/field-reader.ts";
 import type { Info } from "../gossip/info.ts";
-import type { KeyTable } from "../gossip/key-table.ts";
 import { systemConfigKey } from "../gossip/keys.ts";
-import { malformed } from "../gossip/proto.ts";
 import { later, nanosecondsSince1970, type Stamp } from "../gossip/stamp.ts";
-import { integerTag, lengthTag } from "../gossip/varint.ts";
+import type { KeyTable } from "../gossip/store/key-table.ts";
+import { FieldReader } from "../gossip/wire/field-reader.ts";
+import { malformed } from "../gossip/wire/proto.ts";
+import { integerTag, lengthTag } from "../gossip/wire/varint.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
 

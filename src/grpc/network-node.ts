@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Tier } from "../gossip/descriptors.ts";
 import type { ConnectionEvent, Observer } from "../gossip/environment.ts";
 import { Gossip } from "../gossip/gossip.ts";
-import type { GossipOptions } from "../gossip/options.ts";
-import { Codec } from "../gossip/wire.ts";
+import type { GossipOptions } from "../gossip/releases/options.ts";
+import type { Tier } from "../gossip/wire/descriptors.ts";
+import { Codec } from "../gossip/wire/wire.ts";
 import { formatAddress, type HostPort } from "./address.ts";
 import type { Credentials } from "./credentials.ts";
 import { ProcessEnvironment } from "./environment.ts";

@@ -1,4 +1,4 @@
-import { WireError } from "../gossip/proto.ts";
+import { WireError } from "../gossip/wire/proto.ts";
 
 /** gRPC's status codes, as far as they are used here. */
 export const statusCode = {

@@ -1,10 +1,10 @@
-import { HighWater } from "../gossip/high-water.ts";
 import type { Info } from "../gossip/info.ts";
-import { KeyTable } from "../gossip/key-table.ts";
-import { StampList } from "../gossip/message-stamps.ts";
-import { makeRequest, type Response } from "../gossip/messages.ts";
 import { never } from "../gossip/stamp.ts";
-import { Codec } from "../gossip/wire.ts";
+import { HighWater } from "../gossip/store/high-water.ts";
+import { KeyTable } from "../gossip/store/key-table.ts";
+import { StampList } from "../gossip/wire/message-stamps.ts";
+import { makeRequest, type Response } from "../gossip/wire/messages.ts";
+import { Codec } from "../gossip/wire/wire.ts";
 import type { TlsIdentity } from "./credentials.ts";
 import { defaultIntakeLimits, Intake } from "./intake.ts";
 import { paths } from "./paths.ts";

@@ -1,5 +1,5 @@
-import type { NodeDescriptor } from "../gossip/descriptors.ts";
-import type { Release } from "../gossip/versions.ts";
+import type { Release } from "../gossip/releases/versions.ts";
+import type { NodeDescriptor } from "../gossip/wire/descriptors.ts";
 
 /** The build tag of gossipsim's nodes, and an attribute too, since descriptors before 2.1 have no build tag. */
 const mark = "gossipsim";

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Platform, Timing } from "../app/platform.ts";
-import { parseNode } from "../gossip/address-book.ts";
-import { hasData, valueData } from "../gossip/checksum.ts";
-import type { NodeDescriptor } from "../gossip/descriptors.ts";
 import type { Gossip } from "../gossip/gossip.ts";
 import { clusterIdKey, nodeKey } from "../gossip/keys.ts";
 import type { NewInfo } from "../gossip/node-services.ts";
+import { parseNode } from "../gossip/peers/address-book.ts";
 import { nanosecondsSince1970, type Stamp } from "../gossip/stamp.ts";
+import { hasData, valueData } from "../gossip/wire/checksum.ts";
+import type { NodeDescriptor } from "../gossip/wire/descriptors.ts";
 import type { NetworkNode } from "../grpc/network-node.ts";
 import type { AddressFile } from "./address-file.ts";
 import { isForeignNode, ownDescriptor } from "./own-descriptor.ts";

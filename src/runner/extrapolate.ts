@@ -1,4 +1,4 @@
-import type { ProtocolOptions } from "../gossip/options.ts";
+import type { ProtocolOptions } from "../gossip/releases/options.ts";
 import { present } from "../kernel/assert.ts";
 import { second } from "../kernel/time.ts";
 import { isHosted } from "../scenario/protocol/settings.ts";

@@ -1,4 +1,4 @@
-import type { Release } from "../gossip/versions.ts";
+import type { Release } from "../gossip/releases/versions.ts";
 import { present } from "../kernel/assert.ts";
 import { shippedWith } from "../protocols/registry.ts";
 import { startDefaults } from "./cluster/cluster.ts";

@@ -1,10 +1,10 @@
 import { formatDuration } from "../kernel/units.ts";
+import { idleOptions } from "../protocols/cockroach/scenario/idle-options.ts";
 import { strandedMembers } from "./cluster/founder.ts";
 import { formatIds } from "./cluster/node-words.ts";
 import { overlayParts } from "./overlay/graph.ts";
 import { isHosted } from "./protocol/settings.ts";
 import type { Scenario } from "./scenario.ts";
-import { idleOptions } from "./workload/idle-options.ts";
 import { fitsAny, workloadKeys } from "./workload/published-keys.ts";
 import { show } from "./written.ts";
 

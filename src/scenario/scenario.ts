@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import type { GroupRelease } from "../protocols/cockroach/scenario/group-releases.ts";
 import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
@@ -6,7 +7,6 @@ import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";
 import type { NetworkSettings } from "./network/settings.ts";
 import type { HostedSettings, ProtocolSettings } from "./protocol/settings.ts";
-import type { GroupRelease } from "./workload/group-releases.ts";
 import type { WorkloadItem } from "./workload/settings.ts";
 
 /**

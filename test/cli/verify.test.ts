@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { Server } from "../../src/gossip/server.ts";
+import { Server } from "../../src/gossip/peers/server.ts";
 import { Host } from "../../src/protocols/cockroach/host.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { AddressBook, type AddressBookNode, readValue } from "../../src/gossip/address-book.ts";
-import { AddressIndex } from "../../src/gossip/address-index.ts";
-import { BootstrapAddresses } from "../../src/gossip/bootstrap-addresses.ts";
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import { encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/descriptors.ts";
+import { AddressBook, type AddressBookNode, readValue } from "../../src/gossip/peers/address-book.ts";
+import { AddressIndex } from "../../src/gossip/peers/address-index.ts";
+import { BootstrapAddresses } from "../../src/gossip/peers/bootstrap-addresses.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { descriptor } from "./support.ts";
 
 function makeBook(options: Partial<AddressBookNode> = {}) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { AddressIndex } from "../../src/gossip/address-index.ts";
-import { BootstrapAddresses, type BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
+import { AddressIndex } from "../../src/gossip/peers/address-index.ts";
+import { BootstrapAddresses, type BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
 
 class Memory implements BootstrapStorage {
   addresses: readonly string[];

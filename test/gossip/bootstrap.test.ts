@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { AddressIndex } from "../../src/gossip/address-index.ts";
-import { Bootstrap } from "../../src/gossip/bootstrap.ts";
+import { AddressIndex } from "../../src/gossip/peers/address-index.ts";
+import { Bootstrap } from "../../src/gossip/peers/bootstrap.ts";
 import { FakeEnvironment, second } from "./support.ts";
 
 function makeBootstrap(addresses: readonly string[] = ["a", "b", "c"]) {

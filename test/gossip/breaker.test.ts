@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Breakers } from "../../src/gossip/breaker.ts";
+import { Breakers } from "../../src/gossip/peers/breaker.ts";
 
 const millisecond = 1_000_000;
 

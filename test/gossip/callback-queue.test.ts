@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { CallbackQueue, InfoReader } from "../../src/gossip/callback-queue.ts";
 import type { Observer } from "../../src/gossip/environment.ts";
+import { CallbackQueue, InfoReader } from "../../src/gossip/store/callback-queue.ts";
 import { FakeEnvironment, info, second } from "./support.ts";
 
 /** Adds infos, each with a call of two seconds, at these seconds. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { encodeValue, valueData, verifyValue } from "../../src/gossip/checksum.ts";
+import { encodeValue, valueData, verifyValue } from "../../src/gossip/wire/checksum.ts";
 import fc from "../property.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";

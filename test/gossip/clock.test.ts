@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { MonotonicClock } from "../../src/gossip/clock.ts";
 import { epoch, never, type Stamp, stampOf, unset } from "../../src/gossip/stamp.ts";
+import { MonotonicClock } from "../../src/gossip/store/clock.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 

@@ -1,7 +1,7 @@
-import { encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import { noStamps, StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
+import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
+import { noStamps, StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/wire/messages.ts";
 import { type Accepted, addressOf, type Dialled, descriptor, info, madeAt, TestNode } from "./support.ts";
 
 // What a test says to a node in the place of its peers, and what it asks of it.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { decodeNodeDescriptor, encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/descriptors.ts";
+import { decodeNodeDescriptor, encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import fc from "../property.ts";
 
 const plain: NodeDescriptor = {

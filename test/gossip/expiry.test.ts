@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ExpiryQueue } from "../../src/gossip/expiry.ts";
-import { KeyTable } from "../../src/gossip/key-table.ts";
 import { Key } from "../../src/gossip/keys.ts";
-import { InfoTable } from "../../src/gossip/records/info-table.ts";
-import { noInfo } from "../../src/gossip/records/infos.ts";
-import { Records } from "../../src/gossip/records/records.ts";
 import { later, never, type Stamp } from "../../src/gossip/stamp.ts";
+import { ExpiryQueue } from "../../src/gossip/store/expiry.ts";
+import { KeyTable } from "../../src/gossip/store/key-table.ts";
+import { InfoTable } from "../../src/gossip/store/records/info-table.ts";
+import { noInfo } from "../../src/gossip/store/records/infos.ts";
+import { Records } from "../../src/gossip/store/records/records.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 import { info } from "./support.ts";

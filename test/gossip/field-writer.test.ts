@@ -1,8 +1,8 @@
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
-import { FieldWriter } from "../../src/gossip/field-writer.ts";
-import { toInt64 } from "../../src/gossip/proto.ts";
 import { epoch, stampOf } from "../../src/gossip/stamp.ts";
+import { FieldWriter } from "../../src/gossip/wire/field-writer.ts";
+import { toInt64 } from "../../src/gossip/wire/proto.ts";
 
 test("stamps are written as protobufjs writes them, also where one group of seven bits carries into the next", () => {
   // Bits 28 and 56 of the number are where a stamp is put together from parts.

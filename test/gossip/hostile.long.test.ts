@@ -1,14 +1,14 @@
 import protobuf from "protobufjs";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import { decodeNodeDescriptor, encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { HighWater } from "../../src/gossip/high-water.ts";
 import { Info } from "../../src/gossip/info.ts";
-import { StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse, type Request } from "../../src/gossip/messages.ts";
-import { WireError } from "../../src/gossip/proto.ts";
 import { later, never, stampOf, unset } from "../../src/gossip/stamp.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+import { HighWater } from "../../src/gossip/store/high-water.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { decodeNodeDescriptor, encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
+import { StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse, type Request } from "../../src/gossip/wire/messages.ts";
+import { WireError } from "../../src/gossip/wire/proto.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
 import {
   arbitraryKey,

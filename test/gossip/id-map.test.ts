@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { IdMap } from "../../src/gossip/id-map.ts";
+import { IdMap } from "../../src/gossip/store/id-map.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryNodeId } from "./messages-support.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { KeyMatchers, type KeyPattern } from "../../src/gossip/key-matcher.ts";
 import { Key } from "../../src/gossip/keys.ts";
+import { KeyMatchers, type KeyPattern } from "../../src/gossip/store/key-matcher.ts";
 
 const matchers = new KeyMatchers();
 

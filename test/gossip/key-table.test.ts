@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { KeyTable } from "../../src/gossip/key-table.ts";
 import { Key } from "../../src/gossip/keys.ts";
-import { IntList } from "../../src/gossip/records/int-list.ts";
+import { KeyTable } from "../../src/gossip/store/key-table.ts";
+import { IntList } from "../../src/gossip/store/records/int-list.ts";
 import fc, { cases } from "../property.ts";
 import { connectedNode } from "./conversation.ts";
 import { second } from "./support.ts";

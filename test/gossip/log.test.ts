@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { beforeAll, ChangeLog } from "../../src/gossip/log.ts";
+import { beforeAll, ChangeLog } from "../../src/gossip/store/log.ts";
 import fc from "../property.ts";
 
 test("a reader that the log reaches gets all that was appended since (S6, S8)", () => {

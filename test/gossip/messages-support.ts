@@ -1,10 +1,10 @@
 import protobuf from "protobufjs";
 import { type Dialect, Info } from "../../src/gossip/info.ts";
-import { StampList, type Stamps } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
-import { fromInt64 } from "../../src/gossip/proto.ts";
 import { type Stamp, stampOf } from "../../src/gossip/stamp.ts";
-import { compareUtf8 } from "../../src/gossip/varint.ts";
+import { StampList, type Stamps } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/wire/messages.ts";
+import { fromInt64 } from "../../src/gossip/wire/proto.ts";
+import { compareUtf8 } from "../../src/gossip/wire/varint.ts";
 import fc from "../property.ts";
 
 /** Everything that the wire format can say (A.1), and more often what real nodes say. */

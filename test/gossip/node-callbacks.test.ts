@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import type { GossipOptions } from "../../src/gossip/options.ts";
-import { lookupMessage } from "../../src/gossip/proto.ts";
+import type { GossipOptions } from "../../src/gossip/releases/options.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { lookupMessage } from "../../src/gossip/wire/proto.ts";
 import { info, madeAt, quiet, second, TestNode } from "./support.ts";
 
 describe("K6: the callbacks of the node itself", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { KeyTable } from "../../src/gossip/key-table.ts";
 import { Key, nodeKey } from "../../src/gossip/keys.ts";
-import { NodeDistances } from "../../src/gossip/node-distances.ts";
+import { KeyTable } from "../../src/gossip/store/key-table.ts";
+import { NodeDistances } from "../../src/gossip/store/node-distances.ts";
 import { Random } from "../../src/kernel/random.ts";
 import fc, { cases } from "../property.ts";
 

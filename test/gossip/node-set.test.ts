@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { maxPeers, NodeSet } from "../../src/gossip/node-set.ts";
+import { maxPeers, NodeSet } from "../../src/gossip/peers/node-set.ts";
 import fc from "../property.ts";
 
 describe("NodeSet", () => {

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Dialect } from "../../src/gossip/info.ts";
-import { descriptor as generated } from "../../src/gossip/proto.generated.ts";
+import { descriptor as generated } from "../../src/gossip/wire/proto.generated.ts";
 import {
   decodeMessage,
   fromInt64,
@@ -11,8 +11,8 @@ import {
   lookupMessage,
   type MessageName,
   toInt64,
-} from "../../src/gossip/proto.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+} from "../../src/gossip/wire/proto.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryRequest, arbitraryResponse } from "./messages-support.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { lookupMessage } from "../../src/gossip/proto.ts";
-import { readableValue, type ValueContext } from "../../src/gossip/readable-values.ts";
+import { lookupMessage } from "../../src/gossip/wire/proto.ts";
+import { readableValue, type ValueContext } from "../../src/gossip/wire/readable-values.ts";
 
 const context: ValueContext = {
   clusterId: new Uint8Array(16).fill(7),

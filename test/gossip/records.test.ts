@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { hopsLimit } from "../../src/gossip/info.ts";
-import type { GossipMessage } from "../../src/gossip/messages.ts";
-import { Arena, ArenaFullError, blockLength, lineWords } from "../../src/gossip/records/arena.ts";
-import { CheckedArena } from "../../src/gossip/records/checked-arena.ts";
-import { Records } from "../../src/gossip/records/records.ts";
 import type { Stamp } from "../../src/gossip/stamp.ts";
+import { Arena, ArenaFullError, blockLength, lineWords } from "../../src/gossip/store/records/arena.ts";
+import { CheckedArena } from "../../src/gossip/store/records/checked-arena.ts";
+import { Records } from "../../src/gossip/store/records/records.ts";
+import type { GossipMessage } from "../../src/gossip/wire/messages.ts";
 import fc from "../property.ts";
 import { connectedNode, responseFrom } from "./conversation.ts";
 import { arbitraryRequest, arbitraryResponse, arbitraryStamp } from "./messages-support.ts";

@@ -1,6 +1,7 @@
 // What protobufjs reads from the same bytes by the .proto files, in the shapes of `plainRequest`, `plainResponse` and `plainInfo`.
-import { decodeMessage, fromInt64, type Int64, WireError } from "../../src/gossip/proto.ts";
+
 import { stampOf } from "../../src/gossip/stamp.ts";
+import { decodeMessage, fromInt64, type Int64, WireError } from "../../src/gossip/wire/proto.ts";
 import { hex } from "./messages-support.ts";
 
 interface RawInfo {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import type { BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import { encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { makeResponse } from "../../src/gossip/messages.ts";
+import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
+import { makeResponse } from "../../src/gossip/wire/messages.ts";
 import { addressOf, descriptor, info, quiet, second, TestNode } from "./support.ts";
 
 const stored = (...addresses: string[]): BootstrapStorage & { addresses: readonly string[] } => ({

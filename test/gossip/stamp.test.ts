@@ -1,7 +1,6 @@
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
 import { ttlStampOf } from "../../src/gossip/info.ts";
-import { toInt64 } from "../../src/gossip/proto.ts";
 import {
   epoch,
   later,
@@ -13,6 +12,7 @@ import {
   stampOfHalves,
   unset,
 } from "../../src/gossip/stamp.ts";
+import { toInt64 } from "../../src/gossip/wire/proto.ts";
 import fc, { cases } from "../property.ts";
 import { arbitraryInt64, arbitraryNodeId } from "./messages-support.ts";
 

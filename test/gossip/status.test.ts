@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { infoStatus } from "../../src/gossip/info-status.ts";
-import { noStamps } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse } from "../../src/gossip/messages.ts";
-import { Metrics } from "../../src/gossip/metrics.ts";
+import { Metrics } from "../../src/gossip/peers/metrics.ts";
 import { describeClient, describeConnectivity, describeServer, describeStatus } from "../../src/gossip/status.ts";
+import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
 import { addressOf, quiet, second, TestNode, v21 } from "./support.ts";
 
 const firstRequest = (nodeId: number) =>

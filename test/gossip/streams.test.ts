@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse } from "../../src/gossip/messages.ts";
+import { StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
 import {
   connectedNode,
   deltas,

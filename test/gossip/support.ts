@@ -1,7 +1,4 @@
 import { expect } from "vitest";
-import { Callbacks } from "../../src/gossip/callbacks.ts";
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import { MonotonicClock } from "../../src/gossip/clock.ts";
 import {
   Activity,
   type ClientStream,
@@ -14,16 +11,19 @@ import {
 } from "../../src/gossip/environment.ts";
 import { Gossip } from "../../src/gossip/gossip.ts";
 import { type Dialect, Info, type InfoFields } from "../../src/gossip/info.ts";
-import { InfoStore } from "../../src/gossip/infostore.ts";
-import { KeyMatchers } from "../../src/gossip/key-matcher.ts";
 import { Key } from "../../src/gossip/keys.ts";
-import type { StampEntries } from "../../src/gossip/message-stamps.ts";
-import { copyMessage, type Request, type Response } from "../../src/gossip/messages.ts";
-import type { GossipOptions } from "../../src/gossip/options.ts";
-import type { Delta } from "../../src/gossip/records/info-table.ts";
-import { Records } from "../../src/gossip/records/records.ts";
+import type { GossipOptions } from "../../src/gossip/releases/options.ts";
+import { releases } from "../../src/gossip/releases/versions.ts";
 import { later, never } from "../../src/gossip/stamp.ts";
-import { releases } from "../../src/gossip/versions.ts";
+import { Callbacks } from "../../src/gossip/store/callbacks.ts";
+import { MonotonicClock } from "../../src/gossip/store/clock.ts";
+import { InfoStore } from "../../src/gossip/store/infostore.ts";
+import { KeyMatchers } from "../../src/gossip/store/key-matcher.ts";
+import type { Delta } from "../../src/gossip/store/records/info-table.ts";
+import { Records } from "../../src/gossip/store/records/records.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import type { StampEntries } from "../../src/gossip/wire/message-stamps.ts";
+import { copyMessage, type Request, type Response } from "../../src/gossip/wire/messages.ts";
 
 export const second = 1_000_000_000;
 

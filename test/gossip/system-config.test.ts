@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type ConfigEntry, SystemConfigDeltaFilter } from "../../src/gossip/system-config.ts";
+import { type ConfigEntry, SystemConfigDeltaFilter } from "../../src/gossip/wire/system-config.ts";
 
 const entries = (values: Record<string, string>): ConfigEntry[] =>
   Object.entries(values).map(([key, value]) => ({ key, value: Buffer.from(value) }));

@@ -1,6 +1,6 @@
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
-import { compareUtf8, fieldLength, utf8Length, varintLength } from "../../src/gossip/varint.ts";
+import { compareUtf8, fieldLength, utf8Length, varintLength } from "../../src/gossip/wire/varint.ts";
 import fc, { cases } from "../property.ts";
 
 const whole = fc.oneof(

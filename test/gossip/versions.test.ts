@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changeRelease, releases } from "../../src/gossip/versions.ts";
+import { changeRelease, releases } from "../../src/gossip/releases/versions.ts";
 
 test("after a change of release, options are those of the new one, but for those that were set to something else", () => {
   const [from, to] = [releases["cockroach-23.1"], releases["cockroach-25.4"]];

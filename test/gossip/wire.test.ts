@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { encodeValue } from "../../src/gossip/checksum.ts";
 import { type Dialect, Info } from "../../src/gossip/info.ts";
-import { StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/messages.ts";
-import { lookupMessage } from "../../src/gossip/proto.ts";
 import { later, nanosecondsSince1970, never, type Stamp, unset } from "../../src/gossip/stamp.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/wire/messages.ts";
+import { lookupMessage } from "../../src/gossip/wire/proto.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
 import {
   arbitraryInfo,

@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { expect, test } from "vitest";
 import { never } from "../../src/gossip/stamp.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import { type Frame, frameType, preface } from "../../src/grpc/capture/frames.ts";
 import { decodePing, decodePong, encodePing, encodePong } from "../../src/grpc/heartbeat.ts";
 import { MemoryBudget, MessageReader } from "../../src/grpc/message-reader.ts";

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { type ClientHttp2Session, connect, type OutgoingHttpHeaders } from "node:http2";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { noStamps } from "../../src/gossip/message-stamps.ts";
-import { makeRequest } from "../../src/gossip/messages.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest } from "../../src/gossip/wire/messages.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import { decodePong, encodePing, unmeasured } from "../../src/grpc/heartbeat.ts";
 import { withHead } from "../../src/grpc/message-reader.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Credentials } from "../../src/grpc/credentials.ts";
-import { observeInfoStatus } from "../../src/observed/info-status.ts";
-import { ClusterObserver } from "../../src/observed/observer.ts";
+import { observeInfoStatus } from "../../src/protocols/cockroach/observed/info-status.ts";
+import { ClusterObserver } from "../../src/protocols/cockroach/observed/observer.ts";
 import { readClientIdentity, readNodeCredentials } from "../../src/real-node/certificates.ts";
 import { gossipsim } from "../cli/support.ts";
 import { addressOf, type Running, runNode } from "./node-process.ts";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from "vitest";
-import { encodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { releases } from "../../src/gossip/versions.ts";
+import { releases } from "../../src/gossip/releases/versions.ts";
+import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";
 import { Gossip } from "../../src/real-node/index.ts";
 import { gossipsim } from "../cli/support.ts";

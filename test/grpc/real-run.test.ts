@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Request, Response } from "../../src/gossip/messages.ts";
-import { Codec } from "../../src/gossip/wire.ts";
+import type { Request, Response } from "../../src/gossip/wire/messages.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import { paths } from "../../src/grpc/paths.ts";
 import { defaultClientOptions, RpcClient } from "../../src/grpc/rpc-client.ts";
 import { measure } from "../../src/measure/measure.ts";

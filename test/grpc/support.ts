@@ -1,4 +1,4 @@
-import { releases } from "../../src/gossip/versions.ts";
+import { releases } from "../../src/gossip/releases/versions.ts";
 import type { Log, LogDetails } from "../../src/grpc/log.ts";
 import { NetworkNode, type NetworkNodeSettings } from "../../src/grpc/network-node.ts";
 

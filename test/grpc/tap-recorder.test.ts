@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { encodeValue } from "../../src/gossip/checksum.ts";
+import { TapRecorder } from "../../src/commands/tap/tap-recorder.ts";
 import type { Info } from "../../src/gossip/info.ts";
 import { epoch, never } from "../../src/gossip/stamp.ts";
-import { TapRecorder } from "../../src/runner/tap/tap-recorder.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
 
 const info = (key: string, originStamp: number) =>
   ({

@@ -1,9 +1,9 @@
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info, InfoFields } from "../../src/gossip/info.ts";
-import { StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../src/gossip/messages.ts";
-import type { GossipOptions } from "../../src/gossip/options.ts";
-import { releases } from "../../src/gossip/versions.ts";
+import type { GossipOptions } from "../../src/gossip/releases/options.ts";
+import { releases } from "../../src/gossip/releases/versions.ts";
+import { StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../src/gossip/wire/messages.ts";
 import { Ledger, type Message } from "../../src/protocols/cockroach/invariants/ledger.ts";
 import { watch } from "../../src/protocols/cockroach/invariants/watch.ts";
 import type { Probe, TracedNode, TracedStreamEnd } from "../../src/simulation/trace.ts";

@@ -1,5 +1,5 @@
 import type { Info } from "../../src/gossip/info.ts";
-import type { Request, Response } from "../../src/gossip/messages.ts";
+import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";

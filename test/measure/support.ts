@@ -1,5 +1,5 @@
 import type { Info } from "../../src/gossip/info.ts";
-import type { Request, Response } from "../../src/gossip/messages.ts";
+import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import { measure } from "../../src/measure/measure.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";

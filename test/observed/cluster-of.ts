@@ -1,6 +1,6 @@
-import { encodeValue } from "../../src/gossip/checksum.ts";
-import { encodeNodeDescriptor, encodeStoreDescriptor, type NodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { ClusterObserver, type HeardInfo } from "../../src/observed/observer.ts";
+import { encodeValue } from "../../src/gossip/wire/checksum.ts";
+import { encodeNodeDescriptor, encodeStoreDescriptor, type NodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
+import { ClusterObserver, type HeardInfo } from "../../src/protocols/cockroach/observed/observer.ts";
 
 const start = 1_700_000_000_000_000_000n;
 const second = 1_000_000_000;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { valueInWords } from "../../src/observed/decoded-value.ts";
-import { ClusterObserver } from "../../src/observed/observer.ts";
-import { measuredPlacesOf } from "../../src/observed/places.ts";
-import { scenarioText } from "../../src/observed/scenario.ts";
-import { observeText } from "../../src/observed/sources.ts";
+import { valueInWords } from "../../src/protocols/cockroach/observed/decoded-value.ts";
+import { ClusterObserver } from "../../src/protocols/cockroach/observed/observer.ts";
+import { measuredPlacesOf } from "../../src/protocols/cockroach/observed/places.ts";
+import { scenarioText } from "../../src/protocols/cockroach/observed/scenario.ts";
+import { observeText } from "../../src/protocols/cockroach/observed/sources.ts";
 import { parse } from "../scenario/support.ts";
 
 function imported(...texts: readonly string[]) {

@@ -5,10 +5,10 @@ import { expect, test } from "vitest";
 import { readBundle } from "../../src/files/bundle.ts";
 import { second } from "../../src/kernel/time.ts";
 import { measure } from "../../src/measure/measure.ts";
-import { keyKinds } from "../../src/observed/key-kinds.ts";
-import { ClusterObserver } from "../../src/observed/observer.ts";
-import { scenarioText } from "../../src/observed/scenario.ts";
-import { observeText } from "../../src/observed/sources.ts";
+import { keyKinds } from "../../src/protocols/cockroach/observed/key-kinds.ts";
+import { ClusterObserver } from "../../src/protocols/cockroach/observed/observer.ts";
+import { scenarioText } from "../../src/protocols/cockroach/observed/scenario.ts";
+import { observeText } from "../../src/protocols/cockroach/observed/sources.ts";
 import { run } from "../../src/simulation/run.ts";
 import { parse } from "../scenario/support.ts";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { StatusArchive } from "../../src/exports/status-archive.ts";
 import { readBundle } from "../../src/files/bundle.ts";
-import { releaseNames } from "../../src/gossip/versions.ts";
+import { releaseNames } from "../../src/gossip/releases/versions.ts";
 import { second } from "../../src/kernel/time.ts";
-import type { ObservedCluster } from "../../src/observed/cluster.ts";
-import { ClusterObserver } from "../../src/observed/observer.ts";
-import { scenarioText } from "../../src/observed/scenario.ts";
-import { observeText } from "../../src/observed/sources.ts";
+import type { ObservedCluster } from "../../src/protocols/cockroach/observed/cluster.ts";
+import { ClusterObserver } from "../../src/protocols/cockroach/observed/observer.ts";
+import { scenarioText } from "../../src/protocols/cockroach/observed/scenario.ts";
+import { observeText } from "../../src/protocols/cockroach/observed/sources.ts";
+import { StatusArchive } from "../../src/protocols/cockroach/status/status-archive.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
 import { folderWith } from "../cli/support.ts";

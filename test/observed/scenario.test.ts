@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { ObservationError, type ObservedCluster } from "../../src/observed/cluster.ts";
-import { scenarioText } from "../../src/observed/scenario.ts";
+import { ObservationError, type ObservedCluster } from "../../src/protocols/cockroach/observed/cluster.ts";
+import { scenarioText } from "../../src/protocols/cockroach/observed/scenario.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { descriptorOf, heard, infosOfNode, observed } from "./cluster-of.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { ObservationError } from "../../src/observed/cluster.ts";
-import { decodedValue, valueInWords } from "../../src/observed/decoded-value.ts";
-import { ClusterObserver } from "../../src/observed/observer.ts";
-import { observeText } from "../../src/observed/sources.ts";
+import { ObservationError } from "../../src/protocols/cockroach/observed/cluster.ts";
+import { decodedValue, valueInWords } from "../../src/protocols/cockroach/observed/decoded-value.ts";
+import { ClusterObserver } from "../../src/protocols/cockroach/observed/observer.ts";
+import { observeText } from "../../src/protocols/cockroach/observed/sources.ts";
 import { descriptorOf, heard, infosOfNode, statusJson } from "./cluster-of.ts";
 
 function read(...texts: readonly string[]) {

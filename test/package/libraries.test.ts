@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Codec } from "../../src/gossip/wire.ts";
+import { Codec } from "../../src/gossip/wire/wire.ts";
 import { repository } from "../cli/support.ts";
 import { arbitraryRequest, arbitraryResponse, plainRequest, plainResponse } from "../gossip/messages-support.ts";
 import { referenceRequest, referenceResponse } from "../gossip/reference-decoder.ts";
@@ -10,7 +10,7 @@ import fc, { cases } from "../property.ts";
 const textOf = (path: string) => readFileSync(join(repository, path), "utf8");
 
 test.each([
-  ["protobufjs", "src/gossip/proto.ts"],
+  ["protobufjs", "src/gossip/wire/proto.ts"],
   ["seedrandom", "src/kernel/random.ts"],
   ["yargs", "src/cli/read-arguments.ts"],
   ["chart.js", "src/web/charts.ts"],

@@ -1,4 +1,4 @@
-import { backgrounds, releases } from "../../src/gossip/versions.ts";
+import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
 import { millisecond, second } from "../../src/kernel/time.ts";
 import { noWireBytes } from "../../src/measure/bytes.ts";
 import type { DigestTrail } from "../../src/measure/digest-trail.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
-import { backgrounds, releases } from "../../src/gossip/versions.ts";
+import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { scenarioSchema } from "../../src/scenario/schema.ts";
 import fc, { cases } from "../property.ts";

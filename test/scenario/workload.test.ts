@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { backgrounds } from "../../src/gossip/versions.ts";
+import { backgrounds } from "../../src/gossip/releases/versions.ts";
 import { printScenario } from "../../src/scenario/print.ts";
 import { base, parse, refusal } from "./support.ts";
 

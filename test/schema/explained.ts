@@ -1,4 +1,4 @@
-import { type Release, releases } from "../../src/gossip/versions.ts";
+import { type Release, releases } from "../../src/gossip/releases/versions.ts";
 import type { Outline } from "../../src/scenario/outline.ts";
 import { presetOptions } from "../../src/scenario/protocol/preset-options.ts";
 import { reasonFor } from "./reasons.ts";

@@ -7,7 +7,7 @@ import {
   releaseNames,
   releases,
   steps,
-} from "../../src/gossip/versions.ts";
+} from "../../src/gossip/releases/versions.ts";
 import { exactDuration } from "../../src/kernel/units.ts";
 import { backgroundOptions, presetOptions } from "../../src/scenario/protocol/preset-options.ts";
 

@@ -1,4 +1,4 @@
-import { releaseNames } from "../../src/gossip/versions.ts";
+import { releaseNames } from "../../src/gossip/releases/versions.ts";
 import type { Outline, OutlineKind } from "../../src/scenario/outline.ts";
 
 /** The type of a field in a few words, for the scenario reference. */

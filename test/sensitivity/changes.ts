@@ -15,12 +15,12 @@ export interface ProgramChange {
   readonly components: readonly string[];
 }
 
-const versions = "gossip/versions.js";
+const versions = "gossip/releases/versions.js";
 
 export const programChanges: readonly ProgramChange[] = [
   {
     name: "one byte more in each info",
-    file: "gossip/checksum.js",
+    file: "gossip/wire/checksum.js",
     from: "const headerSize = 5;",
     to: "const headerSize = 6;",
     metric: "bytes.infos",
@@ -60,7 +60,7 @@ export const programChanges: readonly ProgramChange[] = [
   },
   {
     name: "one byte more in each node id of an envelope",
-    file: "gossip/messages.js",
+    file: "gossip/wire/messages.js",
     from: "return nodeId === 0 ? 0 : 1 + varintLength(nodeId);",
     to: "return nodeId === 0 ? 0 : 2 + varintLength(nodeId);",
     metric: "bytes.envelope",

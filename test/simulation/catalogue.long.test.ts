@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { Gossip } from "../../src/gossip/gossip.ts";
 import { Info } from "../../src/gossip/info.ts";
-import type { GossipOptions } from "../../src/gossip/options.ts";
-import type { MessageId } from "../../src/gossip/records/message-records.ts";
+import type { GossipOptions } from "../../src/gossip/releases/options.ts";
+import type { MessageId } from "../../src/gossip/store/records/message-records.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { info, madeAt } from "../gossip/support.ts";
 import { Recorder, second } from "./support.ts";

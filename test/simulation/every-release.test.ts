@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { releaseNames } from "../../src/gossip/versions.ts";
+import { releaseNames } from "../../src/gossip/releases/versions.ts";
 import { fingerprint } from "../../src/measure/fingerprint.ts";
 import { run } from "../../src/simulation/run.ts";
 import { scenario } from "./support.ts";

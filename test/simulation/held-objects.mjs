@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { queryObjects } from "node:v8";
-import { Client } from "../../dist/gossip/client.js";
 import { Gossip } from "../../dist/gossip/gossip.js";
 import { InfoRecord } from "../../dist/gossip/info.js";
+import { Client } from "../../dist/gossip/peers/client.js";
 import { Event } from "../../dist/kernel/event.js";
 import { Connection } from "../../dist/network/tcp/connection.js";
 import { Stream } from "../../dist/network/tcp/stream.js";

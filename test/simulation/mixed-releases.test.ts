@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { releaseNames } from "../../src/gossip/versions.ts";
+import { releaseNames } from "../../src/gossip/releases/versions.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { record } from "./support.ts";
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { valueData } from "../../src/gossip/checksum.ts";
-import { decodeNodeDescriptor } from "../../src/gossip/descriptors.ts";
-import { StampList } from "../../src/gossip/message-stamps.ts";
-import { makeRequest } from "../../src/gossip/messages.ts";
-import type { GossipOptions, ProtocolOptions } from "../../src/gossip/options.ts";
-import { releases } from "../../src/gossip/versions.ts";
+import type { GossipOptions, ProtocolOptions } from "../../src/gossip/releases/options.ts";
+import { releases } from "../../src/gossip/releases/versions.ts";
+import { valueData } from "../../src/gossip/wire/checksum.ts";
+import { decodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
+import { StampList } from "../../src/gossip/wire/message-stamps.ts";
+import { makeRequest } from "../../src/gossip/wire/messages.ts";
 import {
   connectedNode,
   deltas,

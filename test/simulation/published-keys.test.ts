@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { backgrounds } from "../../src/gossip/versions.ts";
+import { backgrounds } from "../../src/gossip/releases/versions.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { fitsAny, publishedKeys } from "../../src/scenario/workload/published-keys.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Release, releaseNames, releases, steps } from "../../src/gossip/versions.ts";
+import { type Release, releaseNames, releases, steps } from "../../src/gossip/releases/versions.ts";
 import { run } from "../../src/simulation/run.ts";
 import {
   connectedNode,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
+import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
 import { addressOf, TestWorld } from "./world.ts";
 
 const ms = 1_000_000;

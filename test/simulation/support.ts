@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import type { Request, Response } from "../../src/gossip/messages.ts";
+import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { MessageParts, TransportComponent } from "../../src/network/observer.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
-import type { Request, Response } from "../../src/gossip/messages.ts";
+import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
 import type { TracedNode, TracedStreamEnd } from "../../src/simulation/trace.ts";

@@ -1,7 +1,7 @@
-import type { BootstrapStorage } from "../../src/gossip/bootstrap-addresses.ts";
 import type { Gossip } from "../../src/gossip/gossip.ts";
-import type { GossipOptions } from "../../src/gossip/options.ts";
-import { Records } from "../../src/gossip/records/records.ts";
+import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
+import type { GossipOptions } from "../../src/gossip/releases/options.ts";
+import { Records } from "../../src/gossip/store/records/records.ts";
 import { Random } from "../../src/kernel/random.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
 import type { Endpoint } from "../../src/network/endpoint.ts";

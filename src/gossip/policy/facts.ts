@@ -1,8 +1,8 @@
 import type { Environment } from "../environment.ts";
-import type { InfoStore } from "../infostore.ts";
 import { sentinelKey } from "../keys.ts";
-import type { NodeSet } from "../node-set.ts";
-import type { GossipOptions } from "../options.ts";
+import type { NodeSet } from "../peers/node-set.ts";
+import type { GossipOptions } from "../releases/options.ts";
+import type { InfoStore } from "../store/infostore.ts";
 import type { NodeFacts, Peer } from "./policy.ts";
 
 interface Source {

@@ -1,4 +1,4 @@
-import type { GossipOptions } from "../options.ts";
+import type { GossipOptions } from "../releases/options.ts";
 
 /**
  * Decides whom a node connects to and whom it admits. The core does the rest: it dials and redials, keeps the streams, and sends every info on

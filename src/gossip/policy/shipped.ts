@@ -1,4 +1,4 @@
-import { maxPeers } from "../node-set.ts";
+import { maxPeers } from "../peers/node-set.ts";
 import type { Admission, NodeFacts, Policy, PolicyFactory } from "./policy.ts";
 
 /**

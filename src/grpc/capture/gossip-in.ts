@@ -1,7 +1,7 @@
-import { verifyValue } from "../../gossip/checksum.ts";
 import type { Info } from "../../gossip/info.ts";
-import type { Request, Response } from "../../gossip/messages.ts";
-import { Codec } from "../../gossip/wire.ts";
+import { verifyValue } from "../../gossip/wire/checksum.ts";
+import type { Request, Response } from "../../gossip/wire/messages.ts";
+import { Codec } from "../../gossip/wire/wire.ts";
 import { MemoryBudget, MessageReader } from "../message-reader.ts";
 import { type CapturedConnection, type CapturedData, connectionsIn } from "./connections.ts";
 import { findFrames, framesIn, frameType, preface } from "./frames.ts";

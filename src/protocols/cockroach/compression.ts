@@ -1,6 +1,6 @@
 import { framedSnappyLength } from "../../compression/framed-length.ts";
-import { isRequestKind, type Request, type Response } from "../../gossip/messages.ts";
-import type { Codec } from "../../gossip/wire.ts";
+import { isRequestKind, type Request, type Response } from "../../gossip/wire/messages.ts";
+import type { Codec } from "../../gossip/wire/wire.ts";
 
 /** Gives the length after compression of what travels on a stream: a message that is counted only is encoded for it, and for nothing else. */
 export function snappyLengths(codec: Codec): (payload: unknown) => number {

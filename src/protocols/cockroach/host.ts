@@ -1,5 +1,3 @@
-import type { BootstrapStorage } from "../../gossip/bootstrap-addresses.ts";
-import { loopback } from "../../gossip/client.ts";
 import type {
   Activity,
   ClientStream,
@@ -12,11 +10,13 @@ import type {
 } from "../../gossip/environment.ts";
 import { Gossip } from "../../gossip/gossip.ts";
 import type { Info } from "../../gossip/info.ts";
-import type { GossipOptions } from "../../gossip/options.ts";
+import type { BootstrapStorage } from "../../gossip/peers/bootstrap-addresses.ts";
+import { loopback } from "../../gossip/peers/client.ts";
 import type { PolicyFactory } from "../../gossip/policy/policy.ts";
-import type { Records } from "../../gossip/records/records.ts";
+import type { GossipOptions } from "../../gossip/releases/options.ts";
 import { later, type Stamp } from "../../gossip/stamp.ts";
-import type { Codec } from "../../gossip/wire.ts";
+import type { Records } from "../../gossip/store/records/records.ts";
+import type { Codec } from "../../gossip/wire/wire.ts";
 import { exponential, jitterFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import { type Duration, microsecond } from "../../kernel/time.ts";

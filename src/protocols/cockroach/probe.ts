@@ -1,7 +1,7 @@
 import type { Info } from "../../gossip/info.ts";
-import type { Request, Response } from "../../gossip/messages.ts";
-import type { GossipOptions } from "../../gossip/options.ts";
+import type { GossipOptions } from "../../gossip/releases/options.ts";
 import type { Stamp } from "../../gossip/stamp.ts";
+import type { Request, Response } from "../../gossip/wire/messages.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { OverlayNode, PeerSlots, TracedStreamEnd } from "../../simulation/traced.ts";
 

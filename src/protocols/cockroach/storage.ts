@@ -1,4 +1,4 @@
-import type { BootstrapStorage } from "../../gossip/bootstrap-addresses.ts";
+import type { BootstrapStorage } from "../../gossip/peers/bootstrap-addresses.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Time } from "../../kernel/time.ts";
 

@@ -1,15 +1,15 @@
 import type { ClientStream, ClientStreamHandler, ServerStream, ServerStreamHandler } from "../../gossip/environment.ts";
 import type { Gossip } from "../../gossip/gossip.ts";
+import { type MessageId, noMessage } from "../../gossip/store/records/message-records.ts";
+import type { Records } from "../../gossip/store/records/records.ts";
 import {
   copyMessage,
   type Request,
   type RequestKind,
   type Response,
   type ResponseKind,
-} from "../../gossip/messages.ts";
-import { type MessageId, noMessage } from "../../gossip/records/message-records.ts";
-import type { Records } from "../../gossip/records/records.ts";
-import type { Codec } from "../../gossip/wire.ts";
+} from "../../gossip/wire/messages.ts";
+import type { Codec } from "../../gossip/wire/wire.ts";
 import { assert, notNull, present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";

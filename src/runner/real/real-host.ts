@@ -1,6 +1,6 @@
 import type { ClientStream, ClientStreamHandler, ServerStream, ServerStreamHandler } from "../../gossip/environment.ts";
-import { copyMessage, type Request, type Response } from "../../gossip/messages.ts";
-import { Codec } from "../../gossip/wire.ts";
+import { copyMessage, type Request, type Response } from "../../gossip/wire/messages.ts";
+import { Codec } from "../../gossip/wire/wire.ts";
 import { GossipClient } from "../../grpc/gossip-client.ts";
 import { serveGossip } from "../../grpc/gossip-service.ts";
 import { defaultIntakeLimits, Intake } from "../../grpc/intake.ts";

@@ -17,7 +17,18 @@ let version: string | undefined;
 declare const bundledEngine: string | undefined;
 
 /** Only these folders can change a result. */
-const folders = ["gossip", "invariants", "kernel", "measure", "metrics", "network", "scenario", "simulation"];
+const folders = [
+  "app",
+  "gossip",
+  "kernel",
+  "measure",
+  "metrics",
+  "network",
+  "protocol",
+  "protocols",
+  "scenario",
+  "simulation",
+];
 
 function digest(): string {
   const hash = createHash("sha256");

@@ -1,8 +1,8 @@
 import { formatDuration } from "../../kernel/units.ts";
+import { recoveryOf } from "../../protocols/cockroach/scenario/recovery.ts";
 import type { Context } from "../context.ts";
 import { isHosted } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
-import { recoveryOf } from "./recovery.ts";
 
 /** Whether `invariants: converge` can be judged. */
 export function checkConvergence(scenario: Scenario, { problems, written }: Context): void {

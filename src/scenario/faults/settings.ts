@@ -1,4 +1,4 @@
-import type { Release } from "../../gossip/versions.ts";
+import type { Release } from "../../gossip/releases/versions.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Distribution } from "../distribution.ts";
 import type { Degradation } from "./degradation.ts";

@@ -1,4 +1,4 @@
-import { connectionTimers, type Release } from "../../gossip/versions.ts";
+import { connectionTimers, type Release } from "../../gossip/releases/versions.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";

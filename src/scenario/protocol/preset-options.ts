@@ -1,4 +1,4 @@
-import { backgrounds, connectionTimers, type Release, releases } from "../../gossip/versions.ts";
+import { backgrounds, connectionTimers, type Release, releases } from "../../gossip/releases/versions.ts";
 import { shippedWith } from "../../protocols/registry.ts";
 import { writeValue } from "../notation.ts";
 import { outlinesAt } from "../outline.ts";

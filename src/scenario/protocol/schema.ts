@@ -1,6 +1,6 @@
 import * as z from "zod";
-import type { ProtocolOptions } from "../../gossip/options.ts";
-import { type Release, releaseNames, steps } from "../../gossip/versions.ts";
+import type { ProtocolOptions } from "../../gossip/releases/options.ts";
+import { type Release, releaseNames, steps } from "../../gossip/releases/versions.ts";
 import { shippedProtocols, shippedWith } from "../../protocols/registry.ts";
 import { defaults } from "../defaults.ts";
 import {

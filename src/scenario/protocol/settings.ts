@@ -1,5 +1,5 @@
-import type { GossipOptions } from "../../gossip/options.ts";
-import type { Release } from "../../gossip/versions.ts";
+import type { GossipOptions } from "../../gossip/releases/options.ts";
+import type { Release } from "../../gossip/releases/versions.ts";
 import type { OptionValue } from "../../protocol/options.ts";
 import type { ModuleCode } from "../workload/settings.ts";
 

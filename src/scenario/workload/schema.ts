@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { useField } from "../../protocols/cockroach/scenario/background-schema.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
@@ -17,7 +18,6 @@ import {
   text,
   whole,
 } from "../fields.ts";
-import { useField } from "./background-schema.ts";
 import { maxValueSize } from "./settings.ts";
 
 const published = {

@@ -1,6 +1,6 @@
 import type { AppOptions } from "../../app/interface.ts";
-import type { BackgroundOptions } from "../../gossip/background-options.ts";
-import type { Release } from "../../gossip/versions.ts";
+import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
+import type { Release } from "../../gossip/releases/versions.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Distribution } from "../distribution.ts";
 

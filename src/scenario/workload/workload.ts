@@ -1,3 +1,4 @@
+import { resolveUse } from "../../protocols/cockroach/scenario/background.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import { placeholders } from "../cluster/placeholders.ts";
 import type { Cluster } from "../cluster/settings.ts";
@@ -6,7 +7,6 @@ import { checkDrawn } from "../distribution.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { FieldPath } from "../written.ts";
 import { resolveApplication } from "./application.ts";
-import { resolveUse } from "./background.ts";
 import { keyProblems } from "./key-problems.ts";
 import { parseReplay } from "./replay.ts";
 import type { DeclaredWorkload } from "./schema.ts";

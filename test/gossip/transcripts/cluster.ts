@@ -1,6 +1,6 @@
-import type { BootstrapStorage } from "../../../src/gossip/bootstrap-addresses.ts";
-import { Records } from "../../../src/gossip/records/records.ts";
-import { Codec } from "../../../src/gossip/wire.ts";
+import type { BootstrapStorage } from "../../../src/gossip/peers/bootstrap-addresses.ts";
+import { Records } from "../../../src/gossip/store/records/records.ts";
+import { Codec } from "../../../src/gossip/wire/wire.ts";
 import { Random } from "../../../src/kernel/random.ts";
 import { Scheduler } from "../../../src/kernel/scheduler.ts";
 import type { Endpoint } from "../../../src/network/endpoint.ts";

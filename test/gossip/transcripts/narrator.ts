@@ -1,9 +1,9 @@
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info } from "../../../src/gossip/info.ts";
-import type { InfoStore } from "../../../src/gossip/infostore.ts";
-import type { Request, Response } from "../../../src/gossip/messages.ts";
 import { never, type Stamp } from "../../../src/gossip/stamp.ts";
-import { compareUtf8 } from "../../../src/gossip/varint.ts";
+import type { InfoStore } from "../../../src/gossip/store/infostore.ts";
+import type { Request, Response } from "../../../src/gossip/wire/messages.ts";
+import { compareUtf8 } from "../../../src/gossip/wire/varint.ts";
 import { assert } from "../../../src/kernel/assert.ts";
 import { second, type Time } from "../../../src/kernel/time.ts";
 import { formatDuration } from "../../../src/kernel/units.ts";

@@ -1,6 +1,6 @@
 import type { Gossip } from "../../../src/gossip/gossip.ts";
 import { nodeIdOfKey } from "../../../src/gossip/keys.ts";
-import type { NodeSet } from "../../../src/gossip/node-set.ts";
+import type { NodeSet } from "../../../src/gossip/peers/node-set.ts";
 import { parseDuration } from "../../../src/kernel/units.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { Cluster, clusterIdOf, type Start } from "./cluster.ts";

@@ -1,6 +1,6 @@
 import { present } from "../../../kernel/assert.ts";
-import { type RecoveryDeadline, spread } from "../../../scenario/expect/recovery.ts";
 import type { CockroachProbe } from "../probe.ts";
+import { type RecoveryDeadline, spread } from "../scenario/recovery.ts";
 import type { Ledger, LedgerEntry, NodeRecord, StreamDirection } from "./ledger.ts";
 import { isLeftOut } from "./store-checks.ts";
 import { Violation } from "./violation.ts";

@@ -1,8 +1,8 @@
 import type { Time } from "../../../kernel/time.ts";
-import { recoveryOf } from "../../../scenario/expect/recovery.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { BrokenInvariant } from "../../../simulation/traced.ts";
 import type { CockroachProbe } from "../probe.ts";
+import { recoveryOf } from "../scenario/recovery.ts";
 import { clockError } from "./clock-error.ts";
 import { convergence } from "./convergence.ts";
 import { Ledger } from "./ledger.ts";

@@ -1,5 +1,5 @@
 import type { ConnectionEvent } from "../../../gossip/environment.ts";
-import type { Response } from "../../../gossip/messages.ts";
+import type { Response } from "../../../gossip/wire/messages.ts";
 import type { NodeRecord, StreamRecord } from "./ledger.ts";
 import type { OverlayChecks } from "./overlay-checks.ts";
 import { maxFlight } from "./stream-checks.ts";

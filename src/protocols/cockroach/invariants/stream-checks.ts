@@ -1,5 +1,5 @@
 import type { Info } from "../../../gossip/info.ts";
-import type { Request, Response } from "../../../gossip/messages.ts";
+import type { Request, Response } from "../../../gossip/wire/messages.ts";
 import { present } from "../../../kernel/assert.ts";
 import type { TracedStreamEnd } from "../../../simulation/traced.ts";
 import {

@@ -1,4 +1,4 @@
-import type { Response } from "../../../gossip/messages.ts";
+import type { Response } from "../../../gossip/wire/messages.ts";
 import type { CockroachProbe } from "../probe.ts";
 import type { Ledger, NodeRecord } from "./ledger.ts";
 import type { OverlayChecks } from "./overlay-checks.ts";

@@ -1,7 +1,7 @@
 import { exponential, lognormalFactor } from "../../../kernel/distributions.ts";
 import type { Random } from "../../../kernel/random.ts";
 import { type Duration, second, type Time } from "../../../kernel/time.ts";
-import { changesUntilPublished } from "../../../scenario/workload/store-changes.ts";
+import { changesUntilPublished } from "../scenario/store-changes.ts";
 import type { CockroachPublishers } from "./publishers.ts";
 
 /** How often a node compares the load of its stores with what it published: the interval of its metrics. */

@@ -1,0 +1,35 @@
+import { countOf } from "../../report/format.ts";
+import { visibleText } from "../../report/safe-text.ts";
+import { levelsInWords } from "../../report/sweep/words.ts";
+import type { SweepEstimate } from "../../runner/sweep/estimate.ts";
+import type { Executor } from "../../runner/sweep/executor.ts";
+import type { SeededStudy } from "../../runner/sweep/plan.ts";
+import { timeInWords } from "../../runner/sweep/time-words.ts";
+
+/** The size of a sweep, a row for each axis, then `rows`: each a name and a text. */
+export function announce(
+  { study, seeds }: SeededStudy,
+  rows: readonly (readonly [name: string, text: string])[],
+): string {
+  const { axes, points } = study.sweep;
+  const size = `${countOf(points.length, "point")} × ${countOf(seeds.length, "seed")} = ${countOf(points.length * seeds.length, "run")}`;
+  const all = [...axes.map((axis) => [axis.name, levelsInWords(axis)] as const), ...rows];
+  const width = Math.max(...all.map(([name]) => name.length)) + 2;
+  return visibleText(
+    [`${study.scenario.name}: ${size}`, ...all.map(([name, text]) => name.padEnd(width) + text), ""].join("\n"),
+  );
+}
+
+/** `12 runs, about 18 s on 1 thread`: `seeds` runs of each point. The time is left out when there is no estimate. */
+export function runsInWords(
+  points: readonly number[],
+  { seeds, estimate }: { readonly seeds: number; readonly estimate: SweepEstimate | null },
+  { where, runner }: Executor,
+): string {
+  const runs = countOf(points.length * seeds, "run");
+  if (estimate === null) return `${runs} ${where}`;
+  const { perRun, isLeast } = estimate;
+  const work = points.reduce((sum, point) => sum + perRun(point), 0) * seeds;
+  const time = timeInWords({ milliseconds: work / runner.width, isLeast });
+  return `${runs}, ${time} ${where}${isLeast ? " (lower bound: no trial finished)" : ""}`;
+}

@@ -1,0 +1,19 @@
+import type { Environment, Observer } from "../environment.ts";
+import type { Policy } from "../policy/policy.ts";
+import type { GossipOptions } from "../releases/options.ts";
+import type { LinkNode } from "../store/link.ts";
+
+/**
+ * A node as its streams see it.
+ *
+ * Rules: V1 to V4, L1 to L4 (what they need of the node).
+ */
+export interface NodeView extends LinkNode {
+  readonly nodeId: number;
+  readonly environment: Environment;
+  readonly options: GossipOptions;
+  readonly policy: Policy;
+  readonly observer: Observer | null;
+  clusterId(): Uint8Array;
+  signalTighten(): void;
+}

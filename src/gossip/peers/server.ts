@@ -1,0 +1,239 @@
+import type { Activity, Loops, ServerStream, ServerStreamHandler } from "../environment.ts";
+import type { GossipOptions } from "../releases/options.ts";
+import { sameBytes } from "../same-bytes.ts";
+import type { Sleeper } from "../store/callback-queue.ts";
+import { type Inbound, type InboundHandler, Link } from "../store/link.ts";
+import { type Identity, makeResponse, type Request, type Response } from "../wire/messages.ts";
+import { Metrics } from "./metrics.ts";
+import { NodeSet } from "./node-set.ts";
+import type { NodeView } from "./node-view.ts";
+import { duplicateConnection, notAdmitted } from "./rejection.ts";
+
+interface ConnectedNode {
+  readonly peerId: number;
+  readonly address: string;
+  /** As `Environment.elapsed`. */
+  readonly since: number;
+}
+
+/**
+ * The streams that other nodes have opened to this one, and the list of the nodes behind them.
+ *
+ * Rules: V1 to V7, N1; what a stream still has to tell is in peer-view.ts.
+ */
+export class Server implements Sleeper {
+  readonly incoming: NodeSet;
+  readonly node: NodeView;
+  /** The metrics that the original exports for a node: those of these streams alone (B.13). */
+  readonly metrics = new Metrics();
+  /** The admitted nodes: so few that an index would be slower. */
+  #connected: readonly ConnectedNode[] = [];
+  #streams: readonly IncomingStream[] = [];
+  /** False while all senders are awake, as they mostly are in a busy node. */
+  mayHaveSleeper = false;
+
+  constructor(node: NodeView) {
+    this.node = node;
+    this.incoming = new NodeSet(node.policy.limits(0).incoming);
+  }
+
+  accept(stream: ServerStream): ServerStreamHandler {
+    const incoming = new IncomingStream(this, stream);
+    this.#streams = this.#streams.concat(incoming);
+    return incoming;
+  }
+
+  /** An info entered the store: wakes every sender (the "ready" broadcast of K6). */
+  wake(): void {
+    if (!this.mayHaveSleeper) return;
+    this.mayHaveSleeper = false;
+    for (const stream of this.#streams) stream.wakeSender();
+  }
+
+  connectedNodes(): readonly ConnectedNode[] {
+    return this.#connected;
+  }
+
+  isConnected(address: string): boolean {
+    return this.#connected.some((node) => node.address === address);
+  }
+
+  admit(node: ConnectedNode): void {
+    this.incoming.add(node.peerId);
+    this.#connected = this.#connected.concat(node);
+  }
+
+  release(node: ConnectedNode): void {
+    this.incoming.remove(node.peerId);
+    this.#connected = this.#connected.toSpliced(this.#connected.indexOf(node), 1);
+  }
+
+  ended(stream: IncomingStream): void {
+    const place = this.#streams.indexOf(stream);
+    if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
+  }
+
+  stop(): void {
+    for (const stream of this.#streams) stream.stop();
+  }
+
+  dispose(): void {
+    for (const stream of this.#streams) stream.dispose();
+  }
+}
+
+/** The two loops of a stream: a sender of new infos, and a receiver that handles and acknowledges Requests. */
+class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
+  readonly #server: Server;
+  readonly #options: GossipOptions;
+  readonly #stream: ServerStream;
+  readonly #link: Link<Response>;
+  readonly #sender: Activity;
+  readonly #receiver: Activity;
+  /** Requests wait until the receiver's first pass. */
+  #isReceiving = false;
+  #address: string | null = null;
+  #admitted: ConnectedNode | null = null;
+  #decided = false;
+  #sentFirst = false;
+  #ended = false;
+
+  constructor(server: Server, stream: ServerStream) {
+    const { environment, options } = server.node;
+    this.#server = server;
+    this.#options = options;
+    this.#stream = stream;
+    this.#link = new Link(server.node, server.metrics);
+    this.#sender = environment.activity(this, stream);
+    this.#receiver = environment.activity(this, stream);
+  }
+
+  received(request: Request): void {
+    this.#server.metrics.received(request);
+    if (this.#ended) return;
+    if (this.#isReceiving) {
+      this.#link.receive(request, this);
+    } else {
+      const message = this.#link.queue(request);
+      if (this.#address === null) this.#begin(message, request.identity);
+    }
+  }
+
+  closed(): void {
+    this.dispose();
+    this.stop();
+    this.#server.ended(this);
+    if (this.#admitted !== null) {
+      this.#server.release(this.#admitted);
+      this.#server.node.observer?.connection({ type: "left", peerId: this.#admitted.peerId });
+    }
+  }
+
+  /** Frees its records, once. */
+  dispose(): void {
+    if (this.#ended) return;
+    this.#ended = true;
+    this.#link.close();
+  }
+
+  wakeSender(): void {
+    // There is nothing to wake before the first Request has started the loops.
+    if (this.#address !== null) this.#sender.signalAfter(this.#options.batchDelay);
+  }
+
+  pass(loop: Activity): void {
+    if (loop === this.#sender) this.#sendDelta();
+    else this.#receiveFirst();
+  }
+
+  stop(): void {
+    this.#sender.stop();
+    this.#receiver.stop();
+  }
+
+  /** Refuses a node of another cluster (V1). Then both loops start; which runs first is open (V2). */
+  #begin(request: Inbound, identity: Identity | null): void {
+    const theirs = identity?.clusterId ?? new Uint8Array(16);
+    if (!isZero(theirs) && !sameBytes(theirs, this.#server.node.clusterId())) {
+      this.#end("cluster id mismatch");
+      return;
+    }
+    this.#address = identity?.address ?? "";
+    this.#link.learn(request);
+    this.#server.mayHaveSleeper = true;
+    this.#sender.claim();
+    this.#receiver.claim();
+    this.#server.node.environment.race(this.#sender, this.#receiver);
+  }
+
+  #receiveFirst(): void {
+    this.#isReceiving = true;
+    this.#link.drain(this);
+  }
+
+  /** Sends what the client lacks; some releases answer a new stream even with nothing (V3). */
+  #sendDelta(): void {
+    this.#server.mayHaveSleeper = true;
+    const isFirst = !this.#sentFirst;
+    this.#sentFirst = true;
+    const kind = isFirst ? "response-first" : "response-delta";
+    this.#link.sendDelta(this.#stream, kind, isFirst && this.#options.emptyFirstReply);
+  }
+
+  /** Takes in a Request, and acknowledges it (V4). */
+  handle(request: Inbound): void {
+    if (this.#ended) return;
+    const link = this.#link;
+    const peerId = link.senderOf(request);
+    if (peerId !== 0 && !this.#decided && !this.#decide(peerId)) return;
+    link.combine(request);
+    link.learn(request);
+    this.#server.node.signalTighten();
+    link.send(this.#stream, "response-ack");
+  }
+
+  /** V4.1: loopback, duplicate, accepted or refused. False when the stream ended. */
+  #decide(peerId: number): boolean {
+    const { node } = this.#server;
+    const { observer } = node;
+    const address = this.#address ?? "";
+    this.#decided = true;
+    if (peerId === node.nodeId) return true;
+    if (this.#server.isConnected(address)) {
+      observer?.connection({ type: "duplicate", peerId });
+      this.#end(`${duplicateConnection} from node at ${address}`);
+      return false;
+    }
+    const admission = node.policy.admit({ peerId, address });
+    if (admission === "reject") {
+      this.#end(`node at ${address} is ${notAdmitted}`);
+      return false;
+    }
+    if (admission === "accept") {
+      this.#admitted = { peerId, address, since: node.environment.elapsed() };
+      this.#server.admit(this.#admitted);
+      observer?.connection({ type: "accepted", peerId });
+      return true;
+    }
+    const alternate = admission.forwardTo;
+    this.#server.metrics.connectionsRefused++;
+    observer?.connection({ type: "refused", peerId, alternateId: alternate.peerId });
+    const forward = makeResponse({
+      kind: "response-forward",
+      nodeId: node.nodeId,
+      alternate: { address: alternate.address, nodeId: alternate.peerId },
+    });
+    this.#server.metrics.sent(forward);
+    this.#stream.send(forward);
+    return !this.#ended;
+  }
+
+  #end(reason: string): void {
+    this.#stream.close(reason);
+    this.closed();
+  }
+}
+
+function isZero(bytes: Uint8Array): boolean {
+  return bytes.every((byte) => byte === 0);
+}

@@ -1,0 +1,460 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
+
+import type { Observer } from "../environment.ts";
+import { type Dialect, Info, InfoRecord, ttlStampOf } from "../info.ts";
+import { Key } from "../keys.ts";
+import type { NodeSet } from "../peers/node-set.ts";
+import { sameBytes } from "../same-bytes.ts";
+import { type Stamp, unset } from "../stamp.ts";
+import { encodeValue } from "../wire/checksum.ts";
+import { makeResponse } from "../wire/messages.ts";
+import type { InfoCallback, Sleeper } from "./callback-queue.ts";
+import type { Callbacks, ListenerOptions } from "./callbacks.ts";
+import type { MonotonicClock } from "./clock.ts";
+import { ExpiryQueue } from "./expiry.ts";
+import { HighWater } from "./high-water.ts";
+import type { KeyPattern } from "./key-matcher.ts";
+import type { KeyTable } from "./key-table.ts";
+import { ChangeLog } from "./log.ts";
+import { NodeDistances } from "./node-distances.ts";
+import { type Delta, emptyDelta, InfoTable } from "./records/info-table.ts";
+import { type InfoId, type Infos, noInfo, shareFact } from "./records/infos.ts";
+import { IntList } from "./records/int-list.ts";
+import type { MessageId } from "./records/message-records.ts";
+import type { Records } from "./records/records.ts";
+import type { StampMapId } from "./records/stamp-maps.ts";
+import { lengthened } from "./short-list.ts";
+import { type Dice, drawOrder, shuffled, skipShuffle } from "./shuffle.ts";
+
+export interface InfoStoreOptions {
+  /** See `InfoStore.nodeId`. */
+  readonly nodeId: number;
+  readonly records: Records;
+  readonly clock: MonotonicClock;
+  readonly callbacks: Callbacks;
+  readonly dialect: Dialect;
+  /** v2.0 and older delete an expired info when it is looked up (S3). */
+  readonly deletesOnGet: boolean;
+  /** v2.0 and older may name the node itself as the most distant one (S9). */
+  readonly ownMayBeDistant: boolean;
+  /** v2.1: own infos that a peer sends back advance the clock (S5). */
+  readonly ratchetsClock: boolean;
+  /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
+  readonly dice: Dice;
+  readonly observer: Observer | null;
+}
+
+// All stores fill the same lists, which so stay in the cache.
+const order = new IntList();
+const found = new IntList();
+const lacked = new InfoTable();
+
+/**
+ * The infos that a node holds, by key, and the rules by which they replace each other.
+ *
+ * A table holds them by the index of their key (key-table.ts), since most infos that arrive are duplicates and one lookup decides it. Three indices keep
+ * messages from scanning that table: the log of arrivals, from which a stream reads what is new since its last message; the expiry queue; and the `node:`
+ * keys by their hops.
+ *
+ * Rules: S1 to S7, S9 to S11, B.15.
+ */
+export class InfoStore {
+  /** Of the node itself; 0 until the cluster has assigned one. */
+  nodeId: number;
+  readonly highWater: HighWater;
+  /** That of its records, so it may have keys that only other nodes or messages hold. */
+  readonly keyTable: KeyTable;
+  /** The indices of the keys, in the order in which their infos entered. */
+  readonly arrivals = new ChangeLog();
+  readonly #records: Records;
+  readonly #infos: Infos;
+  readonly #options: InfoStoreOptions;
+  readonly #clock: MonotonicClock;
+  readonly #dice: Dice;
+  readonly #callbacks: Callbacks;
+  readonly #observer: Observer | null;
+  /** By the index of the key. The store has a reference to each. */
+  readonly #held = new InfoTable();
+  /** The indices of the keys that have an info, in order of arrival: the first `#size` elements. */
+  #keys: number[] = [];
+  #size = 0;
+  readonly #nodes = new NodeDistances();
+  readonly #expiry: ExpiryQueue;
+  /** The last answer of `#newsOf`, and for how many arrivals it was; 0 once the store has changed. */
+  readonly #news = new InfoTable();
+  #newsArrivals = 0;
+  /** Infos that have expired. They are released at the next visit, since the last delta may have some. */
+  #dropped: InfoId[] | null = null;
+
+  constructor(options: InfoStoreOptions) {
+    this.nodeId = options.nodeId;
+    this.highWater = new HighWater(options.records.stampMaps);
+    this.keyTable = options.records.keys;
+    this.#records = options.records;
+    this.#infos = options.records.infos;
+    this.#expiry = new ExpiryQueue(this.#infos, this.#held);
+    this.#options = options;
+    this.#clock = options.clock;
+    this.#dice = options.dice;
+    this.#callbacks = options.callbacks;
+    this.#observer = options.observer;
+  }
+
+  /** Frees its records. It must not be used afterwards. */
+  dispose(): void {
+    for (let place = 0; place < this.#size; place++) this.#drop(this.#keys[place]!);
+    this.#size = 0;
+    this.#releaseDropped();
+    this.highWater.dispose();
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires. `time`: that of its value, if not now. */
+  newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp): Info {
+    const { nodeId } = this;
+    const { dialect } = this.#options;
+    if (nodeId === 0) throw new Error("a node without an id cannot create infos (S1)");
+    const now = this.#clock.now();
+    const value = { bytes: encodeValue(key, data), time: time ?? now };
+    const ttlStamp = ttlStampOf(now, ttl);
+    return new Info(
+      new InfoRecord(this.keyTable.find(key) ?? new Key(key), { value, originStamp: unset, ttlStamp, nodeId }, dialect),
+      0,
+      0,
+    );
+  }
+
+  /** S4. False when the store has something at least as fresh. */
+  add(info: Info): boolean {
+    if (info.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
+    const key = this.keyTable.find(info.key);
+    const old = key === undefined ? noInfo : this.#held.infoAt(key.index);
+    if (!this.#replaces(info.record.time, info.hops, old)) {
+      if (!covers(this.#infos.recordOf(old), info.record)) this.#observer?.refused(info.key);
+      return false;
+    }
+    const record = info.originStamp === unset ? this.#stamped(info) : info.record;
+    this.#store(this.#infos.create(record, info.hops), info.peerId);
+    return true;
+  }
+
+  /** S5. How many of the infos in a message were accepted. */
+  combine(message: MessageId): number {
+    const count = this.#records.messages.infoCountOf(message);
+    let fresh = 0;
+    // Most deltas consist of duplicates, whose order changes nothing.
+    if (this.#screen(message, count)) fresh = this.#takeFresh(message, count);
+    else skipShuffle(count, this.#dice);
+    this.#observer?.combined(count, fresh);
+    this.#callbacks.wake();
+    return fresh;
+  }
+
+  /** The same for infos that come without a message. */
+  combineList(delta: readonly Info[], peerId: number): number {
+    const message = this.#records.keep(makeResponse({ kind: "response-delta", nodeId: peerId, delta }));
+    try {
+      return this.combine(message);
+    } finally {
+      this.#records.messages.release(message);
+    }
+  }
+
+  /** The part of S5 that applies to duplicates, too. Returns whether the store accepts any of the infos. */
+  #screen(message: MessageId, count: number): boolean {
+    const { messages, infos } = this.#records;
+    let isAnyFresh = false;
+    for (let place = 0; place < count; place++) {
+      const info = messages.infoAt(message, place);
+      const origin = infos.originOf(info);
+      if (origin === 0 || infos.originStampOf(info) === unset) throw incomplete(infos.recordOf(info));
+      if (origin === this.nodeId && this.#options.ratchetsClock) this.#clock.ratchet(infos.originStampOf(info));
+      if (this.#accepts(info)) isAnyFresh = true;
+    }
+    return isAnyFresh;
+  }
+
+  #takeFresh(message: MessageId, count: number): number {
+    const { messages, infos } = this.#records;
+    let fresh = 0;
+    drawOrder(count, this.#dice, order);
+    for (let place = 0; place < count; place++) {
+      const info = messages.infoAt(message, order.at(place));
+      if (!this.#accepts(info)) continue;
+      this.#store(infos.relayed(info, this.#options.dialect), messages.nodeIdOf(message));
+      fresh++;
+    }
+    return fresh;
+  }
+
+  /** Whether the copy of a peer's info would replace what the store has. */
+  #accepts(info: InfoId): boolean {
+    const infos = this.#infos;
+    const old = this.#held.infoAt(infos.keyOf(info));
+    if (shareFact(info, old)) return info + 1 < old;
+    return this.#replaces(infos.timeOf(info), infos.hopsOf(info) + 1, old);
+  }
+
+  /** S4.2, for a value of that time that has come over `hops` hops. */
+  #replaces(time: Stamp, hops: number, old: InfoId): boolean {
+    if (old === noInfo) return true;
+    const oldTime = this.#infos.timeOf(old);
+    return time > oldTime || (time === oldTime && hops < this.#infos.hopsOf(old));
+  }
+
+  /** S3. */
+  get(key: string): Info | undefined {
+    const info = this.#find(key);
+    if (info === undefined || !info.isExpired(this.#clock.now())) return info;
+    if (this.#options.deletesOnGet) {
+      this.#drop(info.keyIndex);
+      this.#forgetDropped();
+    }
+    return undefined;
+  }
+
+  /** The unexpired info of a key, for those who watch a node: unlike `get`, this drops nothing and does not tick the clock (C3). */
+  peek(key: string, now: Stamp): Info | undefined {
+    const info = this.#find(key);
+    return info?.isExpired(now) ? undefined : info;
+  }
+
+  /** K2; see Callbacks.register. */
+  register(pattern: KeyPattern, callback: InfoCallback, options: ListenerOptions = {}): () => void {
+    const unregister = this.#callbacks.register(pattern, callback, options, shuffled(this.infos(), this.#dice));
+    this.#callbacks.wake();
+    return unregister;
+  }
+
+  /** The same for a callback on all infos that does not look at them. */
+  registerSleeper(sleeper: Sleeper): () => void {
+    this.#visit();
+    skipShuffle(this.#size, this.#dice);
+    const unregister = this.#callbacks.registerSleeper(sleeper, this.#size);
+    this.#callbacks.wake();
+    return unregister;
+  }
+
+  /** All infos in the store, expired ones included. Unlike a visit, this drops nothing and does not tick the clock (C3, S11). */
+  held(): Info[] {
+    const held = new Array<Info>(this.#size);
+    for (let place = 0; place < held.length; place++) held[place] = this.#read(this.#keys[place]!);
+    return held;
+  }
+
+  /** All unexpired infos. */
+  infos(): Info[] {
+    this.#visit();
+    return this.held();
+  }
+
+  /** S6 over the whole store; `withMarkers`: also all unexpired `node:` infos (S7). */
+  delta(remote: StampMapId, withMarkers = false): Delta {
+    this.#visit();
+    found.length = 0;
+    for (let place = 0; place < this.#size; place++) {
+      const key = this.#keys[place]!;
+      if (this.#isNews(this.#held.infoAt(key), remote)) found.push(key);
+    }
+    return withMarkers ? this.#withMarkers() : this.#collect(found, lacked);
+  }
+
+  /** The original collects the markers by a second look at the store, which is another tick (C3). What it has `found` before is sent even if it expires with that tick. */
+  #withMarkers(): Delta {
+    const infos = this.#infos;
+    const now = this.#clock.now();
+    this.#nodes.forEach(({ index }) => {
+      if (infos.ttlStampOf(this.#held.infoAt(index)) > now) found.push(index);
+    });
+    const delta = this.#collect(found, lacked);
+    this.#dropEnded(now);
+    return delta;
+  }
+
+  /** S6 for a peer that can lack only the infos from `position` on in `arrivals`, and those of the keys that were sent but are `unconfirmed`. */
+  deltaSince(position: number, remote: StampMapId, unconfirmed: IntList | undefined): Delta {
+    if (!this.arrivals.reaches(position, this.#size)) return this.delta(remote);
+    this.#visit();
+    const news = this.#newsOf(this.arrivals.end - position);
+    return this.#lackedBy(remote, unconfirmed === undefined ? news : this.#joined(news, unconfirmed));
+  }
+
+  /** `delta` may be the table that this returns. */
+  #lackedBy(remote: StampMapId, delta: Delta): Delta {
+    let count = 0;
+    for (let row = 0; row < delta.length; row++) {
+      const info = delta.infoAt(row);
+      if (this.#isNews(info, remote)) lacked.set(count++, info, delta.peerAt(row));
+    }
+    lacked.length = count;
+    return lacked;
+  }
+
+  #isNews(info: InfoId, remote: StampMapId): boolean {
+    const { infos, stampMaps } = this.#records;
+    return stampMaps.lacks(remote, infos.originOf(info), infos.originStampOf(info));
+  }
+
+  #joined(news: Delta, keys: IntList): Delta {
+    found.length = 0;
+    for (let place = 0; place < keys.length; place++) found.push(keys.at(place));
+    for (let row = 0; row < news.length; row++) found.push(this.#infos.keyOf(news.infoAt(row)));
+    return this.#collect(found, lacked);
+  }
+
+  /**
+   * Those of the last `arrivals` infos that are still in the store. An arrival wakes all streams, and they ask for the same one after the other: so the last
+   * answer is kept until the store changes.
+   */
+  #newsOf(arrivals: number): Delta {
+    if (arrivals === 0) return emptyDelta;
+    if (arrivals === this.#newsArrivals) return this.#news;
+    this.#newsArrivals = arrivals;
+    const { end } = this.arrivals;
+    found.length = 0;
+    for (let position = end - arrivals; position < end; position++) found.push(this.arrivals.at(position));
+    return this.#collect(found, this.#news);
+  }
+
+  /** Fills `delta` with the infos that these keys have, each once. */
+  #collect(keys: IntList, delta: InfoTable): Delta {
+    this.keyTable.sort(keys);
+    delta.length = 0;
+    let previous = noInfo;
+    for (let place = 0; place < keys.length; place++) {
+      const key = keys.at(place);
+      const info = this.#held.infoAt(key);
+      if (info === noInfo || info === previous) continue;
+      delta.push(info, this.#held.peerAt(key));
+      previous = info;
+    }
+    return delta;
+  }
+
+  /** An upper bound of the hops that `mostDistant` returns, in constant time. */
+  get mostHops(): number {
+    return this.#nodes.most;
+  }
+
+  /** S9: the node farthest away, by its `node:` info, and its hops; {0, 0} when there is none. */
+  mostDistant(skip: (nodeId: number) => boolean): { nodeId: number; hops: number } {
+    this.#visit();
+    const { nodeId: own } = this;
+    const { ownMayBeDistant, dice } = this.#options;
+    const isWanted = (key: Key) => {
+      const nodeId = this.#infos.originOf(this.#held.infoAt(key.index));
+      return (nodeId !== own || ownMayBeDistant) && !skip(nodeId);
+    };
+    const key = this.#nodes.farthest(isWanted, () => dice.uniform());
+    if (key === null) return { nodeId: 0, hops: 0 };
+    const { nodeId, hops } = this.#read(key.index);
+    return { nodeId, hops };
+  }
+
+  /** S10: the member of `peers` that sent infos of the fewest origins; 0 when no id is known. */
+  leastUseful(peers: NodeSet): number {
+    const origins = new Map<number, Set<number>>(peers.ids().map((peerId) => [peerId, new Set()]));
+    for (const { peerId, nodeId } of this.infos()) origins.get(peerId)?.add(nodeId);
+    let least = { peerId: 0, count: Number.POSITIVE_INFINITY };
+    let ties = 1;
+    for (const [peerId, { size }] of origins) {
+      if (size > least.count) continue;
+      ties = size < least.count ? 1 : ties + 1;
+      if (ties === 1 || this.#dice.uniform() * ties < 1) least = { peerId, count: size };
+    }
+    return least.peerId;
+  }
+
+  /** S4.3: the copy of an own new info with the stamp by which peers tell whether they have it. */
+  #stamped(info: Info): InfoRecord {
+    const { nodeId } = this;
+    const { dialect } = this.#options;
+    const originStamp = this.#clock.now();
+    if (originStamp <= this.highWater.get(nodeId)) throw new Error(`origin stamps of node ${nodeId} went back (S4)`);
+    const { key, value, ttlStamp } = info.record;
+    return new InfoRecord(key, { value, originStamp, ttlStamp, nodeId: info.nodeId }, dialect);
+  }
+
+  #find(key: string): Info | undefined {
+    const known = this.keyTable.find(key);
+    return known === undefined || this.#held.infoAt(known.index) === noInfo ? undefined : this.#read(known.index);
+  }
+
+  #read(keyIndex: number): Info {
+    return this.#infos.read(this.#held.infoAt(keyIndex), this.#held.peerAt(keyIndex));
+  }
+
+  /** S4.4 to S4.6. Takes over a reference to the info. */
+  #store(id: InfoId, peerId: number): void {
+    const infos = this.#infos;
+    const info = infos.read(id, peerId);
+    const { key, value } = info.record;
+    const old = this.#held.infoAt(key.index);
+    const changed =
+      old === noInfo || (this.#callbacks.mindsChanges(key) && !sameBytes(infos.recordOf(old).value.bytes, value.bytes));
+    if (old === noInfo) this.#addKey(key);
+    else infos.release(old);
+    this.#held.set(key.index, id, peerId);
+    this.#newsArrivals = 0;
+    if (key.nodeId !== null) this.#nodes.set(key, info.hops);
+    this.#expiry.watch(key.index, infos.ttlStampOf(id));
+    this.highWater.ratchet(infos.originOf(id), infos.originStampOf(id));
+    this.arrivals.append(key.index);
+    this.#observer?.stored(info);
+    this.#callbacks.queue(info, changed);
+  }
+
+  #addKey(key: Key): void {
+    if (this.#size === this.#keys.length) this.#keys = lengthened(this.#keys, this.#size + 1, 0);
+    this.#keys[this.#size++] = key.index;
+  }
+
+  /** Drops expired infos (S11) and ticks the clock (C3). */
+  #visit(): void {
+    if (this.#dropped !== null) this.#releaseDropped();
+    this.#dropEnded(this.#clock.now());
+  }
+
+  #dropEnded(now: Stamp): void {
+    let index = this.#expiry.popEnded(now);
+    if (index < 0) return;
+    const ended = new Set<number>();
+    for (; index >= 0; index = this.#expiry.popEnded(now)) ended.add(index);
+    // The order of drops decides later draws (S9), so it must not depend on the indices of keys or on the state of the heap.
+    for (const key of [...ended].sort((a, b) => this.keyTable.compare(a, b))) this.#drop(key);
+    this.#forgetDropped();
+  }
+
+  #drop(keyIndex: number): void {
+    const key = this.keyTable.at(keyIndex);
+    if (key.nodeId !== null) this.#nodes.drop(key);
+    this.#dropped ??= [];
+    this.#dropped.push(this.#held.infoAt(keyIndex));
+    this.#held.set(keyIndex, noInfo, 0);
+    this.#newsArrivals = 0;
+  }
+
+  #releaseDropped(): void {
+    for (const info of this.#dropped ?? []) this.#infos.release(info);
+    this.#dropped = null;
+  }
+
+  #forgetDropped(): void {
+    this.#keys = this.#keys.filter((index, place) => place < this.#size && this.#held.infoAt(index) !== noInfo);
+    this.#size = this.#keys.length;
+  }
+}
+
+/** Whether nothing is lost when the first is kept instead of the second, as when several nodes publish the same cluster id. */
+function covers(held: InfoRecord, refused: InfoRecord): boolean {
+  return held.ttlStamp >= refused.ttlStamp && sameBytes(held.value.bytes, refused.value.bytes);
+}
+
+function incomplete({ key, originStamp }: InfoRecord): Error {
+  return new Error(
+    `info ${key.text} ${originStamp === unset ? "came without an origin stamp (S5)" : "has no origin (S4)"}`,
+  );
+}

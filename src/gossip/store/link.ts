@@ -1,0 +1,124 @@
+import type { Metrics } from "../peers/metrics.ts";
+import type { Alternate, Request, Response } from "../wire/messages.ts";
+import type { InfoStore } from "./infostore.ts";
+import type { PeerView, PeerViews } from "./peer-view.ts";
+import { type Delta, emptyDelta } from "./records/info-table.ts";
+import type { MessageId } from "./records/message-records.ts";
+import type { Records } from "./records/records.ts";
+
+/** A message that has arrived. It can be read, through its link, until its handler returns. */
+export type Inbound = MessageId;
+
+export interface InboundHandler {
+  handle(message: Inbound): void;
+}
+
+/** A node as its links see it. */
+export interface LinkNode {
+  readonly records: Records;
+  readonly store: InfoStore;
+  readonly views: PeerViews;
+}
+
+/** The transport's end of the stream. */
+interface Sink<Message> {
+  send(message: Message): void;
+}
+
+/**
+ * One end of a gossip stream, for client and server alike: what the peer is known to have, and the one path on which messages leave and enter the store. It
+ * holds and releases their records, so that its owner need not.
+ *
+ * Rules: V3, V4, L2, L4 (what they send, and learn from a message).
+ */
+export class Link<Outbound extends Request | Response> {
+  readonly #records: Records;
+  readonly #store: InfoStore;
+  readonly #views: PeerViews;
+  readonly #metrics: Metrics;
+  readonly #view: PeerView;
+  /** Messages that wait for `drain`. */
+  #queued: Inbound[] | null = null;
+
+  /** It has to be closed. */
+  constructor({ records, store, views }: LinkNode, metrics: Metrics) {
+    this.#records = records;
+    this.#store = store;
+    this.#views = views;
+    this.#metrics = metrics;
+    this.#view = views.open();
+  }
+
+  /** Frees its records. */
+  close(): void {
+    this.#views.close(this.#view);
+    for (const message of this.#queued ?? []) this.#records.messages.release(message);
+    this.#queued = null;
+  }
+
+  /** Sends the node's stamps alone. */
+  send(sink: Sink<Outbound> | null, kind: Outbound["kind"]): void {
+    this.#send(sink, kind, emptyDelta);
+  }
+
+  /** Sends the infos that the peer lacks, if there are any or `evenIfEmpty`. */
+  sendDelta(sink: Sink<Outbound> | null, kind: Outbound["kind"], evenIfEmpty: boolean): void {
+    const delta = this.#views.nextDelta(this.#view);
+    if (delta.length > 0 || evenIfEmpty) this.#send(sink, kind, delta);
+  }
+
+  #send(sink: Sink<Outbound> | null, kind: Outbound["kind"], delta: Delta): void {
+    const record = this.#views.compose(this.#view, kind, delta);
+    const message = this.#records.view<Outbound>(record, this.#views);
+    this.#metrics.sent(message);
+    sink?.send(message);
+    this.#records.messages.release(record);
+  }
+
+  receive(message: Request | Response, handler: InboundHandler): void {
+    this.#handOver(this.#records.keep(message), handler);
+  }
+
+  /** Keeps a message for `drain`. */
+  queue(message: Request | Response): Inbound {
+    const kept = this.#records.keep(message);
+    this.#queued ??= [];
+    this.#queued.push(kept);
+    return kept;
+  }
+
+  drain(handler: InboundHandler): void {
+    const queued = this.#queued ?? [];
+    this.#queued = null;
+    for (const message of queued) this.#handOver(message, handler);
+  }
+
+  #handOver(message: Inbound, handler: InboundHandler): void {
+    try {
+      handler.handle(message);
+    } finally {
+      this.#records.messages.release(message);
+    }
+  }
+
+  /** Takes the message's stamps as what the peer has. */
+  learn(message: Inbound): void {
+    this.#views.learn(this.#view, message);
+  }
+
+  /** Offers its infos to the store; false if it has none. */
+  combine(message: Inbound): boolean {
+    const hasInfos = this.#records.messages.infoCountOf(message) > 0;
+    if (hasInfos) this.#store.combine(message);
+    return hasInfos;
+  }
+
+  /** 0 for a node without an id. */
+  senderOf(message: Inbound): number {
+    return this.#records.messages.nodeIdOf(message);
+  }
+
+  alternateOf(message: Inbound): Alternate | null {
+    return this.#records.messages.addressesOf(message).alternate;
+  }
+}
