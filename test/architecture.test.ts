@@ -42,7 +42,7 @@ const allowed: Record<string, readonly string[]> = {
     "metrics",
     "gossip",
     "grpc",
-    "type:network",
+    "network",
     "scenario",
     "simulation",
     "exports",

@@ -8,7 +8,7 @@ import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
 import { Membership } from "./membership.ts";
 import { fanOut, type Probe } from "./trace.ts";
-import type { World, WorldOptions } from "./world.ts";
+import type { World } from "./world.ts";
 
 export interface RunOptions {
   readonly seed: number;
@@ -30,27 +30,23 @@ export interface RunResult {
 
 /** Runs a scenario once; a pure function of scenario and seed. */
 export function run(scenario: Scenario, options: RunOptions): RunResult {
-  const { scheduler, isOver, finish } = begin(scenario, options, driverOf(scenario).createWorld);
+  const { scheduler, isOver, finish } = begin(scenario, options);
   scheduler.run(scenario.duration, isOver);
   return finish();
 }
 
 /** A run before its first event. */
-export interface BegunRun<Made extends World = World> {
+export interface BegunRun {
   readonly scheduler: Scheduler;
-  readonly world: Made;
+  readonly world: World;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
   /** To be called at the end. */
   readonly finish: () => RunResult;
 }
 
-/** Prepares a run, for a caller that runs its scheduler. */
-export function begin<Made extends World>(
-  scenario: Scenario,
-  options: RunOptions,
-  createWorld: (options: WorldOptions) => Made,
-): BegunRun<Made> {
+/** Prepares a run, for a caller that runs its scheduler. `createWorld` replaces the protocol's own. */
+export function begin(scenario: Scenario, options: RunOptions, createWorld = driverOf(scenario).createWorld): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { App, GossipNode } from "../../src/app/interface.ts";
 import { defineScenario } from "../../src/index.ts";
-import { World } from "../../src/protocols/cockroach/world.ts";
+import { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
 import { Gossip } from "../../src/real-node/index.ts";
 import type { RealNode } from "../../src/real-node/real-node.ts";
 import { runnable } from "../../src/runner/code/app-code.ts";
@@ -64,7 +64,7 @@ export function simulatedCluster(failureTimeout: string): Cluster {
     started.set(node.id, node);
     return apps.get(node.id)?.(node, host);
   };
-  const world = new World(runnable(scenario, each), { seed: 1, trace: fanOut([]), encodes: true });
+  const world = new CockroachWorld(runnable(scenario, each), { seed: 1, trace: fanOut([]), encodes: true });
   const { scheduler } = world;
   const wait = async (condition: () => boolean) => {
     while (!condition()) {

@@ -3,6 +3,7 @@ import { runInNewContext } from "node:vm";
 import { expect } from "vitest";
 import type { RandomWorld } from "../../src/explore/world.ts";
 import { minute, type Time } from "../../src/kernel/time.ts";
+import type { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { begin } from "../../src/simulation/run.ts";
@@ -41,7 +42,8 @@ export function expectNothingGoesOn(world: RandomWorld): void {
   const aftermathOf = (dead: Scenario) => {
     const starts = new Map<number, Time>();
     const probe: Probe = { nodeUp: (time, node) => starts.has(node) || starts.set(node, time) };
-    const { scheduler, records } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] });
+    const { scheduler, world: made } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] });
+    const { records } = made as CockroachWorld;
     scheduler.run(end + 10 * minute);
     const before = scheduler.executed;
     scheduler.run(end + 20 * minute);

@@ -6,7 +6,7 @@ import { later } from "../../src/gossip/stamp.ts";
 import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, type Response } from "../../src/gossip/wire/messages.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";
-import { World } from "../../src/protocols/cockroach/world.ts";
+import { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
 import { millisecond, scenario } from "../simulation/support.ts";
@@ -26,7 +26,7 @@ interface Place {
 }
 
 function simulated(): Promise<Place> {
-  const world = new World(scenario({ nodes: 3 }), { seed: 1, trace: fanOut([]), encodes: true });
+  const world = new CockroachWorld(scenario({ nodes: 3 }), { seed: 1, trace: fanOut([]), encodes: true });
   const { scheduler } = world;
   const hosts = world.machines.map((machine) => machine.listen());
   return Promise.resolve({

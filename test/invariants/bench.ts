@@ -6,7 +6,9 @@ import { StampList } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../src/gossip/wire/messages.ts";
 import { Ledger, type Message } from "../../src/protocols/cockroach/invariants/ledger.ts";
 import { watch } from "../../src/protocols/cockroach/invariants/watch.ts";
-import type { Probe, TracedNode, TracedStreamEnd } from "../../src/simulation/trace.ts";
+import type { TracedGossip } from "../../src/protocols/cockroach/probe.ts";
+import type { Probe } from "../../src/simulation/trace.ts";
+import type { TracedStreamEnd } from "../../src/simulation/traced.ts";
 import { info } from "../gossip/support.ts";
 
 const second = 1_000_000_000;
@@ -22,7 +24,7 @@ interface Places {
 }
 
 /** A node as the checker sees it; a test sets it to what it shall see. */
-export class FakeNode implements TracedNode {
+export class FakeNode implements TracedGossip {
   readonly nodeId: number;
   readonly options: GossipOptions;
   readonly out: Places = { ids: [], more: 0, maxSize: 3 };

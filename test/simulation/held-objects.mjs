@@ -18,9 +18,9 @@ const counts = [];
 const visit = () =>
   counts.push({
     ...Object.fromEntries(Object.entries(classes).map(([name, one]) => [name, queryObjects(one, { format: "count" })])),
-    ...records.sizes,
+    ...world.records.sizes,
   });
-const { scheduler, records } = begin(scenario, {
+const { scheduler, world } = begin(scenario, {
   seed: 1,
   probes: [],
   inspection: { interval: scenario.duration / 4, visit },

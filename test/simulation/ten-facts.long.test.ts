@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
+import type { TracedGossip } from "../../src/protocols/cockroach/probe.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
-import type { TracedNode, TracedStreamEnd } from "../../src/simulation/trace.ts";
+import type { TracedStreamEnd } from "../../src/simulation/traced.ts";
 import { reference } from "./reference.ts";
 import { millisecond, second, scenario as small } from "./support.ts";
 
@@ -29,7 +30,7 @@ class Watch {
   readonly heartbeats: { readonly time: number; readonly from: number }[] = [];
   readonly deltas: { readonly time: number; readonly received: number; readonly fresh: number }[] = [];
   readonly adds: { readonly time: number; readonly node: number; readonly key: string }[] = [];
-  readonly #states = new Map<number, TracedNode>();
+  readonly #states = new Map<number, TracedGossip>();
 
   /** How many edges there were before `early`. */
   earlyEdges = 0;

@@ -1,6 +1,6 @@
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "../environment.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
-import { type Inbound, type InboundHandler, Link } from "../store/link.ts";
+import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import type { Alternate, Request, Response } from "../wire/messages.ts";
 import type { Breakers } from "./breaker.ts";
 import { Metrics } from "./metrics.ts";
@@ -48,7 +48,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
   /** The alternate to which the server forwarded it. */
   forwardAddress: string | null = null;
   readonly #node: ClientNode;
-  readonly #link: Link<Request>;
+  readonly #link: PeerLink<Request>;
   #stream: ClientStream | null = null;
   #sender: Activity | null = null;
   #unregister: (() => void) | null = null;
@@ -68,7 +68,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#node = node;
     this.address = address;
     this.since = node.environment.elapsed();
-    this.#link = new Link(node, this.metrics);
+    this.#link = new PeerLink(node, this.metrics);
   }
 
   /** Dials, unless a breaker is open (L1). */
@@ -91,7 +91,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     breakers.succeeded(this.address);
     // A client that was closed while it dialled may still get to send this.
     const isLate = this.#ended;
-    const link = isLate ? new Link<Request>(this.#node, this.metrics) : this.#link;
+    const link = isLate ? new PeerLink<Request>(this.#node, this.metrics) : this.#link;
     link.send(this.#stream, "request-first");
     if (isLate) link.close();
     if (options.firstSend === "at-once") this.#startSending();

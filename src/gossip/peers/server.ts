@@ -2,7 +2,7 @@ import type { Activity, Loops, ServerStream, ServerStreamHandler } from "../envi
 import type { GossipOptions } from "../releases/options.ts";
 import { sameBytes } from "../same-bytes.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
-import { type Inbound, type InboundHandler, Link } from "../store/link.ts";
+import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import { type Identity, makeResponse, type Request, type Response } from "../wire/messages.ts";
 import { Metrics } from "./metrics.ts";
 import { NodeSet } from "./node-set.ts";
@@ -87,7 +87,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
   readonly #server: Server;
   readonly #options: GossipOptions;
   readonly #stream: ServerStream;
-  readonly #link: Link<Response>;
+  readonly #link: PeerLink<Response>;
   readonly #sender: Activity;
   readonly #receiver: Activity;
   /** Requests wait until the receiver's first pass. */
@@ -103,7 +103,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
     this.#server = server;
     this.#options = options;
     this.#stream = stream;
-    this.#link = new Link(server.node, server.metrics);
+    this.#link = new PeerLink(server.node, server.metrics);
     this.#sender = environment.activity(this, stream);
     this.#receiver = environment.activity(this, stream);
   }

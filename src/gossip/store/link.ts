@@ -31,7 +31,7 @@ interface Sink<Message> {
  *
  * Rules: V3, V4, L2, L4 (what they send, and learn from a message).
  */
-export class Link<Outbound extends Request | Response> {
+export class PeerLink<Outbound extends Request | Response> {
   readonly #records: Records;
   readonly #store: InfoStore;
   readonly #views: PeerViews;
