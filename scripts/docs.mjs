@@ -4,6 +4,7 @@
 import { parseArgs } from "node:util";
 import { costs } from "./docs/costs.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
+import { memberlist } from "./docs/memberlist.mjs";
 import { publish } from "./docs/outputs.mjs";
 import { pictures, screenshot } from "./docs/pictures.mjs";
 import { reference } from "./docs/reference.mjs";
@@ -28,6 +29,7 @@ const parts = {
   pictures: { make: pictures },
   screenshot: { make: screenshot, dependsOnMachine: true },
   fidelity: { make: fidelity },
+  memberlist: { make: memberlist },
   releases: { make: releases },
 };
 

@@ -14,7 +14,7 @@ export function compareWithModel({ folder, rounds, small, check }) {
   console.log("\nMicroseconds of processor time for a message, without probes; the best round of each.");
   let isKept = true;
   for (const cluster of small ? clusters.slice(0, 1) : clusters) {
-    const program = build(folder, cluster.nodes);
+    const program = buildModel(folder, cluster.nodes);
     if (program === null) return !check;
     const most = check ? cluster.most : null;
     let [ours, model] = [Infinity, Infinity];
@@ -32,7 +32,7 @@ export function compareWithModel({ folder, rounds, small, check }) {
 }
 
 /** Null without a compiler. */
-function build(folder, nodes) {
+export function buildModel(folder, nodes) {
   const program = join(folder, `model-${nodes}`);
   try {
     execFileSync("g++", [
