@@ -42,8 +42,12 @@ function measure(name, program) {
   /** @type {(isReached: boolean) => string} */
   const verdict = (isReached) => (isReached ? "reached" : "NOT reached");
   const memory = wanted.megabytes ? `; goal ${wanted.megabytes} MB: ${verdict(megabytes <= wanted.megabytes)}` : "";
-  console.log(`${name}: ${messages.toLocaleString("en")} messages; load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores`);
-  console.log(`  ${cpu.toFixed(1)} s of processor time; goal ${seconds.toFixed(1)} s (${wanted.goal}): ${verdict(cpu <= seconds)}`);
+  console.log(
+    `${name}: ${messages.toLocaleString("en")} messages; load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores`,
+  );
+  console.log(
+    `  ${cpu.toFixed(1)} s of processor time; goal ${seconds.toFixed(1)} s (${wanted.goal}): ${verdict(cpu <= seconds)}`,
+  );
   console.log(`  ${each.toFixed(2)} us a message, ${(each / model).toFixed(1)} × the model's ${model.toFixed(2)} us`);
   console.log(`  ${megabytes.toFixed(0)} MB${memory}`);
 }

@@ -3,8 +3,8 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
+import { LinkBytes } from "./link-bytes.ts";
 import type { BytesMeasurement } from "./measurements.ts";
-import { type PairSums, PairTraffic } from "./pair-traffic.ts";
 import { summarize } from "./statistics.ts";
 
 /** The traffic up to a moment. */
@@ -50,7 +50,7 @@ export function bytesProbe(options: {
   const moments: { time: Time; total: number; wire: number }[] = [];
   const sentPerNode = new Float64Array(nodes);
   const receivedPerNode = new Float64Array(nodes);
-  const links = new PairTraffic(nodes);
+  const links = new LinkBytes(nodes);
   const sites = Int32Array.from(places, ({ site }) => site);
   let crossSite = 0;
   let wholeBins = 0;
@@ -125,6 +125,7 @@ export function bytesProbe(options: {
     },
     measurement() {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
+      const byLink = links.sums();
       const rates = (...names: (keyof Sums)[]) =>
         summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
       return {
@@ -142,8 +143,8 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
-        perLink: summarize(links.sums().bytes.values()),
-        perSitePair: summarize(bySites(links.sums(), places)),
+        perLink: summarize(byLink.bytes),
+        perSitePair: summarize(bySites(byLink, sites)),
         rate: rates(...components),
         wireRate: rates("wire"),
         perSecond: {
@@ -230,14 +231,16 @@ class BinnedSums<Name extends string> {
 }
 
 /** From each site to each other, or itself, that anything was sent to. */
-function bySites({ pairs, bytes: byPair }: PairSums, places: readonly NodePlace[]): Iterable<number> {
-  const siteOf = (node: number) => present(places[node - 1]).site;
-  const sums = new Map<number, number>();
-  for (const [pair, bytes] of byPair.values().entries()) {
-    const sites = siteOf(pairs.from.at(pair)) * places.length + siteOf(pairs.to.at(pair));
-    sums.set(sites, (sums.get(sites) ?? 0) + bytes);
+function bySites({ from, to, bytes }: ReturnType<LinkBytes["sums"]>, sites: Int32Array): Iterable<number> {
+  const siteOf = (node = 0) => present(sites[node - 1]);
+  const sums = new Map<number, { bytes: number }>();
+  for (let pair = 0; pair < bytes.length; pair++) {
+    const key = siteOf(from[pair]) * sites.length + siteOf(to[pair]);
+    const sum = sums.get(key);
+    if (sum === undefined) sums.set(key, { bytes: present(bytes[pair]) });
+    else sum.bytes += present(bytes[pair]);
   }
-  return sums.values();
+  return Array.from(sums.values(), (sum) => sum.bytes);
 }
 
 /** Nothing yet, component by component. */

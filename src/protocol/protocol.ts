@@ -44,7 +44,7 @@ export interface Node<Message = unknown> {
   receive?(from: number, message: Message): void;
   /** A peer has connected, and its first message follows. */
   accept?(stream: Stream<Message>): StreamListener<Message>;
-  /** A `stop` fault begins. The node runs on for that fault's `drain`. */
+  /** A `stop` fault begins. The node runs on for that fault's `drain`, or until it calls `exit`. */
   leave?(): void;
 }
 
@@ -72,6 +72,8 @@ export interface Host<Message = unknown> {
   deliver(item: Item, from: number): void;
   /** Reports a change in this node's view of a peer. */
   sees(peer: number, state: PeerState): void;
+  /** Ends the process before the drain is over; only after `leave`. */
+  exit(): void;
   /** Adds to one of the protocol's `metrics`; 1 by default. */
   count(metric: string, amount?: number): void;
 }

@@ -45,6 +45,7 @@ export class Machine<Host extends Process = Process> {
   silentSince: Time | null = 0;
   readonly #owner: MachineOwner<Host>;
   readonly #holds = { down: 1, suspended: 0, paused: 0 };
+  #hasExited = false;
   #slowdowns: readonly { readonly factor: number }[] = [];
   #clock: WallClock | null = null;
   /** What a frozen process would have published: the last value of each key. */
@@ -76,6 +77,19 @@ export class Machine<Host extends Process = Process> {
   /** Undoes one `hold`. */
   release(state: Exclude<ProcessState, "running">): void {
     this.#count(state, -1, false);
+  }
+
+  /** The process has done all that it does before a stop, and ends before its drain does. */
+  exitEarly(): void {
+    this.#hasExited = true;
+    this.hold("down", true);
+  }
+
+  /** The stop itself holds the machine from now on. */
+  endDrain(): void {
+    if (!this.#hasExited) return;
+    this.#hasExited = false;
+    this.release("down");
   }
 
   /** Makes all work take `factor` times as long; returns what ends it. */

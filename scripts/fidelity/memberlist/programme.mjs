@@ -133,7 +133,11 @@ function scenarioText({ nodes, compression, latencyMs, loss }, rest) {
     name: "memberlist-recorded",
     protocol: { preset: "memberlist-lan", compression, joinAt: "2 s", joinWithin: "1 s" },
     cluster: { nodes, join: "first", start: { within: "1 s" } },
-    network: { sites: { latency: latencyMs === 0 ? "1 us" : `${latencyMs} ms` }, loss: `${100 * loss} %`, congestionWindow: "none" },
+    network: {
+      sites: { latency: latencyMs === 0 ? "1 us" : `${latencyMs} ms` },
+      loss: `${100 * loss} %`,
+      congestionWindow: "none",
+    },
     host: { processing: { message: "0 us", info: "0 us" } },
     ...rest,
   });

@@ -1,5 +1,5 @@
-import type { Duration } from "../../kernel/time.ts";
-import type { Cancellable, CounterSpec, Host } from "../../protocol/protocol.ts";
+import type { Time } from "../../kernel/time.ts";
+import type { CounterSpec, Host } from "../../protocol/protocol.ts";
 import { MemberList } from "./member-list.ts";
 import type { MemberlistOptions } from "./options.ts";
 import { MemberlistCodec } from "./wire/codec.ts";
@@ -26,11 +26,9 @@ export class MemberContext {
   readonly codec: MemberlistCodec;
   readonly envelopes: Envelopes;
   readonly members: MemberList;
-  readonly createdAt: number;
+  readonly createdAt: Time;
   /** Lifeguard's local health score: 0 is healthy. */
   score = 0;
-  /** It has left, and does nothing more although its process may still run. */
-  isShutDown = false;
 
   constructor(host: Host<MemberlistMessage>, options: MemberlistOptions) {
     const wire = wires.get(options) ?? wireOf(options);
@@ -40,12 +38,6 @@ export class MemberContext {
     this.envelopes = wire.envelopes;
     this.members = new MemberList(host, options);
     this.createdAt = host.now();
-  }
-
-  after(delay: Duration, fire: () => void): Cancellable {
-    return this.host.after(delay, () => {
-      if (!this.isShutDown) fire();
-    });
   }
 
   addToScore(change: number): void {

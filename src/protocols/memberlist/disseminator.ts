@@ -39,7 +39,7 @@ export class Disseminator {
     const { host, options, createdAt } = this.#context;
     if (options.gossipInterval === 0 || options.gossipNodes === 0) return;
     this.#isRoundDue = true;
-    this.#context.after(tickAfter(host.now(), createdAt, options.gossipInterval) - host.now(), this.#round);
+    this.#context.host.after(tickAfter(host.now(), createdAt, options.gossipInterval) - host.now(), this.#round);
   }
 
   /** Sends a probe message with all that fits beside it. */

@@ -17,7 +17,7 @@ export class Joiner {
     if (options.reconnectInterval > 0) this.#reconnectLater(parts.view.failed);
     if (this.#seeds.length === 0) return;
     const delay = Math.max(0, options.joinAt - host.now()) + host.random() * options.joinWithin;
-    context.after(delay, () => this.#joinFirst(parts.delegate));
+    context.host.after(delay, () => this.#joinFirst(parts.delegate));
   }
 
   #joinFirst(delegate: Delegate): void {
@@ -26,7 +26,7 @@ export class Joiner {
       if (isJoined) delegate.announce?.("join");
       else this.#context.count("failedJoins");
       if (isJoined || joinRetryInterval === 0) this.#rejoinLater();
-      else this.#context.after(joinRetryInterval, () => this.#joinFirst(delegate));
+      else this.#context.host.after(joinRetryInterval, () => this.#joinFirst(delegate));
     });
   }
 
@@ -39,13 +39,14 @@ export class Joiner {
 
   #rejoinLater(): void {
     const { rejoinInterval } = this.#context.options;
-    if (rejoinInterval > 0) this.#context.after(rejoinInterval, () => this.#join(0, false, () => this.#rejoinLater()));
+    if (rejoinInterval > 0)
+      this.#context.host.after(rejoinInterval, () => this.#join(0, false, () => this.#rejoinLater()));
   }
 
   /** Serf tries with the probability failed / living, so that the cluster as a whole tries each failed member once in an interval. */
   #reconnectLater(failed: Map<number, number>): void {
     const { host, options, members } = this.#context;
-    this.#context.after(options.reconnectInterval, () => {
+    this.#context.host.after(options.reconnectInterval, () => {
       for (const [id, since] of failed) if (host.now() - since > options.reconnectTimeout) failed.delete(id);
       const isTried = host.random() * members.living < failed.size;
       const peer = isTried ? [...failed.keys()][Math.floor(host.random() * failed.size)] : undefined;

@@ -45,7 +45,7 @@ export class MemberlistNode implements Node<MemberlistMessage> {
 
   /** The library answers probe messages on arrival, and stacks the rest: it is handled afterwards, last first, and `alive` before all else. */
   receive(from: number, message: MemberlistMessage): void {
-    if (message.type !== "packet" || this.context.isShutDown) return;
+    if (message.type !== "packet") return;
     const { parts } = message;
     for (const part of parts) this.#answer(from, part);
     for (let at = parts.length - 1; at >= 0; at--) {
@@ -64,7 +64,7 @@ export class MemberlistNode implements Node<MemberlistMessage> {
   accept(stream: Stream<MemberlistMessage>): StreamListener<MemberlistMessage> {
     return {
       receive: (message) => {
-        if (!this.context.isShutDown) this.#serve(stream, message);
+        this.#serve(stream, message);
         stream.close();
       },
     };
@@ -76,10 +76,7 @@ export class MemberlistNode implements Node<MemberlistMessage> {
     if (!context.members.isLiving(context.host.id)) return;
     this.#delegate.announce?.("leave");
     this.view.leave();
-    const shutDown = () =>
-      context.after(context.options.leavePropagateDelay, () => {
-        context.isShutDown = true;
-      });
+    const shutDown = () => context.host.after(context.options.leavePropagateDelay, () => context.host.exit());
     if (context.members.living === 0) shutDown();
     else this.disseminator.whenSent(context.host.id, shutDown);
   }

@@ -65,7 +65,7 @@ export class Prober {
   help(requester: number, { target, sequence }: ProbeMessage): void {
     const { codec, host, options } = this.#context;
     const own = ++this.#sequence;
-    const timer = this.#context.after(options.probeTimeout, () => {
+    const timer = this.#context.host.after(options.probeTimeout, () => {
       this.#relays.delete(own);
       this.#disseminator.sendProbe(requester, codec.nack(sequence));
     });
@@ -75,7 +75,7 @@ export class Prober {
 
   /** Of the ticks that fell into a probe, one is remembered and runs right after it. */
   #awaitTick(): void {
-    this.#context.after(Math.max(0, this.#nextTick - this.#context.host.now()), this.#tick);
+    this.#context.host.after(Math.max(0, this.#nextTick - this.#context.host.now()), this.#tick);
   }
 
   readonly #tick = () => {
@@ -106,7 +106,7 @@ export class Prober {
     const allowed = options.probeInterval * (score + 1);
     const ping = codec.ping(host.id, target, ++this.#sequence);
     const incarnation = members.incarnationOf(target);
-    const timer = this.#context.after(Math.min(options.probeTimeout, allowed), () => this.#askOthers(probe));
+    const timer = this.#context.host.after(Math.min(options.probeTimeout, allowed), () => this.#askOthers(probe));
     const probe = { ping, incarnation, deadline: host.now() + allowed, timer, helpers: 0, nacks: 0, hasTcpAck: false };
     this.#probe = probe;
     // A suspect is told so, which lets it refute at once.
@@ -128,7 +128,7 @@ export class Prober {
     this.#context.count("indirectProbes");
     const left = Math.max(0, probe.deadline - host.now());
     if (!options.disableTcpPings && left > 0) this.#pingOverTcp(probe, left);
-    probe.timer = this.#context.after(left, () => this.#conclude(probe));
+    probe.timer = this.#context.host.after(left, () => this.#conclude(probe));
   }
 
   /** Its ack is looked at only at the deadline, and a refused connection does not shorten the wait. */

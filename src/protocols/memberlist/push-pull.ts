@@ -16,7 +16,7 @@ export class PushPull {
     this.#view = view;
     this.#delegate = delegate;
     const { pushPullInterval } = context.options;
-    if (pushPullInterval > 0) context.after(context.host.random() * pushPullInterval, () => this.#wait());
+    if (pushPullInterval > 0) context.host.after(context.host.random() * pushPullInterval, () => this.#wait());
   }
 
   /** `done` learns whether the peer answered. */
@@ -25,7 +25,7 @@ export class PushPull {
     const finish = (isAnswered: boolean) => {
       timer.cancel();
       stream.abort();
-      if (!context.isShutDown) done(isAnswered);
+      done(isAnswered);
     };
     const startTimer = () => context.host.after(context.options.tcpTimeout, () => finish(false));
     let timer = startTimer();
@@ -36,7 +36,7 @@ export class PushPull {
         this.#send(stream, isJoin, true);
       },
       receive: (message) => {
-        if (message.type === "pushPull" && !context.isShutDown) this.#merge(message, peer);
+        if (message.type === "pushPull") this.#merge(message, peer);
         finish(true);
       },
       closed: () => finish(false),
@@ -51,7 +51,7 @@ export class PushPull {
 
   #wait(): void {
     const { members, options } = this.#context;
-    this.#context.after(pushPullPeriod(options.pushPullInterval, members.length), () => {
+    this.#context.host.after(pushPullPeriod(options.pushPullInterval, members.length), () => {
       const [peer] = members.pick(1, (id) => members.standingOf(id) === standing.alive);
       if (peer === undefined) this.#wait();
       else this.exchange(peer, false, () => this.#wait());

@@ -37,6 +37,6 @@ export class Suspicion {
 
   #startTimer(): Cancellable {
     const end = this.#since + suspicionTimeout(this.#bounds, this.#accusers.length - 1);
-    return this.#context.after(Math.max(0, end - this.#context.host.now()), this.#expire);
+    return this.#context.host.after(Math.max(0, end - this.#context.host.now()), this.#expire);
   }
 }

@@ -22,7 +22,7 @@ export class TcpPackets {
     const framed = { ...size, bytes: size.bytes + this.#framing, compressed: size.compressed + this.#framing };
     const write = () => this.#write(to, packet, framed);
     if (this.#writers < maxConcurrentWrites) write();
-    else this.#waiting.push({ write, timer: this.#context.after(acquireWriterTimeout, () => this.#dropOldest()) });
+    else this.#waiting.push({ write, timer: this.#context.host.after(acquireWriterTimeout, () => this.#dropOldest()) });
   }
 
   /** All wait equally long, so it is the oldest whose time is up. */

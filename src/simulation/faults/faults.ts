@@ -201,7 +201,10 @@ class Schedule {
       case "stop":
         if (fault.drain > 0) {
           for (const id of nodes) this.#world.announceStop(id);
-          this.#timeline.after(fault.drain, () => this.#end(hit, fault));
+          this.#timeline.after(fault.drain, () => {
+            this.#end(hit, fault);
+            for (const machine of hit) machine.endDrain();
+          });
         } else {
           this.#end(hit, fault);
         }

@@ -1,6 +1,4 @@
-import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
 import type { Duration } from "../../kernel/time.ts";
-import type { Cancellable } from "../../protocol/protocol.ts";
 import type { Job } from "../job.ts";
 import type { Process } from "../process.ts";
 import type { HostedMessage } from "./message.ts";
@@ -9,34 +7,6 @@ import type { HostedMessage } from "./message.ts";
 export interface CodeProcess extends Process {
   /** Calls the protocol. What it throws ends the run, with the node and the time. */
   call(code: () => void): void;
-}
-
-/** A timer of the protocol: when it goes off, it waits for the processor. */
-export class TimerJob implements Job, Alarmed, Cancellable {
-  readonly host: CodeProcess;
-  readonly cost: Duration;
-  readonly strand = null;
-  next: Job | null = null;
-  #fire: (() => void) | null;
-
-  constructor(host: CodeProcess, delay: Duration, fire: () => void) {
-    this.host = host;
-    this.cost = host.processing.wakeUp;
-    this.#fire = fire;
-    host.scheduler.post(host.scheduler.now + delay, new Alarm(this), host.id);
-  }
-
-  alarm(): void {
-    if (this.#fire !== null) this.host.processor.submitTimed(this);
-  }
-
-  run(): void {
-    if (this.#fire !== null) this.host.call(this.#fire);
-  }
-
-  cancel(): void {
-    this.#fire = null;
-  }
 }
 
 /** A socket of a process. */

@@ -1,5 +1,7 @@
+import { present } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
 import type {
@@ -19,17 +21,21 @@ import type { TracedNode } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
 import type { ProtocolCode } from "./code.ts";
 import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
-import { type Channel, TimerJob, TransferJob } from "./jobs.ts";
+import { type Channel, TransferJob } from "./jobs.ts";
 import { HostedMessage, type MessageNames, undeclared } from "./message.ts";
 import { checkListener, HostedStream, type StreamProcess } from "./stream.ts";
+import type { TimerPool } from "./timers.ts";
 
 /** What the processes of a run share. */
 export interface HostedRun extends MessageNames {
   readonly protocol: Protocol;
   readonly code: ProtocolCode;
   readonly items: ItemMaker;
+  readonly timers: TimerPool;
   readonly network: Network;
   readonly machines: readonly Machine[];
+  /** Those of the machines, so that a datagram touches one object less. */
+  readonly endpoints: readonly Endpoint[];
   /** Probes are at work inside a call of the protocol: what is thrown now is not the protocol's error. */
   isObserved: boolean;
   seedsOf(id: number): readonly number[];
@@ -45,6 +51,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   readonly #random: Random;
   /** Null until it has started. */
   #node: Node | null = null;
+  #isLeaving = false;
   #seeds: readonly number[] | null = null;
   /** By the index of the key: the version that it holds. */
   readonly #held: number[] = [];
@@ -103,6 +110,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   leave(): void {
+    this.#isLeaving = true;
     this.#perform(() => this.#node?.leave?.());
   }
 
@@ -131,7 +139,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   transmit(message: HostedMessage, to: number): void {
-    const target = this.#machine("send", to).endpoint;
+    const target = present(this.#run.endpoints[to - 1]);
     this.#run.network.udp.send(this.endpoint, target, message, message.length, message.compressed);
   }
 
@@ -187,7 +195,11 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
     if (typeof delay !== "number" || !(delay >= 0))
       throw new RangeError(`after: expected a delay in nanoseconds, found ${shown(delay)}`);
     if (typeof fire !== "function") throw new TypeError("after: expected a function as the second argument");
-    return new TimerJob(this, Math.min(Math.round(delay), Number.MAX_SAFE_INTEGER - this.scheduler.now), fire);
+    return this.#run.timers.start(
+      this,
+      Math.min(Math.round(delay), Number.MAX_SAFE_INTEGER - this.scheduler.now),
+      fire,
+    );
   }
 
   send(to: number, message: unknown, size: Size | number): void {
@@ -234,6 +246,11 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
     run.isObserved = true;
     this.trace.viewChanged(this.scheduler.now, this.id, peer, state);
     run.isObserved = false;
+  }
+
+  exit(): void {
+    if (!this.#isLeaving) throw new TypeError("exit: only after `leave`; faults decide when a node goes down");
+    this.perform(() => this.#machine("exit", this.id).exitEarly(), this);
   }
 
   count(metric: string, amount = 1): void {

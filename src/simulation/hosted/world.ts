@@ -1,5 +1,6 @@
 import { present } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import type { Endpoint } from "../../network/endpoint.ts";
 import { plainSockets } from "../../network/network.ts";
 import { kindsOf } from "../../protocol/declarations.ts";
 import type { Protocol } from "../../protocol/protocol.ts";
@@ -11,16 +12,19 @@ import { World, type WorldOptions } from "../world.ts";
 import type { ProtocolCode } from "./code.ts";
 import { ItemMaker } from "./items.ts";
 import { HostedProcess, type HostedRun } from "./process.ts";
+import { TimerPool } from "./timers.ts";
 
 /** A run of a `Protocol`, over UDP and plain TCP. */
 export class HostedWorld extends World<HostedProcess> implements HostedRun {
   readonly machines: readonly Machine<HostedProcess>[];
+  readonly endpoints: readonly Endpoint[];
   protected readonly workloads: readonly Workload[];
   readonly code: ProtocolCode;
   readonly protocol: Protocol;
   readonly kinds: readonly string[];
   readonly parts: readonly string[];
   readonly items: ItemMaker;
+  readonly timers = new TimerPool();
   isObserved = false;
   /** By node id - 1; null without a fixed overlay. */
   readonly #neighbours: ReturnType<typeof overlayNeighbours> | null;
@@ -35,6 +39,7 @@ export class HostedWorld extends World<HostedProcess> implements HostedRun {
     this.items = new ItemMaker(nodes.length);
     this.#neighbours = overlay === undefined ? null : overlayNeighbours(overlay, nodes.length);
     this.machines = this.createMachines(() => true);
+    this.endpoints = this.machines.map(({ endpoint }) => endpoint);
     this.workloads = this.createWorkloads(() => {
       throw new Error(`${this.protocol.name} has neither background traffic nor applications`);
     });

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { loadScenario } from "../../../src/library/scenarios.ts";
 import type { ReadSetting } from "../../../src/protocol/configuration.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
@@ -51,7 +52,7 @@ describe("import of a configuration", () => {
       expect.stringContaining("memberlist.join_members, mimir.yaml:4: addresses are not simulated"),
       "  memberlist.leave_timeout, mimir.yaml:9: give it as the `drain` of a `stop` fault",
     ]);
-    expect(await gossipsim(folder, ["validate", "cluster.yaml"])).toMatchObject({ code: 0 });
+    expect(JSON.stringify(loadScenario(join(folder, "cluster.yaml")).protocol)).toContain('"retransmitMult":2,');
     expect((await gossipsim(folder, ["import", "mimir.yaml"])).err).toContain("exists already");
   });
 
@@ -65,7 +66,7 @@ describe("import of a configuration", () => {
     expect(out).toContain("gossip_wan.probe_timeout, consul.hcl:9: only the LAN pool");
     expect(out).toContain("2 settings not about gossip");
     expect(out + readFileSync(join(folder, "cluster.yaml"), "utf8")).not.toContain("c2VjcmV0");
-    expect(await gossipsim(folder, ["validate", "cluster.yaml"])).toMatchObject({ code: 0 });
+    expect(JSON.stringify(loadScenario(join(folder, "cluster.yaml")).protocol)).toContain('"gossipNodes":4,');
   });
 
   test.each<[string, Record<string, string>, number]>([

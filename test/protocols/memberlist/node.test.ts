@@ -29,6 +29,7 @@ function scripted(count: number, changes: Partial<MemberlistOptions> = {}) {
       return { peer: to, send() {}, close() {}, abort() {} };
     },
     sees: (peer, state) => seen.push(`${scheduler.now / ms}: ${peer} ${state}`),
+    exit: () => seen.push(`${scheduler.now / ms}: exit`),
     count: (name) => counted.push(name),
   };
   const node = new MemberlistNode(host, { ...memberlistPresets["memberlist-lan"].options, ...changes });
@@ -204,11 +205,11 @@ describe("gossip", () => {
     expect([dials.map(({ ms }) => ms), counted]).toEqual([[200, 200, 200, 410], Array(4).fill("droppedPackets")]);
   });
 
-  test("a node that leaves falls silent once that is sent", () => {
-    const { node, codec, hear, until, sent } = scripted(5, { gossipInterval: 100 * ms });
+  test("a node that leaves exits once that is sent", () => {
+    const { node, until, sent, seen } = scripted(5, { gossipInterval: 100 * ms });
     node.leave();
-    until(60_000);
-    hear(2, codec.ping(2, 1, 1));
+    until(900);
+    expect(seen).toEqual(["200: exit"]);
     expect(sent.map(({ parts }) => parts.map(words).join())).toEqual(Array(4).fill("dead 1@1"));
   });
 });

@@ -18,6 +18,8 @@ const encryptedPacket = 29;
 const encryptedStream = 34;
 /** The type byte, and the map `{ Algo, Buf }` without the value of `Buf`. */
 const compressedHeader = 12;
+/** An ack or a nack alone repeats too little to make up for that header. */
+const longestBareAck = 22;
 
 /** Computes what messages weigh once they are packed, compressed, checksummed, encrypted and labelled, in that order. The nodes of a run share one. */
 export class Envelopes {
@@ -60,7 +62,8 @@ export class Envelopes {
       }
     }
     const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
-    const packed = this.#lzw === null ? plain : Math.min(plain, this.#compress(this.#lzw, messages));
+    const packed =
+      this.#lzw === null || plain <= longestBareAck ? plain : Math.min(plain, this.#compress(this.#lzw, messages));
     return { kind, bytes: plain + around, compressed: packed + around, items, parts };
   }
 

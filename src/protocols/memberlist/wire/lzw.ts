@@ -4,16 +4,17 @@
 const endCode = 257;
 const firstWidth = 9;
 const lastCode = 4095;
+const hashBits = 13;
 
 /**
  * Computes how long bytes are after LZW as in GIF, with 8-bit literals, without producing the output: codes grow from 9 to 12 bits, and the dictionary
  * starts over when it is full.
  */
 export class LzwLength {
-  /** The code of a phrase, by the code of all but its last byte, and that byte; 0 for none. */
-  readonly #phrases = new Uint16Array((lastCode + 1) * 256);
+  /** A hash table, small enough to stay in the cache. An entry has a phrase's last byte, the code of the rest of it, and its own code; 0 is none. */
+  readonly #phrases = new Int32Array(1 << hashBits);
   /** Where each code stands in `#phrases`, so that clearing takes no longer than filling did. */
-  readonly #places = new Int32Array(lastCode + 1);
+  readonly #places = new Uint16Array(lastCode + 1);
   #highest = endCode;
   /** The code of the phrase being read; -1 before the first byte. */
   #phrase = -1;
@@ -27,18 +28,22 @@ export class LzwLength {
     if (phrase < 0 && length > 0) phrase = bytes[at++]!;
     for (; at < length; at++) {
       const byte = bytes[at]!;
-      const place = (byte << 12) | phrase;
-      phrase = phrases[place]!;
-      if (phrase !== 0) continue;
-      this.#emit(place);
-      phrase = byte;
+      const key = (byte << 12) | phrase;
+      let place = Math.imul(key, 0x9e3779b1) >>> (32 - hashBits);
+      let entry = phrases[place]!;
+      while (entry !== 0 && entry >>> 12 !== key) {
+        place = (place + 1) & ((1 << hashBits) - 1);
+        entry = phrases[place]!;
+      }
+      if (entry === 0) this.#emit(place, key);
+      phrase = entry === 0 ? byte : entry & lastCode;
     }
     this.#phrase = phrase;
   }
 
   /** The length of all that was written since the last call. */
   finish(): number {
-    if (this.#phrase >= 0) this.#emit(0);
+    if (this.#phrase >= 0) this.#emit(0, 0);
     const bits = this.#bits + widthOf(this.#highest);
     this.#clear();
     this.#phrase = -1;
@@ -47,10 +52,10 @@ export class LzwLength {
   }
 
   /** Counts one code, and gives the next free one to the phrase at `place`. */
-  #emit(place: number): void {
+  #emit(place: number, key: number): void {
     this.#bits += widthOf(this.#highest);
     const code = ++this.#highest;
-    this.#phrases[place] = code;
+    this.#phrases[place] = (key << 12) | code;
     this.#places[code] = place;
     if (code < lastCode) return;
     this.#bits += widthOf(code);

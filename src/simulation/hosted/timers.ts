@@ -1,0 +1,70 @@
+import { Event } from "../../kernel/event.ts";
+import type { Duration } from "../../kernel/time.ts";
+import type { Cancellable } from "../../protocol/protocol.ts";
+import type { Job } from "../job.ts";
+import type { CodeProcess } from "./jobs.ts";
+
+/** The timers of a run's protocol. They are used again, since they live long enough to fill the old generation of the heap. */
+export class TimerPool {
+  readonly #spare: TimerJob[] = [];
+
+  start(host: CodeProcess, delay: Duration, fire: () => void): Cancellable {
+    const job = this.#spare.pop() ?? new TimerJob(host, this.#spare);
+    job.host = host;
+    job.cost = host.processing.wakeUp;
+    job.action = fire;
+    host.scheduler.post(host.scheduler.now + delay, job, host.id);
+    return new TimerHandle(job);
+  }
+}
+
+/** When it goes off, it waits for the processor. */
+class TimerJob extends Event implements Job {
+  host: CodeProcess;
+  cost: Duration = 0;
+  readonly strand = null;
+  next: Job | null = null;
+  /** Null once it is cancelled. */
+  action: (() => void) | null = null;
+  /** How often it has been released. */
+  uses = 0;
+  readonly #spare: TimerJob[];
+
+  constructor(host: CodeProcess, spare: TimerJob[]) {
+    super();
+    this.host = host;
+    this.#spare = spare;
+  }
+
+  override fire(): void {
+    if (this.action === null) this.#release();
+    else this.host.processor.submitTimed(this);
+  }
+
+  run(): void {
+    const { host, action } = this;
+    this.#release();
+    if (action !== null) host.call(action);
+  }
+
+  #release(): void {
+    this.action = null;
+    this.uses++;
+    this.#spare.push(this);
+  }
+}
+
+/** Cancels one use of a timer, and no later one. */
+class TimerHandle implements Cancellable {
+  readonly #job: TimerJob;
+  readonly #use: number;
+
+  constructor(job: TimerJob) {
+    this.#job = job;
+    this.#use = job.uses;
+  }
+
+  cancel(): void {
+    if (this.#job.uses === this.#use) this.#job.action = null;
+  }
+}

@@ -1,0 +1,16 @@
+import { expect, test } from "vitest";
+import { Random } from "../../src/kernel/random.ts";
+import { LinkBytes } from "../../src/measure/link-bytes.ts";
+
+test.each([3, 200])("the sums by pair are exact among %i nodes, through merges and growth", (nodes) => {
+  const random = new Random("links");
+  const links = new LinkBytes(nodes);
+  const expected = new Map<string, number>();
+  for (let message = 0; message < 30_000; message++) {
+    const [from, to, bytes] = [1 + random.below(nodes), 1 + random.below(nodes), random.below(50)];
+    links.add(from, to, bytes);
+    expected.set(`${from} ${to}`, (expected.get(`${from} ${to}`) ?? 0) + bytes);
+  }
+  const { from, to, bytes } = links.sums();
+  expect(Array.from(bytes, (sum, at) => `${from[at]} ${to[at]},${sum}`).join()).toBe([...expected].join());
+});
