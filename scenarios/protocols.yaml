@@ -3,7 +3,7 @@
 #
 # 30 nodes in three regions. Each publishes a 200 B value every 30 s, and one region is cut off for 5 s.
 # `gossipsim sweep scenarios/protocols.yaml --allow-code` runs all three, since push gossip is a module; `gossipsim run` runs
-# memberlist.
+# CockroachDB, and --set protocol.preset=memberlist-lan another.
 #
 # Look at the convergence curves. CockroachDB forwards at once over open connections, so it takes little more than the latency, and
 # pays with acknowledgements and high-water stamps. memberlist and push gossip wait for their 200 ms rounds. memberlist stops
@@ -14,8 +14,6 @@ name: protocols
 description: How do CockroachDB's gossip, memberlist and push gossip compare on the same network, workload and fault?
 seeds: 3
 duration: 120 s
-
-protocol: { preset: memberlist-lan }
 
 cluster:
   nodes: 30
