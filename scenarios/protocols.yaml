@@ -7,7 +7,7 @@
 #
 # Look at the convergence curves. CockroachDB forwards at once over open connections, so it takes little more than the latency, and
 # pays with acknowledgements and high-water stamps. memberlist and push gossip wait for their 200 ms rounds. memberlist stops
-# retransmitting, so what was published during the partition waits for its push/pull; this push gossip never stops, which heals the
+# retransmitting, so a value from during the partition misses the other side until the next one; this push gossip never stops, which heals the
 # partition at once and costs the most bytes.
 
 name: protocols

@@ -154,7 +154,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   // What the library hands to programs stands beside it.
   "compat/definitions.ts": ["scenario"],
-  "compat/results.ts": ["type:scenario", "type:measure", "type:report"],
+  "compat/results.ts": ["type:metrics", "type:scenario", "type:measure", "type:report"],
   "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
   "index.ts": ["type:app", "type:protocol", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };

@@ -43,7 +43,8 @@ test("docs/architecture.md lists every layer, each below the layers that it impo
   const upwards = layers.flatMap((layer, index) =>
     // Old names wrap the types and exports of later layers; architecture.test.ts says which files may.
     (layer === "compat" ? [] : importedBy(layer))
-      .filter((other) => layers.indexOf(other) > index)
+      // Earlier layers find a protocol through the registry; architecture.test.ts says which files may name one.
+      .filter((other) => other !== "protocols" && layers.indexOf(other) > index)
       .map((other) => `${layer} imports ${other}`),
   );
   expect(upwards).toEqual([]);

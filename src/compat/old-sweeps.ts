@@ -14,7 +14,11 @@ export interface OldColumn {
 }
 
 /** The old columns whose names none of the present ones has. Swept fields are text, as a scenario would say them. */
-export function oldColumns(axes: readonly Axis[], presentNames: readonly string[]): OldColumn[] {
+export function oldColumns(
+  axes: readonly Axis[],
+  presentNames: readonly string[],
+  measured: readonly string[],
+): OldColumn[] {
   const fields = axes.flatMap(({ paths, levels: all }, axis) =>
     paths.map(
       (name, column): OldColumn => ({
@@ -24,13 +28,15 @@ export function oldColumns(axes: readonly Axis[], presentNames: readonly string[
       }),
     ),
   );
-  const metrics = metricsOfEarlierBuild.map(
-    (name): OldColumn => ({
-      name,
-      type: "number",
-      cellOf: (_, { [name]: value = null }) => (Number.isFinite(value) ? value : null),
-    }),
-  );
+  const metrics = metricsOfEarlierBuild
+    .filter((name) => measured.includes(name))
+    .map(
+      (name): OldColumn => ({
+        name,
+        type: "number",
+        cellOf: (_, { [name]: value = null }) => (Number.isFinite(value) ? value : null),
+      }),
+    );
   return [...fields, ...metrics].filter(({ name }) => !presentNames.includes(name));
 }
 

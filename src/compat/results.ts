@@ -1,9 +1,12 @@
 // The library's results as programs get them: today's, with the names of commit 2e5641a beside the present ones.
+
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
+import type { cockroachKinds } from "../metrics/catalog.ts";
 import type { Change, Comparison } from "../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../report/run/report.ts";
 import type { Verdict } from "../report/run/verdicts.ts";
+import type { HostedSettings, ProtocolSettings } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { renamedInComparison, renamedInScenario, withOldReportNames, withOldRunNames } from "./old-names.ts";
 import { withNewNames, withOldNames } from "./renamed.ts";
@@ -29,7 +32,16 @@ interface OldMet {
   readonly kept: boolean;
 }
 
+/** No union, so that programs that read CockroachDB's options still compile. */
+type PublicProtocol = ProtocolSettings & {
+  /** Of any other protocol, which has only this and `preset`. */
+  readonly options?: HostedSettings["options"];
+};
+
+type ByKind = Measurements["bytes"]["byKind"];
+
 interface ScenarioMembers {
+  readonly protocol: PublicProtocol;
   readonly expect: readonly (Expectation & OldMetric<Expectation["metric"]>)[];
   readonly tolerances: readonly (Tolerance & OldMetrics<string>)[];
 }
@@ -37,6 +49,11 @@ interface ScenarioMembers {
 export interface PublicScenario extends With<Scenario, ScenarioMembers> {}
 
 export interface PublicMeasurements extends Measurements {
+  /** Runs of other protocols have their own kinds in place of CockroachDB's. */
+  readonly bytes: With<
+    Measurements["bytes"],
+    { readonly byKind: ByKind & Record<(typeof cockroachKinds)[number], ByKind[string]> }
+  >;
   /** @deprecated Use `expected`. */
   readonly promised: Measurements["expected"];
   /** @deprecated Use the `faults` whose `to` is null. */

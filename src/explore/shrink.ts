@@ -1,5 +1,6 @@
 import { exactDuration, parseDuration } from "../kernel/units.ts";
 import { completeScenario } from "../scenario/parse.ts";
+import { isHosted } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import { type FieldPath, plainValue, type Written, type WrittenMapping, writtenAt } from "../scenario/written.ts";
@@ -31,18 +32,21 @@ export interface Shrunk {
  * Repeats this until nothing more can be left out.
  */
 export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Promise<Shrunk> {
-  const trials = new Trials(options);
+  // Without its `protocol` a scenario runs CockroachDB's, whose problem would be another one.
+  const own = hostedIn(completeScenario(tree, options.read));
+  const shows = async (scenario: Scenario) => hostedIn(scenario) === own && options.shows(scenario);
+  const trials = new Trials({ ...options, shows });
   let smallest = tree;
   const attempt = async (smaller: WrittenMapping): Promise<boolean> => {
-    const shows = await trials.shows(smaller);
-    if (shows) smallest = smaller;
-    return shows;
+    const isShown = await trials.shows(smaller);
+    if (isShown) smallest = smaller;
+    return isShown;
   };
 
   for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp; ) {
     before = smallest;
     for (const path of nodeCounts(smallest)) await reduceNodes(path, () => smallest, attempt);
-    for (const limits of totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
+    for (const limits of own === null && totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
       for (const path of nodeCounts(smallest)) await reduceNodes(path, () => withLimits(smallest, limits), attempt);
     }
     await removeParts([], () => smallest, attempt);
@@ -190,4 +194,8 @@ function timeOf(value: unknown): number | null {
 /** To its first digit. */
 function roundTime(time: number): number {
   return Math.round(Number(time.toPrecision(1)));
+}
+
+function hostedIn({ protocol }: Scenario): string | null {
+  return isHosted(protocol) ? protocol.preset : null;
 }

@@ -74,9 +74,9 @@ const list = [
     ["nodes", "window"],
     [
       ...always([
-        metric("bytes.total", "B", "protobuf bytes sent"),
+        metric("bytes.total", "B", "payload bytes sent"),
         metric("bytes.wire", "B", "bytes on the wire"),
-        metric("bytes.crossSite", "B", "protobuf bytes sent between sites"),
+        metric("bytes.crossSite", "B", "payload bytes sent between sites"),
         metric("bytes.messages", "count", "messages sent"),
         ...by(["keys", "nodes", "window"], [metric("bytes.infos", "B", "infos")]),
         metric("bytes.stamps", "B", "high-water stamps"),
@@ -87,14 +87,14 @@ const list = [
       ]),
       ...distribution("bytes.perLink", "B", "sent from one node to another"),
       ...distribution("bytes.perSitePair", "B", "sent from one site to another, or within one"),
-      ...distribution("bytes.perSecond", "B/s", "protobuf sent, bin by bin"),
+      ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
       ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin"),
       ...always([
         ...cockroachKinds.flatMap((kind) => [
           metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
           metric(`messages.${kind}`, "count", `messages of kind ${kind}`),
         ]),
-        metric("wire.protobuf", "B", "on the wire: protobuf"),
+        metric("wire.protobuf", "B", "on the wire: payload"),
         metric("wire.compression", "B", "on the wire: added by compression"),
         metric("wire.framing", "B", "on the wire: framing"),
         metric("wire.tls", "B", "on the wire: TLS records"),
@@ -107,13 +107,13 @@ const list = [
     ],
   ),
 
-  metric("coldStart.bytes", "B", "cold start, protobuf"),
+  metric("coldStart.bytes", "B", "cold start, payload"),
   metric("coldStart.wire", "B", "cold start, on the wire"),
   metric("coldStart.bytesPerNode", "B", "cold start, per node"),
   ...by(
     ["window"],
     [
-      metric("steady.bytesPerSecond", "B/s", "steady traffic, protobuf"),
+      metric("steady.bytesPerSecond", "B/s", "steady traffic, payload"),
       metric("steady.wirePerSecond", "B/s", "steady traffic, on the wire"),
       metric("steady.bytesPerSecondPerNode", "B/s", "steady traffic, per node"),
       metric("steady.crossSiteBytesPerSecond", "B/s", "steady traffic, between sites"),

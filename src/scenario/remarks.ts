@@ -14,6 +14,7 @@ export function remarksOn(scenario: Scenario): string[] {
     const idle = scenario.workload.length === 0 && !scenario.cluster.descriptors;
     return [
       ...(idle ? ["nothing is published: `workload` is empty"] : []),
+      ...abruptStops(scenario),
       ...lateNodes(scenario),
       ...lostInfos(scenario),
     ];
@@ -28,6 +29,11 @@ export function remarksOn(scenario: Scenario): string[] {
     ...noSentinel(scenario),
     ...idleBackground(scenario),
   ];
+}
+
+function abruptStops({ faults, cluster }: Scenario): string[] {
+  const isAbrupt = cluster.descriptors && faults.some((fault) => fault.kind === "stop" && fault.drain === 0);
+  return isAbrupt ? ["a `stop` without `drain` gives its nodes no time to say that they leave"] : [];
 }
 
 /** Options of what nodes gossip by themselves that do nothing, in the whole cluster or in a group. */

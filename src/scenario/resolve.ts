@@ -119,6 +119,8 @@ export function resolve(
   if (hosted !== null) {
     const { preset } = hosted.settings;
     context.remarks.push(...lapsedFields(declared, tree, preset));
+    if (scenario.stop !== null && !scenario.cluster.descriptors)
+      problems.add(["stop"], "waits for membership, which is not measured (protocol.membership, cluster.descriptors)");
     for (const [path, what] of cockroachOnlyIn(scenario))
       problems.add([path], `only CockroachDB's protocol can have ${what}, and this is ${preset}`);
   }

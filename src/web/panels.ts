@@ -37,7 +37,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       : null,
     {
       title: isOne ? "Traffic by component" : "Traffic",
-      about: `protobuf bytes per second, in steps of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
+      about: `payload bytes per second, in steps of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
       look: isOne ? "stacked" : "steps",
       format: rate,
       isInBytes: true,
@@ -46,7 +46,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     isOne
       ? {
           title: "Bursts by kind of message",
-          about: `protobuf bytes per second, in steps of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
+          about: `payload bytes per second, in steps of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
           hidesValues: true,
           look: "stacked",
           format: rate,

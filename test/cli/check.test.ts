@@ -38,7 +38,7 @@ describe("check", () => {
     expect(out).toMatch(/^CHANGED +tiny .* \+[\d.]+ % /m);
     expect(out).toContain("\n  its settings, defaults included, are not those that were recorded\n");
     expect(out).toMatch(/\n {2}bytes\.total .* B {2}→ .* B .*%\s+worse\n/);
-    expect(out).toMatch(/\n {2}protobuf bytes: /);
+    expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
     expect(out).toMatch(/\n1 scenario: 1 changed\nbandwidth: .* → .* \(\+.*\)\n$/);
     expect(read(folder)).toBe(before);

@@ -17,7 +17,7 @@ describe("compare", () => {
       /^tiny → three: seed 1\n {2}.*worse: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
     );
     expect(out).toMatch(/\n {2}bytes\.total .*worse\n/);
-    expect(out).toMatch(/\n {2}protobuf bytes: /);
+    expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/event \d+ is the first that differs[\s\S]*\n {4}before .*\n {4}now .*\n/);
     expect(out).toMatch(/\n {2}comparison: reports\/tiny-vs-three\n$/);
     const written = join(folder, "reports", "tiny-vs-three");

@@ -403,11 +403,11 @@ describe("expectations", () => {
     const folder = folderWith({ "a.yaml": promising("100 B"), "b.yaml": named("b") });
     const { code, out, err } = await gossipsim(folder, ["run", "a.yaml", "b.yaml", "--no-charts", "--verbose"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}VIOLATED {8}bytes.total \(protobuf bytes sent\): 4.03 KiB, at most 100 B expected/);
+    expect(out).toMatch(/\n {2}VIOLATED {8}bytes.total \(payload bytes sent\): 4.03 KiB, at most 100 B expected/);
     expect(out).toMatch(/\n {2}expectations {4}1 of 3 met: hops.max /);
     expect(err).toMatch(/^engine: .*\n$/);
     expect(readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8")).toContain(
-      "| **VIOLATED** | protobuf bytes sent",
+      "| **VIOLATED** | payload bytes sent",
     );
   });
 

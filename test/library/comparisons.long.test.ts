@@ -32,7 +32,7 @@ describe("two reports", () => {
   test("of different settings differ, and the difference can be described", () => {
     const comparison = compareReports(reportOf(tiny), reportOf(tiny, "cluster.nodes=3"));
     expect(comparison).toMatchObject({ verdict: "changed", sameSettings: false });
-    expect(comparisonInWords(comparison)).toMatch(/membership\.time .*\n[\s\S]*protobuf bytes: /);
+    expect(comparisonInWords(comparison)).toMatch(/membership\.time .*\n[\s\S]*payload bytes: /);
   });
 
   test("of different seeds cannot be compared", () => {

@@ -149,7 +149,7 @@ describe("the causes of a change", () => {
       "infos.bytes.load": 108,
     };
     expect(attribute(compare(before, after)).map(attributionInWords)).toEqual([
-      "protobuf bytes: stamps -150 B, infos +10 B (load +8 B, node +2 B)",
+      "payload bytes: stamps -150 B, infos +10 B (load +8 B, node +2 B)",
       "transport overhead: headers +2 B",
       "time: dissemination.t99.p50 +20 ms (+100 %), dissemination.t50.p50 +1 ms (+10 %)",
       "overlay: connections.refused +2",

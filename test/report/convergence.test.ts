@@ -65,7 +65,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   const comparison = compareRecords(recordOf(healed), recordOf(split));
   const change = (name: string) => comparison.changes.find(({ metric }) => metric.name === name)!;
   expect(changeInWords(comparison)).toMatch(
-    /^worse: delivered less: \d+ of \d+ versions did not reach every node; protobuf bytes -/,
+    /^worse: delivered less: \d+ of \d+ versions did not reach every node; payload bytes -/,
   );
   expect(change("bytes.total")).toMatchObject({ direction: "neither", isFromLoss: true });
   expect(changeCells(change("dissemination.t99.max"))[1]).toMatch(/^> 2\d(\.\d)? s$/);
@@ -102,7 +102,7 @@ describe("a comparison", () => {
       /^better and worse: .*; delivered less: 50 % fewer fresh/,
     );
     expect(changeInWords(compared(usual, { ...halved, "infos.fresh": 94 }))).toBe(
-      "better: protobuf bytes -50 %, mainly infos",
+      "better: payload bytes -50 %, mainly infos",
     );
   });
 });

@@ -15,7 +15,7 @@ describe("the sentence that explains a run", () => {
     const said = bytes[0]?.changedStamps ?? 0;
     expect(Math.abs(said - saved) / saved).toBeLessThan(0.15);
     expect(meaningOf(full)[0]).toMatch(
-      /^[\d.]+ % of the protobuf bytes are high-water stamps; `highWaterStamps: delta` sends [\d.]+ % of them\.$/,
+      /^[\d.]+ % of the payload bytes are high-water stamps; `highWaterStamps: delta` sends [\d.]+ % of them\.$/,
     );
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { metricValues } from "../../src/measure/metric-values.ts";
-import { metrics } from "../../src/metrics/catalog.ts";
+import { metricByName, metrics } from "../../src/metrics/catalog.ts";
 import { keyMetrics } from "../../src/report/run/key-metrics.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import { madeReport, madeReports } from "./made-reports.ts";
@@ -10,7 +10,7 @@ describe("metrics", () => {
   it("are the same for every run, without duplicates", { tags: "slow" }, () => {
     const list: string[] = metrics.map(({ name }) => name);
     expect(new Set(list).size).toBe(list.length);
-    expect([...keyMetrics].filter((name) => !list.includes(name))).toEqual([]);
+    expect([...keyMetrics].filter((name) => !metricByName.has(name))).toEqual([]);
     for (const name of Object.keys(madeReports)) {
       for (const run of madeReport(name).runs) expect(Object.keys(run.metrics)).toEqual(list);
     }

@@ -49,10 +49,10 @@ describe("that were recorded instead of compared", () => {
 describe("the summary line", () => {
   test.each([
     ["ok", "as recorded"],
-    ["tolerated", "within tolerance: worse: protobuf bytes +0.1 %, mainly infos"],
+    ["tolerated", "within tolerance: worse: payload bytes +0.1 %, mainly infos"],
     ["beyond-tolerance", "worse: hops.max +25 %"],
-    ["better", "better: protobuf bytes -20 %, mainly stamps"],
-    ["worse", "worse: protobuf bytes +0.0001 %, mainly infos; membership.time no longer reached"],
+    ["better", "better: payload bytes -20 %, mainly stamps"],
+    ["worse", "worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached"],
     ["violated-expectation", "violates bytes.total at most 500 KB; worse: redundancy +24 %"],
     ["failed-run", "1 of 3 runs failed"],
     ["several-seeds", "worse: membership.time no longer reached for 1 of 3 seeds"],
@@ -64,7 +64,7 @@ describe("the summary line", () => {
 
   test("is in every report for people", () => {
     const all = [madeChecks.better!()];
-    const words = "better: protobuf bytes -20 %, mainly stamps";
+    const words = "better: payload bytes -20 %, mainly stamps";
     expect(checkedText(all, "none")).toContain(words);
     expect(checkedMarkdown(all, "none")).toContain(words);
     expect(checkedGithub(all, "none")).toContain(words.replace("%", "%25"));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { table } from "../../scripts/docs/blocks.mjs";
-import { type Metric, metrics } from "../../src/metrics/catalog.ts";
+import { type Metric, listedMetrics as metrics } from "../../src/metrics/catalog.ts";
 import { expectBlock } from "./generated-block.ts";
 
 const units: Record<Metric["unit"], string> = {

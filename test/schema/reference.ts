@@ -1,5 +1,5 @@
 import { table } from "../../scripts/docs/blocks.mjs";
-import { metrics } from "../../src/metrics/catalog.ts";
+import { listedMetrics as metrics } from "../../src/metrics/catalog.ts";
 import { type Outline, scenarioOutline } from "../../src/scenario/outline.ts";
 import { examples } from "./examples.ts";
 import { defaultOf } from "./explained.ts";
@@ -53,20 +53,20 @@ function fieldAt(key: string, path: string, outline: Outline, form = ""): Field 
   const inner = kind.type === "list" ? `${path}[]` : path;
   const children = (of: Outline, form: string) =>
     partsOf(of).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
-  const isListOfKinds = key === path && kind.type === "list" && kind.item.kind.type === "forms";
-  const within = isListOfKinds
-    ? [...kind.item.kind.forms].flatMap(([name, one]) => children(one, name))
-    : children(outline, form);
+  const item = kind.type === "list" ? kind.item.kind : kind;
+  const hasKinds = key === path && item.type === "forms" && (kind.type === "list" || path === "protocol");
+  const within = hasKinds ? [...item.forms].flatMap(([name, one]) => children(one, name)) : children(outline, form);
   return { key, path, outline, form, within: path === "expect" ? within.filter((one) => !isMetric(one)) : within };
 }
 
-const isMetric = ({ key }: Field) => metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
+const isMetric = ({ key }: Field) =>
+  key === "protocol" || metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
 
 const anyMetric: Row = [
   "`expect.METRIC`",
   "mapping or list of mapping",
   "",
-  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)).",
+  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
 ];
 
 function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {

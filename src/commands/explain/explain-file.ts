@@ -20,6 +20,7 @@ import type { Simulator } from "../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../scenario/cluster/node-words.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
 
 /** The options of `explain`. */
@@ -49,6 +50,11 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
+  refuseCockroachOnly(scenario, {
+    "--connection": question.about === "connection",
+    "--metric of anything but dissemination":
+      question.about === "metric" && !question.metric.startsWith("dissemination."),
+  });
   for (const node of nodes) if (node !== null) checkNode(node, scenario);
   if (question.about === "key" && question.at !== null && question.at > scenario.duration) {
     throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);

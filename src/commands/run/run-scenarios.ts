@@ -19,9 +19,9 @@ import type { SimulationJob, Simulator } from "../../runner/simulator.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fitsAny, publishedKeys } from "../../scenario/workload/published-keys.ts";
+import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { type ChartFormat, prepareCharts } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
-import { refuseCockroachOnly } from "./cockroach-only.ts";
 
 /** The options of `run`. */
 export interface RunRequest {

@@ -86,6 +86,14 @@ function setLine(settings: readonly string[]): string {
 function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutcome): SweepResult {
   const { scenario, sweep } = study;
   const { points } = sweep;
+  // Points may differ in their protocols, but the runs of one point do not.
+  const measured = points.flatMap((_, point) => {
+    for (const index of seeds.keys()) {
+      const run = finished(present(runs[index * points.length + point]));
+      if (run !== null) return dueMetrics(run.metrics);
+    }
+    return [];
+  });
   return {
     name: scenario.name,
     description: scenario.description,
@@ -98,6 +106,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
         const run = finished(present(runs[index * points.length + point]));
         return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded(run), ...run.metrics } }];
       }),
+    measured: [...new Set(measured)],
     failed,
     ...(scenario.expect.length === 0 && scenario.invariants === null
       ? {}

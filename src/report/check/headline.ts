@@ -9,7 +9,7 @@ import { keyMetrics } from "../run/key-metrics.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
 
 /**
- * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: protobuf bytes
+ * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: payload bytes
  * -10.1 %, mainly stamps; slower: dissemination.t99.p50 +2338 %`.
  */
 export function headline(checked: CheckedScenario): string {
@@ -91,7 +91,7 @@ function tellingChanges(comparison: Comparison): Telling[] {
   const bytes = areas.get("bytes");
   const wire = areas.get("wire");
   const telling: Telling[] = [];
-  if (bytes?.total != null) telling.push(sumInWords("protobuf bytes", bytes.total, bytes.parts));
+  if (bytes?.total != null) telling.push(sumInWords("payload bytes", bytes.total, bytes.parts));
   else if (wire?.total != null) telling.push(sumInWords("bytes on the wire", wire.total, wire.parts));
   // Of those that stand for the others; the one that moved most is first.
   const times = areas.get("time")?.parts ?? [];

@@ -91,7 +91,7 @@ function ratePanel(sides: readonly Side[]): Panel {
   const width = stepWidth(all);
   const rates = (runs: readonly Measurements[]) => protobufRates(byteRates(runs, width));
   return {
-    title: "protobuf bytes per second",
+    title: "payload bytes per second",
     x: timeAxis,
     y: { title: "all nodes", quantity: "B/s" },
     curves: curvesOf(sides, rates),

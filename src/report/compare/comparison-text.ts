@@ -72,7 +72,7 @@ export function attributionInWords({ area, parts, keys }: Attribution): string {
 const maxParts = 4;
 
 const areaNames = {
-  bytes: "protobuf bytes",
+  bytes: "payload bytes",
   wire: "transport overhead",
   time: "time",
   overlay: "overlay",

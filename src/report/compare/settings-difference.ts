@@ -1,4 +1,6 @@
 import { formatDuration } from "../../kernel/units.ts";
+import { shippedWith } from "../../protocols/registry.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -14,11 +16,25 @@ export interface SettingsDifference {
 
 /** The settings that decide how a run goes and are not the same in both. */
 export function settingsDifferences(before: ReportedScenario, after: ReportedScenario): SettingsDifference[] {
-  const [a, b] = [leavesOf(before), leavesOf(after)];
+  const isSameProtocol = familyOf(before) === familyOf(after);
+  const leaves = (one: ReportedScenario) => leavesOf({ ...one, protocol: asWritten(one, isSameProtocol) });
+  const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => !decidesNothing.test(path));
   return paths
     .filter((path) => a.get(path) !== b.get(path))
     .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
+}
+
+function familyOf({ protocol }: ReportedScenario): string {
+  if (!isHosted(protocol)) return "cockroach";
+  return protocol.module === undefined ? (shippedWith(protocol.preset)?.protocol.name ?? "") : "module";
+}
+
+/** With the paths of a scenario file. Different protocols have no options in common, so only their names are compared. */
+function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object {
+  const { preset } = protocol;
+  if (!withOptions) return { preset };
+  return isHosted(protocol) && protocol.module === undefined ? { preset, ...protocol.options } : protocol;
 }
 
 /** Names, expectations, remarks, and lists of node ids that follow from the groups. */
@@ -53,4 +69,4 @@ function shortened(text: string): string {
 }
 
 const times =
-  /(?:duration|within|loopback|heartbeat|silence|Timeout|processing\.\w+|Interval|Ttl|batchDelay|replay\.(?:first|last)|\.(?:settle|bin|at|every|ttl|for|restart))$/;
+  /(?:duration|within|loopback|heartbeat|silence|Timeout|processing\.\w+|Interval|Ttl|Delay|DeadTime|joinAt|joinWithin|replay\.(?:first|last)|\.(?:settle|bin|at|every|ttl|for|restart))$/;

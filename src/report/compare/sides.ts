@@ -135,5 +135,5 @@ export function warningsInWords({ sides }: SideBySide): string[] {
 
 /** What the figures are, for a reader who sees only their titles. */
 export function figuresNote({ seeds }: SideBySide): string {
-  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are protobuf bytes of the whole run.`;
+  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are payload bytes of the whole run.`;
 }

@@ -15,7 +15,7 @@ export const causeWords: Readonly<Record<DelayCause, CauseWords>> = {
   },
   waiting: {
     short: "waiting",
-    explain: (from) => `${from} had it and waited before it sent: batching, or other work of the connection's loop`,
+    explain: (from) => `${from} had it and waited before it sent: for its next round or batch, or for other work`,
   },
   senderQueue: { short: "sender busy", explain: (from) => `the processor of ${from} was busy` },
   senderWork: { short: "sending", explain: (from) => `${from} worked on the message that carried it` },

@@ -23,7 +23,7 @@ export function bandwidthPictures(report: Report): Picture[] {
     const notes = [
       ...(runs.length > 1 ? [`mean of ${runs.length} seeds`] : []),
       `steps of ${formatDuration(width)}`,
-      `protobuf peak ${formatBytes(peakOf(protobuf))}/s, all nodes together`,
+      `payload peak ${formatBytes(peakOf(protobuf))}/s, all nodes together`,
       ...(onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? [heldBack] : []),
     ];
     const panel: Panel = {

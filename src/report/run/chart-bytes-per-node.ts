@@ -40,7 +40,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
         x: isById
           ? namesAxis("node", ids, 1)
           : { title: "number of nodes that sent at least this much", quantity: "count" },
-        y: { title: "protobuf, whole run", quantity: "B" },
+        y: { title: "payload, whole run", quantity: "B" },
         curves: [
           curve("sent", sent, colours.first),
           curve("received", received, isById ? colours.third : colours.second),

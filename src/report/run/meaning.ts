@@ -43,7 +43,7 @@ function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
   const names = ["infos", "stamps", "identity", "envelope"] as const;
   const shareOf = (name: (typeof names)[number]) => sum(({ byComponent }) => byComponent[name]) / total;
   const largest = names.reduce((a, b) => (shareOf(b) > shareOf(a) ? b : a));
-  const first = `${formatPercent(shareOf(largest))} of the protobuf bytes are ${components[largest]}`;
+  const first = `${formatPercent(shareOf(largest))} of the payload bytes are ${components[largest]}`;
   const changed = median(runs.flatMap(({ measurements }) => measurements.bytes.changedStamps ?? []));
   if (largest === "stamps" && protocol.highWaterStamps === "full" && changed !== null)
     return [`${first}; \`highWaterStamps: delta\` sends ${formatPercent(changed)} of them.`];

@@ -106,7 +106,7 @@ function resultOfMany({ runs, replications, scenario }: Report): string[] {
   return [
     `${countOf(runs.length, "seed")}. The interval is the 95 % confidence interval of the mean. Seeds without a value count in the median only, as the worst.`,
     markdownTable("lrrrrl", ["metric", "median", "mean", "95 % interval", "worst (seed)", "name"], rows),
-    markdownTable("rrrrrl", ["seed", "membership", "settled", "protobuf", "wire", "fingerprint"], bySeed),
+    markdownTable("rrrrrl", ["seed", "membership", "settled", "payload", "wire", "fingerprint"], bySeed),
   ];
 }
 
@@ -193,7 +193,7 @@ function byKind({ total, byKind }: BytesMeasurement): string {
 
 function onTheWire({ bytes: { wire }, protocol }: Measurements): string {
   const rows = [
-    { name: "protobuf", counts: [], bytes: wire.protobuf },
+    { name: "payload", counts: [], bytes: wire.protobuf },
     { name: "compression", counts: [], bytes: wire.compression },
     { name: "framing (gRPC, HTTP/2)", counts: [], bytes: wire.framing },
     { name: "TLS records", counts: [], bytes: wire.tls },
@@ -268,7 +268,7 @@ function boundTable(bound: Measurements["bound"], { total }: BytesMeasurement): 
         statisticInWords(stretch, "p50", "ratio") ?? "–",
       ],
       ["the same, p99 of versions", "", "", statisticInWords(stretch, "p99", "ratio") ?? "–"],
-      ["protobuf bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
+      ["payload bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
     ],
   );
 }

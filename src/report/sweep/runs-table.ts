@@ -4,8 +4,7 @@ import type { Axis } from "../../scenario/sweep/sweep.ts";
 import { commonUnit, quantityIn } from "../../scenario/sweep/sweep-levels.ts";
 import { type Cell, type Column, nameWithUnit, type Table } from "../tables/table.ts";
 import { levelAt } from "./grid.ts";
-import { measuredIn } from "./statistics.ts";
-import type { SweepResult } from "./sweep.ts";
+import { measuredIn, type SweepResult } from "./sweep.ts";
 
 /** A column and what it has for a point, given by its level on each axis. */
 interface SettingColumn extends Column {
@@ -30,6 +29,7 @@ export function runsTable(sweep: SweepResult): Table {
   const old = oldColumns(
     axes,
     columns.map(({ name }) => name),
+    metrics.map(({ name }) => name),
   );
   return { columns: [...columns, ...old.map(({ name, type }) => ({ name, type }))], rows: rowsOf() };
 

@@ -1,12 +1,12 @@
 import { present } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import { quantile } from "../../measure/statistics.ts";
-import { type Metric, type MetricName, metrics, metricsNamed } from "../../metrics/catalog.ts";
+import { type Metric, type MetricName, metricsNamed } from "../../metrics/catalog.ts";
 import type { PointLevels } from "../../scenario/sweep/sweep.ts";
 import { type Delivery, deliveryOf, lossesAmong } from "../compare/delivery-gap.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import { type Replication, replicationOf } from "../run/report.ts";
-import { type PointVerdict, type SweepResult, type SweepRun, shownMetrics } from "./sweep.ts";
+import { measuredIn, type PointVerdict, type SweepResult, type SweepRun, shownMetrics } from "./sweep.ts";
 
 /** A sweep with the statistics of its points. The runs themselves are not in it, of each but the values of the metrics. */
 export interface SweepStatistics {
@@ -75,12 +75,6 @@ export function sweepStatistics(sweep: SweepResult): SweepStatistics {
   });
   const losses = lossesAmong(points.map(({ delivery }) => delivery));
   return { sweep, metrics: list, points: points.map((point, index) => ({ ...point, loss: losses[index] ?? null })) };
-}
-
-/** The metrics that some point has. Points may differ in their protocols, and the runs of one point do not. */
-export function measuredIn({ points, runsOf }: SweepResult): readonly Metric<MetricName>[] {
-  const names = new Set(points.flatMap((_, point) => Object.keys(runsOf(point)[0]?.metrics ?? {})));
-  return names.size === 0 ? metrics : metricsNamed(names);
 }
 
 /** What charts and tables show beside the key metrics. */

@@ -1,7 +1,7 @@
 import type { ConvergenceCurves } from "../../measure/convergence-curves.ts";
 import type { ExpectedValue } from "../../measure/measurements.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
-import type { MetricName } from "../../metrics/catalog.ts";
+import { type Metric, type MetricName, metrics, metricsNamed } from "../../metrics/catalog.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
 import type { Axis, PointLevels } from "../../scenario/sweep/sweep.ts";
 
@@ -19,6 +19,8 @@ export interface SweepResult {
   readonly metrics: readonly MetricName[];
   /** The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory at once. */
   readonly runsOf: (point: number) => readonly SweepRun[];
+  /** The names of the metrics that some run has; by default those of CockroachDB's protocol. */
+  readonly measured?: readonly string[];
   /** By point, then by seed. Runs that are neither here nor finished are missing: the sweep was interrupted. */
   readonly failed: readonly FailedSweepRun[];
   /** Absent where the scenario expects nothing. */
@@ -80,3 +82,7 @@ export interface RunCounts {
 
 /** The finding for an expectation that merged runs of an older version cannot show to be met. */
 export const notRecorded = "not recorded by the version that ran it";
+
+export function measuredIn({ measured = [] }: SweepResult): readonly Metric<MetricName>[] {
+  return measured.length === 0 ? metrics : metricsNamed(measured);
+}

@@ -19,7 +19,7 @@ bytes.infos    600,000 B  →    601,000 B  +1,000 B  +0.167 %  tolerated
     <testcase classname="tolerated" name="baseline: overlay"/>
     <testcase classname="tolerated" name="baseline: other metrics"/>
     <testcase classname="tolerated" name="baseline: course">
-      <system-out>within tolerance: worse: protobuf bytes +0.1 %, mainly infos
+      <system-out>within tolerance: worse: payload bytes +0.1 %, mainly infos
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </system-out>
     </testcase>
@@ -56,7 +56,7 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: overlay"/>
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
-      <failure type="baseline" message="better: protobuf bytes -20 %, mainly stamps">better: protobuf bytes -20 %, mainly stamps
+      <failure type="baseline" message="better: payload bytes -20 %, mainly stamps">better: payload bytes -20 %, mainly stamps
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -75,7 +75,7 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     <testcase classname="worse" name="baseline: overlay"/>
     <testcase classname="worse" name="baseline: other metrics"/>
     <testcase classname="worse" name="baseline: course">
-      <failure type="baseline" message="worse: protobuf bytes +0.0001 %, mainly infos; membership.time no longer reached">worse: protobuf bytes +0.0001 %, mainly infos; membership.time no longer reached
+      <failure type="baseline" message="worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached">worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -195,7 +195,7 @@ dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  
     <testcase classname="split" name="baseline: overlay"/>
     <testcase classname="split" name="baseline: other metrics"/>
     <testcase classname="split" name="baseline: course">
-      <failure type="baseline" message="worse: delivered less: 787 of 902 versions did not reach every node; protobuf bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 versions did not reach every node; protobuf bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
+      <failure type="baseline" message="worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>

@@ -1,6 +1,6 @@
-import { UserError } from "../../files/user-error.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import { UserError } from "../files/user-error.ts";
+import { isHosted } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 
 /** Throws `UserError` if the scenario has another protocol than CockroachDB's and one of these, by its name, is asked for. */
 export function refuseCockroachOnly({ name, protocol }: Scenario, asked: Readonly<Record<string, boolean>>): void {
