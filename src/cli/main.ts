@@ -29,14 +29,23 @@ async function checkBuild(): Promise<"current" | "rebuilt" | "failed"> {
 }
 
 async function runCommand(): Promise<void> {
-  try {
-    const { processIo } = await import("./process-io.ts");
-    const io = processIo();
-    const { main } = await import("./cli.ts");
-    process.exitCode = await main(process.argv.slice(2), io);
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== "SystemError") throw error;
-    process.stderr.write(`gossipsim: ${error.message}\n`);
+  // Before anything else is loaded: yargs asks for it at once.
+  const cwd = workingDirectory();
+  if (cwd === null) {
+    process.stderr.write("gossipsim: the working directory does not exist any more\n");
     process.exitCode = 4;
+    return;
+  }
+  const { processIo } = await import("./process-io.ts");
+  const io = processIo(cwd);
+  const { main } = await import("./cli.ts");
+  process.exitCode = await main(process.argv.slice(2), io);
+}
+
+function workingDirectory(): string | null {
+  try {
+    return process.cwd();
+  } catch {
+    return null;
   }
 }

@@ -1,5 +1,4 @@
 import { availableParallelism } from "node:os";
-import { SystemError } from "../files/user-error.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { exitCode } from "../runner/exit-code.ts";
@@ -9,8 +8,8 @@ import { Interrupt } from "./interrupt.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
 import { tuneV8 } from "./tune-v8.ts";
 
-/** Connects the program to its process. Throws `SystemError` when the working directory is gone. */
-export function processIo(): Io {
+/** Connects the program to its process. */
+export function processIo(cwd: string): Io {
   const { stderr, stdout, env } = process;
   // https://no-color.org
   const hasColours = stdout.isTTY && env.TERM !== "dumb" && (env.NO_COLOR ?? "") === "";
@@ -19,7 +18,7 @@ export function processIo(): Io {
   onSignal("SIGTERM", exitCode.terminated, controller);
   tuneV8();
   return {
-    cwd: workingDirectory(),
+    cwd,
     env,
     out(text) {
       if (controller.signal.aborted && controller.signal.reason instanceof ReaderGone) return;
@@ -51,14 +50,6 @@ export function processIo(): Io {
 class ReaderGone extends Interrupt {
   constructor() {
     super("the output is not read any more", exitCode.ok);
-  }
-}
-
-function workingDirectory(): string {
-  try {
-    return process.cwd();
-  } catch {
-    throw new SystemError("the working directory does not exist any more");
   }
 }
 
