@@ -26,7 +26,7 @@ export class NodeTable {
       this.#record = new Map();
       return rows;
     }
-    const [, name, value = ""] = this.#record === null ? [] : (/^\s*(\w*)\s*\| ?(.*)$/.exec(line) ?? []);
+    const [, name, value = ""] = this.#record === null ? [] : (/^(\w*)\s*\| ?(.*)$/.exec(line.trimStart()) ?? []);
     if (name !== undefined) {
       if (name !== "") this.#record?.set(columnName(name), value.trim());
       return 0;
