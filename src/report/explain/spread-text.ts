@@ -19,7 +19,7 @@ export function arrivalText(spread: Spread, node: number): string {
     ...aligned([
       ["published", `at ${exactTime(spread.publishedAt)} by node ${spread.publisher}`],
       ["arrived", `at ${exactTime(last.time)}, ${formatDuration(delay)} later, over ${countOf(path.length, "hop")}`],
-      ["shortest path", `${formatDuration(last.bound)} by mean latencies`],
+      ["shortest path", `${formatDuration(last.bound)} by mean latencies and least processing`],
     ]),
     "",
     ...hopTable(spread, path),
