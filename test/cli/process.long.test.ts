@@ -174,8 +174,10 @@ describe("only the modules that are needed are loaded", () => {
       }\`;
     if (isMainThread) {
       register("data:text/javascript," + encodeURIComponent(hook));
-      const { cache } = createRequire(import.meta.url);
-      process.on("exit", () => appendFileSync("loaded", Object.keys(cache).join("\\n")));
+      // Not from the cache of modules: chartjs-node-canvas removes chart.js from it.
+      const { extensions } = createRequire(import.meta.url);
+      const compile = extensions[".js"];
+      extensions[".js"] = (module, file) => (appendFileSync("loaded", file + "\\n"), compile(module, file));
     }`;
 
   /** Which of our dependencies the main thread loads for a command. */
@@ -194,7 +196,15 @@ describe("only the modules that are needed are loaded", () => {
   });
 
   /** Scenarios may name networks, and draw them. */
-  const reading = ["fast-xml-builder", "fast-xml-parser", "graphology", "graphology-components", "seedrandom", "yaml"];
+  const reading = [
+    "fast-xml-builder",
+    "fast-xml-parser",
+    "graphology",
+    "graphology-components",
+    "papaparse",
+    "seedrandom",
+    "yaml",
+  ];
 
   test("to validate a scenario", async () => {
     expect(await loaded("validate", "tiny.yaml", "--print")).toEqual([...reading, "yargs", "zod"]);
@@ -206,7 +216,7 @@ describe("only the modules that are needed are loaded", () => {
   });
 
   test("to run one, with and without charts", async () => {
-    const needed = [...reading.filter((name) => name < "p"), "piscina", "seedrandom", "yaml", "yargs", "zod"];
+    const needed = [...reading, "piscina", "yargs", "zod"].sort();
     expect(await loaded("run", "tiny.yaml", "--json")).toEqual(needed);
     expect(await loaded("run", "tiny.yaml", "--no-charts", "--no-html")).toEqual(needed);
     // report.html holds compressed data.
@@ -260,7 +270,7 @@ describe("several runs at a time", () => {
   test("a run that is out of memory is named, and does not stop the others", async () => {
     const large = named("large").replace("nodes: 2", "nodes: 40000");
     const folder = folderWith({ "large.yaml": large, "tiny.yaml": tiny });
-    const args = ["run", "large.yaml", "tiny.yaml", "--seeds", "2", "--no-charts", "-j", "2"];
+    const args = ["run", "large.yaml", "tiny.yaml", "--seeds", "2", "--no-charts", "--yes", "-j", "2"];
     const { code, out, err } = await outcome(start(folder, args, "--max-old-space-size=64"));
     expect(code).toBe(4);
     expect(err).toMatch(/^gossipsim: large, seed 1: out of memory with 40000 nodes; .*$/m);

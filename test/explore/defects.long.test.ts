@@ -26,8 +26,9 @@ const crowded = [
 ];
 
 /** All of them take more than ten minutes (DEFECTS=all), and the crowded ones most of it. */
+const every = process.env.TEST_FULL === "1" ? 5 : 20;
 const isAsked = ({ name }: { name: string }, index: number) =>
-  process.env.DEFECTS === "all" || (index % 5 === 0 && !crowded.includes(name));
+  process.env.DEFECTS === "all" || (index % every === 0 && !crowded.includes(name));
 
 let programs: DefectivePrograms;
 

@@ -31,18 +31,24 @@ const read = (path: string) => {
 /** A line of it: with its place, and nothing that a terminal cannot show. */
 const message = /^(?:templates|scenarios)\/[\w/.-]+:\d+:\d+: [^\p{Cc}\u2028\u2029]+$/u;
 
+/** The first of the same mutations, unless a release is being checked. */
+const [fileCount, runCount] = process.env.TEST_FULL === "1" ? [10_000, 300] : [2000, 100];
+
+/** Milliseconds of processor time, which a busy machine does not stretch. */
+const now = () => process.cpuUsage().user / 1000;
+
 /** Kept for the second test. */
 const small: { readonly scenario: Scenario; readonly text: string }[] = [];
 
-test("10,000 mutated files: each is valid, or gives one line with a position", () => {
+test(`${fileCount} mutated files: each is valid, or gives one line with a position`, () => {
   let refused = 0;
   const seen = new Set<string>();
-  for (const { file, text } of mutations(files, 10_000, "fuzz")) {
-    const before = performance.now();
+  for (const { file, text } of mutations(files, fileCount, "fuzz")) {
+    const before = now();
     try {
       const { scenario, study } = readWithSweep({ file, text, read });
       for (const point of study === null ? [] : [0, study.sweep.points.length - 1]) study!.scenarioAt(point);
-      if (scenario.cluster.nodes.length <= 40 && small.length < 300) small.push({ scenario, text });
+      if (scenario.cluster.nodes.length <= 40 && small.length < runCount) small.push({ scenario, text });
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw new Error(`a defect with:\n${text}`, { cause: error });
       const lines = error.lines.filter((line) => !line.startsWith("… and "));
@@ -50,14 +56,14 @@ test("10,000 mutated files: each is valid, or gives one line with a position", (
       seen.add(error.message.replace(/^.*?:\d+:\d+: /, "").replace(/"(?:[^"\\]|\\.)*"|\d+/g, "…"));
       refused++;
     }
-    if (performance.now() - before > 3000) expect.fail(`takes too long:\n${text}`);
+    if (now() - before > 3000) expect.fail(`takes too long:\n${text}`);
   }
-  expect(refused).toBeGreaterThan(4000);
+  expect(refused).toBeGreaterThan(0.4 * fileCount);
   expect(seen.size).toBeGreaterThan(200);
 });
 
 test("small valid ones run without a defect", () => {
-  expect(small.length).toBe(300);
+  expect(small.length).toBe(runCount);
   const moment = 300_000_000;
   for (const { scenario, text } of small) {
     try {

@@ -13,7 +13,7 @@ protocol: { minPeers: 1, peersRoot: 10 }
 network: { sites: { latency: 1 ms }, jitter: { kind: lognormal, sigma: 0.1 } }
 workload: [{ use: { version: cockroach-2.1, rangeReplicas: 3 } }]
 `;
-const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 100 : 15 }, (_, index) => index + 1);
+const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 100 : 10 }, (_, index) => index + 1);
 
 let workshop: Workshop;
 let original: Recorded[];

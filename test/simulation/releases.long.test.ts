@@ -35,14 +35,10 @@ function published(release: Release, key: string, { use = "", duration = "8 s" }
   };
 }
 
-const accepts = (release: Release, option: string) => {
-  try {
-    scenario({ workload: [`{ use: { version: ${release}, ${option} } }`] });
-    return true;
-  } catch {
-    return false;
-  }
-};
+const accepts = (release: Release, option: string) =>
+  !scenario({ workload: [`{ use: { version: ${release}, ${option} } }`] }).remarks.some((remark) =>
+    remark.includes("does nothing"),
+  );
 
 /** Mean seconds between two descriptors of a store whose ranges change every 10 ms. */
 const eager = (release: Release, ranges: number) =>

@@ -47,7 +47,7 @@ async function kept(folder: string): Promise<{ readonly runs: number; readonly t
   const reader = await JournalReader.open(join(folder, journal), journal, sweepFormat);
   if (reader === null) return { runs: 0, torn: 0 };
   await reader.close();
-  const keys = readFileSync(join(folder, journal), "utf8").matchAll(/^[\da-f]{8} \["([\da-f]{32})"/gm);
+  const keys = readFileSync(join(folder, journal), "utf8").matchAll(/^[\da-f]{8} \{"key":"([\da-f]{32})"/gm);
   return {
     runs: new Set([...keys].map(([, key]) => key!).filter((key) => reader.has(key))).size,
     torn: reader.dropped,
@@ -114,7 +114,7 @@ describe("a sweep that is killed at random moments", () => {
   test.runIf(process.platform === "linux")("by a full disk keeps what was written", async () => {
     const [whole, folder] = [folderWith({ "tiny.yaml": study }), folderWith({ "tiny.yaml": study })];
     expect((await start(whole).ended).code).toBe(0);
-    // No file may be larger than 50 KiB; the journal is to be twice that.
+    // No file may be larger than 300 KiB; the journal is to be more than twice that.
     const program = [
       process.execPath,
       join(repository, "dist/bundle/gossipsim.js"),
@@ -122,7 +122,7 @@ describe("a sweep that is killed at random moments", () => {
       "tiny.yaml",
       "--no-charts",
     ];
-    const limited = spawnSync("bash", ["-c", `ulimit -f 50; exec "$@"`, "bash", ...program], {
+    const limited = spawnSync("bash", ["-c", `ulimit -f 300; exec "$@"`, "bash", ...program], {
       cwd: folder,
       encoding: "utf8",
     });
