@@ -89,14 +89,19 @@ export class Inspector {
         ...(data.header.membership.length > 0
           ? [["membership known", formatPercent(valueAt(this.#membership, time) ?? 0)] as const]
           : []),
-        ["connections open", formatCount(open)],
+        ...(run.hasOverlay ? [["connections open", formatCount(open)] as const] : []),
         ["traffic", `${formatBytes(bytes)}/s`],
         ...faults.map(({ words }) => ["fault", words] as const),
       ]),
-      make("h4", {}, "Latest connection events"),
-      this.#latestEvents(time, to - from),
+      ...(run.hasOverlay ? [make("h4", {}, "Latest connection events"), this.#latestEvents(time, to - from)] : []),
       ...(this.#title === null
-        ? [make("p", { class: "note" }, "Select a node or a connection in the picture for details.")]
+        ? [
+            make(
+              "p",
+              { class: "note" },
+              `Select a node${run.hasOverlay ? " or a connection" : ""} in the picture for details.`,
+            ),
+          ]
         : []),
       ...thinnedNotes(run.header).map((words) => make("p", { class: "note" }, words)),
     ];
@@ -149,7 +154,7 @@ export class Inspector {
         ["whole run", `${total("sentPerNode")} sent, ${total("receivedPerNode")} received`],
       ]),
       ...this.#history(view, node),
-      make("h4", {}, `Connections (${links.length})`),
+      ...(run.hasOverlay ? [make("h4", {}, `Connections (${links.length})`)] : []),
       make(
         "ul",
         { class: "events" },

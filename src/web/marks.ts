@@ -20,7 +20,12 @@ export function marksOf(run: RunModel, data: RunData): TimelineMark[] {
       label: complete ? "membership regained" : "membership lost",
       kind: complete ? "membership" : "fault",
     });
-  if (data.settledTime !== null) marks.push({ time: data.settledTime, label: "connections settled", kind: "settled" });
+  if (data.settledTime !== null)
+    marks.push({
+      time: data.settledTime,
+      label: run.hasOverlay ? "connections settled" : "views settled",
+      kind: "settled",
+    });
   for (const { words, from, to } of run.header.faults) {
     marks.push({ time: from, label: words, kind: "fault" });
     if (to !== null) marks.push({ time: to, label: `${words} is over`, kind: "healed" });

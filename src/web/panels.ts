@@ -12,6 +12,7 @@ import {
 } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import { spreadPoints } from "./spread-points.ts";
+import { categoryCount } from "./theme.ts";
 
 /** The charts over time for one run, or for two compared ones. */
 export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
@@ -54,7 +55,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
           series: models.flatMap(kindSeries),
         }
       : null,
-    models.some(hasOverlay)
+    models.some(({ run }) => run.hasOverlay)
       ? {
           title: "Connections",
           about: "open connections between nodes",
@@ -104,12 +105,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   return panels.filter((panel) => panel !== null);
 }
 
-function hasOverlay({ run }: ReportedModel): boolean {
-  return run.header.kinds === undefined;
-}
-
 function componentSeries(model: ReportedModel): Series[] {
-  const shown = components.filter((name) => hasOverlay(model) || name === "infos" || name === "envelope");
+  const shown = components.filter((name) => model.run.hasOverlay || name === "infos" || name === "envelope");
   return shown.map((name, colour) => ({
     label: name === "stamps" ? "high-water stamps" : name,
     colour,
@@ -124,7 +121,8 @@ function kindSeries({ run }: ReportedModel): Series[] {
       const ofKind = run.column("kindBytes").filter((_, place) => place % kinds.length === index);
       return ratesOf(ofKind, run.header.frame);
     };
-    return { label: kind, colour: index, points };
+    // Kinds beyond the palette share its last colour, which is grey.
+    return { label: kind, colour: Math.min(index, categoryCount - 1), points };
   });
 }
 

@@ -165,6 +165,11 @@ export class RunModel {
     return (one, other) => cuts.some(({ a, b }) => (a.has(one) && b.has(other)) || (a.has(other) && b.has(one)));
   }
 
+  /** Whether its protocol has lasting connections. */
+  get hasOverlay(): boolean {
+    return this.header.kinds === undefined;
+  }
+
   /** Protobuf bytes per second that a node sent about then. */
   sendingRate(node: number, time: Time): number {
     const { nodes, frame } = this.header;

@@ -47,7 +47,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     { class: "stage" },
     other === null ? null : make("h3", {}, name),
     make("div", { class: "picture" }, canvas, hint),
-    make("div", { class: "legends" }, ofLinks, ofNodes.element),
+    make("div", { class: "legends" }, run.hasOverlay ? ofLinks : null, ofNodes.element),
   );
   let links: ReadonlyMap<LinkPhase, readonly unknown[]> = new Map();
   return {

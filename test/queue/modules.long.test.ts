@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { readScenarioFile } from "../../src/files/load-scenario.ts";
 import { runnable } from "../../src/runner/code/app-code.ts";
 import { folderWith, tiny } from "../cli/support.ts";
+import { scenarioOf } from "../protocols/support.ts";
 import { coordinator, isWanted, local, runAll, Server, Worker } from "./support.ts";
 
 describe.skipIf(!isWanted)("a scenario with a module (needs redis-server or valkey-server)", () => {
@@ -14,14 +15,17 @@ describe.skipIf(!isWanted)("a scenario with a module (needs redis-server or valk
     });
     const scenario = readScenarioFile("s.yaml", [], { cwd });
     rmSync(join(cwd, "app.mjs"));
+    const own = scenarioOf(`${tiny}protocol: { module: rumour.mjs }\nworkload: [{ key: a, size: 1 B, from: 1 }]`);
     const server = await Server.start();
     const runner = await coordinator(server.url);
     const refusing = new Worker(["--queue", server.url, "--jobs", "1"]);
     await expect(runAll(runner, scenario, [1])).rejects.toThrow("code runs only with --allow-code");
+    await expect(runAll(runner, own, [1])).rejects.toThrow("code runs only with --allow-code");
     refusing.kill("SIGINT");
     await refusing.ended;
     const allowing = new Worker(["--queue", server.url, "--jobs", "1", "--allow-code"]);
     expect(await runAll(runner, scenario, [1])).toEqual([local(runnable(scenario), 1)]);
+    expect(await runAll(runner, own, [1])).toEqual([local(runnable(own), 1)]);
     allowing.kill("SIGINT");
     expect((await allowing.ended).err).toContain(
       "without GOSSIPSIM_QUEUE_KEY, whoever can write to the queue can run code",

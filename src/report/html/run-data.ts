@@ -29,7 +29,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun): 
     membershipTime: membership.time,
     membershipChanges: membership.changes,
     membership: membership.series,
-    settledTime: settled.time,
+    settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
   };
   const columns: Record<RunDataColumn, readonly number[]> = {
