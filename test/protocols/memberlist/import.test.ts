@@ -70,7 +70,7 @@ describe("import of a configuration", () => {
   });
 
   test.each<[string, Record<string, string>, number]>([
-    ["JSON", { "c.json": '{"server":true,"gossip_lan":[{"gossip_nodes":5}]}' }, 1],
+    ["JSON", { "c.json": '{"server":true,"gossip_lan":[{"gossip_nodes":5,"probe_timeout":null}]}' }, 1],
     [
       "a later file",
       { "a.hcl": "gossip_lan { gossip_nodes = 4 }", "b.json": '{\n"gossip_lan": {"gossip_nodes": 5}}' },

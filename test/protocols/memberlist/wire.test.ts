@@ -94,7 +94,7 @@ test("LZW's length is that of a plain implementation, also when the dictionary f
     return Math.ceil((bits + width()) / 8);
   };
   const counter = new LzwLength();
-  for (const [length, values] of [1, 255, 3000, 30_000].flatMap((n) => [[n, 4] as const, [n, 256] as const])) {
+  for (const [length, values] of [1, 255, 256, 3000, 30_000].flatMap((n) => [[n, 4] as const, [n, 256] as const])) {
     const bytes = fillerBytes("sample", length).map((byte) => byte % values);
     counter.write(bytes.subarray(0, 100));
     counter.write(bytes.subarray(100));

@@ -48,7 +48,8 @@ function configurationOf(program: ConfiguredProgram, entries: readonly Configura
   const unused: ReadConfiguration["unused"][number][] = [];
   let unrelated = 0;
   for (const entry of entries) {
-    const { value: _, ...from } = entry;
+    const { value, ...from } = entry;
+    if (value === "null") continue;
     const option = Object.hasOwn(program.options, from.name) ? program.options[from.name] : undefined;
     if (option !== undefined) {
       const earlier = settings.get(option)?.from;

@@ -15,7 +15,7 @@ export function memberlistBlocks({ name: file, text }: ConfigurationText, above 
   const lineCounter = new LineCounter();
   const lineAt = (offset = 0) => above + lineCounter.linePos(offset).line;
   const blocks: YamlBlock[] = [];
-  for (const document of parseAllDocuments(text, { lineCounter, prettyErrors: false })) {
+  for (const document of parseAllDocuments(text.replace(/\r(?!\n)/g, "\n"), { lineCounter, prettyErrors: false })) {
     const [error] = document.errors;
     if (error !== undefined) {
       const hint = text.includes("{{") ? "; if this is a template, render it first" : "";

@@ -4,7 +4,8 @@
 const endCode = 257;
 const firstWidth = 9;
 const lastCode = 4095;
-const hashBits = 13;
+const lastWidth = 12;
+const hashMask = 16_383;
 
 /**
  * Computes how long bytes are after LZW as in GIF, with 8-bit literals, without producing the output: codes grow from 9 to 12 bits, and the dictionary
@@ -12,62 +13,68 @@ const hashBits = 13;
  */
 export class LzwLength {
   /** A hash table, small enough to stay in the cache. An entry has a phrase's last byte, the code of the rest of it, and its own code; 0 is none. */
-  readonly #phrases = new Int32Array(1 << hashBits);
+  readonly #phrases = new Int32Array(hashMask + 1);
   /** Where each code stands in `#phrases`, so that clearing takes no longer than filling did. */
   readonly #places = new Uint16Array(lastCode + 1);
   #highest = endCode;
   /** The code of the phrase being read; -1 before the first byte. */
   #phrase = -1;
-  /** The output begins with "clear". */
-  #bits = firstWidth;
+  /** How often the dictionary was full. */
+  #restarts = 0;
 
   write(bytes: Uint8Array, length = bytes.length): void {
     const phrases = this.#phrases;
+    const places = this.#places;
+    let highest = this.#highest;
     let phrase = this.#phrase;
     let at = 0;
     if (phrase < 0 && length > 0) phrase = bytes[at++]!;
     for (; at < length; at++) {
       const byte = bytes[at]!;
       const key = (byte << 12) | phrase;
-      let place = Math.imul(key, 0x9e3779b1) >>> (32 - hashBits);
+      let place = (phrase + Math.imul(byte, 2531)) & hashMask;
       let entry = phrases[place]!;
-      while (entry !== 0 && entry >>> 12 !== key) {
-        place = (place + 1) & ((1 << hashBits) - 1);
+      while (entry >>> 12 !== key && entry !== 0) {
+        place = (place + 1021) & hashMask;
         entry = phrases[place]!;
       }
-      if (entry === 0) this.#emit(place, key);
-      phrase = entry === 0 ? byte : entry & lastCode;
+      if (entry !== 0) {
+        phrase = entry & lastCode;
+        continue;
+      }
+      phrase = byte;
+      phrases[place] = (key << 12) | ++highest;
+      places[highest] = place;
+      if (highest < lastCode) continue;
+      this.#restarts++;
+      highest = this.#clear(highest);
     }
+    this.#highest = highest;
     this.#phrase = phrase;
   }
 
-  /** The length of all that was written since the last call. */
+  /** The length of all that was written since the last call, which must not be nothing. */
   finish(): number {
-    if (this.#phrase >= 0) this.#emit(0, 0);
-    const bits = this.#bits + widthOf(this.#highest);
-    this.#clear();
+    // The last phrase takes a code too. "Clear" begins the output and follows each full dictionary, and "end" closes it.
+    const highest = this.#highest + 1;
+    const end = highest === lastCode ? lastWidth + firstWidth : 32 - Math.clz32(highest);
+    const bits = firstWidth + this.#restarts * (bitsUpTo(lastCode) + lastWidth) + bitsUpTo(highest) + end;
+    this.#highest = this.#clear(this.#highest);
     this.#phrase = -1;
-    this.#bits = firstWidth;
+    this.#restarts = 0;
     return Math.ceil(bits / 8);
   }
 
-  /** Counts one code, and gives the next free one to the phrase at `place`. */
-  #emit(place: number, key: number): void {
-    this.#bits += widthOf(this.#highest);
-    const code = ++this.#highest;
-    this.#phrases[place] = (key << 12) | code;
-    this.#places[code] = place;
-    if (code < lastCode) return;
-    this.#bits += widthOf(code);
-    this.#clear();
-  }
-
-  #clear(): void {
-    for (let code = this.#highest; code > endCode; code--) this.#phrases[this.#places[code]!] = 0;
-    this.#highest = endCode;
+  /** Returns the highest code of the empty dictionary. */
+  #clear(highest: number): number {
+    for (let code = highest; code > endCode; code--) this.#phrases[this.#places[code]!] = 0;
+    return endCode;
   }
 }
 
-function widthOf(highest: number): number {
-  return 32 - Math.clz32(highest);
+/** One code is written for each that is given out, as wide as the highest before it. */
+function bitsUpTo(highest: number): number {
+  let bits = firstWidth * (highest - endCode);
+  for (let wider = 1 << firstWidth; wider < highest; wider *= 2) bits += highest - wider;
+  return bits;
 }
