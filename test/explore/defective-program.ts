@@ -28,6 +28,7 @@ export class DefectivePrograms {
       // Packages, which are the same in all programs.
       external: /^[^./]/,
       write: false,
+      output: { codeSplitting: false },
       logLevel: "silent",
       plugins: [{ name: "defect", transform: (code, id) => (id === path ? code.replace(from, () => to) : null) }],
     });

@@ -15,7 +15,12 @@ describe.skipIf(!isWanted)("a scenario with a module (needs redis-server or valk
     });
     const scenario = readScenarioFile("s.yaml", [], { cwd });
     rmSync(join(cwd, "app.mjs"));
-    const own = scenarioOf(`${tiny}protocol: { module: rumour.mjs }\nworkload: [{ key: a, size: 1 B, from: 1 }]`);
+    const own = scenarioOf(`name: own
+duration: 2 s
+protocol: { module: rumour.mjs }
+cluster: { nodes: 4 }
+network: { sites: { latency: 1 ms } }
+workload: [{ key: value, size: 1 B, from: 1 }]`);
     const server = await Server.start();
     const runner = await coordinator(server.url);
     const refusing = new Worker(["--queue", server.url, "--jobs", "1"]);
