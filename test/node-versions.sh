@@ -31,7 +31,10 @@ for version in here 20 22 24; do
   fi
   for run in "${runs[@]}"; do
     read -r name options <<< "$run"
-    for wire in counted encoded; do
+    # Other versions only encode messages, unless a release is being checked.
+    wires="counted encoded"
+    [ "$version" = here ] || [ "${TEST_FULL:-}" = 1 ] || wires=encoded
+    for wire in $wires; do
       out="$work/$version-$wire"
       # shellcheck disable=SC2086 # several words
       "$node" dist/bundle/gossipsim.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --quiet --out "$out"

@@ -206,6 +206,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       "large",
       "multi-region",
       "partition",
+      "protocol",
       "restarts",
       "study",
       "topologies",

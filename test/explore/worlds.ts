@@ -2,7 +2,7 @@ import { it } from "vitest";
 import { runWorld } from "./run-world.ts";
 
 const usual = Number(
-  process.env.WORLDS ?? (process.env.TEST_FULL === "1" ? 200 : process.env.TEST_ALL === "1" ? 20 : 4),
+  process.env.WORLDS ?? (process.env.TEST_FULL === "1" ? 200 : process.env.TEST_ALL === "1" ? 12 : 4),
 );
 
 /** One half of the random worlds; a file each, so that the halves run side by side. `gossipsim explore` tries as many as one likes. */

@@ -49,7 +49,7 @@ it("a returned node is known when every live node holds an info that it publishe
   const state = {} as never;
   const load = { busy: 0, backlog: 0, currentBacklog: 0 };
   const info = (time: number, peerId: number) =>
-    ({ key: "node:1", nodeId: 1, peerId, value: { time } }) as unknown as Info;
+    ({ key: "node:1", nodeId: 1, peerId, record: { time } }) as unknown as Info;
   for (const node of [1, 2, 3]) probe.nodeUp!(0, node, state, load);
   probe.nodeDown!(10, 1);
   probe.nodeUp!(20, 1, state, load);

@@ -54,6 +54,10 @@ async function bash(folder: string, script: string, env: Readonly<Record<string,
   return { code, err };
 }
 
+/** The templates differ only in how they start the same commands, so a release tries all of them and CI one of each kind. */
+const isRelease = process.env.TEST_FULL === "1";
+const beforeRelease = test.runIf(isRelease);
+
 /** What one machine makes of the study. */
 let whole: string;
 
@@ -97,7 +101,7 @@ describe("parts of a sweep", () => {
     expect(csv(folder)).toBe(whole);
   });
 
-  test("in Slurm", async () => {
+  beforeRelease("in Slurm", async () => {
     // Starts the tasks of the array one after the other.
     const sbatch = `
       test "$1" = --wait
@@ -113,7 +117,7 @@ describe("parts of a sweep", () => {
     expect(csv(folder)).toBe(whole);
   });
 
-  test("in Kubernetes", async () => {
+  beforeRelease("in Kubernetes", async () => {
     const folder = project({ kubectl: 'echo "$*" >> called' });
     const container = (name: string) => (parse(file(name)) as Job).spec.template.spec.containers[0]!;
     const { completions } = (parse(file("kubernetes-shards.yml")) as Job).spec;
@@ -153,7 +157,7 @@ describe("parts of a sweep", () => {
     expect(csv(folder)).toBe(whole);
   });
 
-  test("in GitLab CI", async () => {
+  beforeRelease("in GitLab CI", async () => {
     const folder = project();
     const { part, report } = parse(file("gitlab.yml")) as Record<string, { parallel: number; script: string[] }>;
     const environment = (number: number) => ({ CI_NODE_INDEX: String(number), CI_NODE_TOTAL: String(part!.parallel) });
@@ -164,7 +168,7 @@ describe("parts of a sweep", () => {
 });
 
 describe.skipIf(!isWanted)("a queue", () => {
-  test.each([
+  const workers: [string, () => string][] = [
     ["by hand", () => blocks("A queue", "sh")[0]!],
     ["in Docker Compose", () => (parse(file("compose.yml")) as Compose).services.worker.command],
     [
@@ -172,7 +176,8 @@ describe.skipIf(!isWanted)("a queue", () => {
       () => (parse(file("kubernetes-workers.yml")) as Job).spec.template.spec.containers[0]!.command.join(" "),
     ],
     ["in Slurm", () => file("workers.sbatch")],
-  ])("with workers %s", async (_, worker) => {
+  ];
+  test.each(workers.slice(0, isRelease ? undefined : 1))("with workers %s", async (_, worker) => {
     // As the Compose file starts it.
     const password = "a-password";
     const { command } = (parse(file("compose.yml")) as Compose).services.queue;

@@ -15,6 +15,8 @@ workload: [{ use: { version: cockroach-2.1, rangeReplicas: 3 } }]
 `;
 const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 100 : 10 }, (_, index) => index + 1);
 
+const sampled = programChanges.filter((_, index) => process.env.TEST_FULL === "1" || index % 3 === 0);
+
 let workshop: Workshop;
 let original: Recorded[];
 /** What came of each change. */
@@ -46,7 +48,7 @@ describe(`with ${seeds.length} seeds each`, () => {
     );
   });
 
-  it.each(programChanges)("$name: is always detected, and attributed to the right area", async (change) => {
+  it.each(sampled)("$name: is always detected, and attributed to the right area", async (change) => {
     const changed = (await workshop.program(change))(scenario, seeds);
     const single = original.map((before, index) => compareRecords(before, changed[index]!));
     const whole = compareRecords(together(original), together(changed));

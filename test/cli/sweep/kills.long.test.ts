@@ -15,7 +15,7 @@ const runs = 120;
 const threads = 2;
 
 /** How often in the suite; more with KILLS=200, which takes minutes. */
-const kills = Number(process.env.KILLS ?? 4);
+const kills = Number(process.env.KILLS ?? (process.env.TEST_FULL === "1" ? 4 : 2));
 
 const journal = "reports/tiny-sweep.journal";
 const report = (folder: string) =>
