@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
@@ -9,7 +9,13 @@ import { repository } from "../cli/support.ts";
 import { mutations } from "./mutations.ts";
 
 // Ten thousand mistakes have ten thousand stack traces, which nobody reads.
-Error.stackTraceLimit = 1;
+beforeAll(() => {
+  const usual = Error.stackTraceLimit;
+  Error.stackTraceLimit = 1;
+  return () => {
+    Error.stackTraceLimit = usual;
+  };
+});
 
 const names = (folder: string) =>
   readdirSync(join(repository, folder))
