@@ -1,0 +1,15 @@
+import type { OptionValue } from "./options.ts";
+
+/** The options that `gossipsim tune` may vary, by name, with their values as a scenario writes them. */
+export type Tunable = Readonly<Record<string, TunableValues>>;
+
+/** A list, or a range as in a sweep: `[1, 2, 4]`, `{ from: "50 ms", to: "1 s", scale: "log" }`. */
+export type TunableValues =
+  | readonly OptionValue[]
+  | {
+      readonly from: string | number;
+      readonly to: string | number;
+      readonly values?: number;
+      readonly step?: string | number;
+      readonly scale?: "linear" | "log";
+    };
