@@ -4,6 +4,9 @@ import { defineConfig } from "vitest/config";
 /** `npm test` leaves out slow files (`*.long.test.ts`) and tests with the tag `slow`; `npm run test:all` runs everything. */
 const runsAll = process.env.TEST_ALL === "1";
 
+/** The pass for the tag `slow` follows that for the long files, and would only load them to skip their tests. */
+const runsLong = runsAll && !process.argv.includes("--tags-filter=slow");
+
 const long = "test/**/*.long.test.ts";
 /** These start servers and processes that the hooks of their modules must end, or measure their own heap. */
 const isolated = "test/{app,cli,explore,gossip,grpc,package,queue,web}/**/*.long.test.ts";
@@ -31,11 +34,11 @@ export default defineConfig({
           ...common,
           name: "shared",
           include: ["test/**/*.test.ts"],
-          exclude: [runsAll ? isolated : long],
+          exclude: [runsLong ? isolated : long],
           isolate: false,
         },
       },
-      { test: { ...common, name: "isolated", include: runsAll ? [isolated] : [] } },
+      { test: { ...common, name: "isolated", include: runsLong ? [isolated] : [] } },
     ],
   },
 });

@@ -128,7 +128,10 @@ describe.skipIf(process.platform !== "linux")("a scenario that is not in a file"
   });
 
   test("an interrupt ends the wait for a slow reader", () => {
-    const { code, err } = shell(folderWith(), "$NODE $PROGRAM run - < <(sleep 20) & sleep 2; kill $!; wait $!");
+    const { code, err } = shell(
+      folderWith(),
+      "$NODE $PROGRAM run - < <(exec sleep 20 2> /dev/null) & sleep 2; kill $!; wait $!",
+    );
     expect({ code, err }).toEqual({ code: 143, err: "gossipsim: interrupted\n" });
   });
 });

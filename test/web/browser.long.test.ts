@@ -47,13 +47,20 @@ async function reportOf(text: string, name: string): Promise<{ page: string; rep
 async function clickWhere(page: Page, hint: RegExp): Promise<void> {
   const picture = await page.locator(".stage canvas").boundingBox();
   if (picture === null) throw new Error("no picture");
-  for (let y = picture.y + 4; y < picture.y + picture.height; y += 16)
-    for (let x = picture.x + 4; x < picture.x + picture.width; x += 16) {
-      await page.mouse.move(x, y);
-      if (!hint.test((await page.locator(".picture .hint").textContent()) ?? "")) continue;
-      return page.mouse.click(x, y);
-    }
-  throw new Error(`no place of the picture says ${hint}`);
+  // The search runs in the page, since a round trip for each place takes half a minute.
+  const place = (await page.evaluate(`(() => {
+    const { x, y, width, height } = ${JSON.stringify(picture)};
+    for (let clientY = Math.round(y) + 4; clientY < y + height; clientY += 16)
+      for (let clientX = Math.round(x) + 4; clientX < x + width; clientX += 16) {
+        document.querySelector(".stage canvas").dispatchEvent(new PointerEvent("pointermove", { clientX, clientY }));
+        if (${hint}.test(document.querySelector(".picture .hint").textContent)) return [clientX, clientY];
+      }
+    return null;
+  })()`)) as [number, number] | null;
+  if (place === null) throw new Error(`no place of the picture says ${hint}`);
+  await page.mouse.move(...place);
+  expect(await page.locator(".picture .hint").textContent()).toMatch(hint);
+  await page.mouse.click(...place);
 }
 
 /** In the page: a pixel in the colour of the first level, below the legend. */
