@@ -1,4 +1,5 @@
-import { present } from "../kernel/assert.ts";
+import { notNull, present } from "../kernel/assert.ts";
+import type { Duration } from "../kernel/time.ts";
 import { metricByName } from "../metrics/catalog.ts";
 import { driverOf } from "../protocols/drivers.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
@@ -37,6 +38,7 @@ import { type Part, partOf, within } from "./part.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
 import type { Reach } from "./reach.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
+import type { SpreadSamples } from "./spread/samples.ts";
 import type { Span } from "./steady.ts";
 import { ViewsProbe } from "./views.ts";
 
@@ -61,7 +63,11 @@ export function measureExpectations(
   values(whole: Omit<Measurements, "expected">, ending: RunEnding): ExpectedValue[];
 } {
   const usual = idOf({ keys: null, nodes: null, ...measureWindow(scenario) });
-  const idFor = ({ metric, scope }: Expectation) => (metricByName.get(metric)?.qualifiers.length ? idOf(scope) : usual);
+  const idFor = ({ metric, scope, share }: Expectation) => {
+    // The metrics of the whole run do not keep the single versions.
+    if (share !== undefined) return `share ${idOf(scope)}`;
+    return metricByName.get(metric)?.qualifiers.length ? idOf(scope) : usual;
+  };
   const wanted = new Map<string, { readonly scope: Scope; readonly names: string[] }>();
   for (const expectation of scenario.expect) {
     const id = idFor(expectation);
@@ -91,6 +97,7 @@ function idOf({ keys, nodes, from, to }: Scope): string {
 interface Reading extends RunMetrics {
   /** The least that times can come to, counting what is still under way too. */
   readonly least?: MetricValues;
+  readonly samples?: SpreadSamples | undefined;
 }
 
 interface Instrument {
@@ -103,6 +110,7 @@ function merged(readings: readonly Reading[]): Reading {
     metrics: Object.assign({}, ...readings.map(({ metrics }) => metrics)),
     censored: readings.flatMap(({ censored = [] }) => censored),
     least: Object.assign({}, ...readings.map(({ least }) => least)),
+    samples: readings.find(({ samples }) => samples !== undefined)?.samples,
   };
 }
 
@@ -204,17 +212,19 @@ function spreadInstrument(clusters: readonly number[], bound: PathBound, part: P
         metrics: { ...disseminationValues(measured), ...hopsValues(probe.hops()), ...boundValues(bounds) },
         censored: censoredOfSpread(measured, bounds),
         least: spreadTimeValues(samples.leastTimes()),
+        samples,
       };
     },
   };
 }
 
 function expectedValue(
-  { metric, scope, max }: Expectation,
+  { metric, scope, max, share }: Expectation,
   reading: Reading,
   whole: Omit<Measurements, "expected">,
 ): ExpectedValue {
   if (scope.from > 0 && whole.endTime <= scope.from) return { value: null, why: "ended" };
+  if (share !== undefined) return shareInTime(metric, notNull(max), present(reading.samples));
   const value = reading.metrics[metric];
   if (value === undefined) throw new Error(`nobody measures ${metric} over a part of a run`);
   if (value !== null && isCensored(reading, metric)) return { value, censored: true };
@@ -222,6 +232,13 @@ function expectedValue(
   const least = reading.least?.[metric] ?? 0;
   if (max !== null && least > max && (value ?? 0) <= max) return { value: least, censored: true };
   return value === null ? { value, why: reasonFor(metric, reading.metrics, whole) } : { value };
+}
+
+/** `metric` is such as `dissemination.t99.9.max`. */
+function shareInTime(metric: string, limit: Duration, samples: SpreadSamples): ExpectedValue {
+  const percent = Number(metric.slice("dissemination.t".length, -".max".length));
+  const { within, count } = samples.within(Math.round(10 * percent), limit);
+  return count === 0 ? { value: null, why: "nothing" } : { value: within / count, count };
 }
 
 /** Distinguishes versions that did not arrive from no versions at all, and faults without recovery from no faults. */

@@ -88,7 +88,8 @@ export interface SettledMeasurement {
  * measure, or it `never` came to it.
  */
 export type ExpectedValue =
-  | { readonly value: number; readonly censored?: true }
+  /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */
+  | { readonly value: number; readonly censored?: true; readonly count?: number }
   | { readonly value: null; readonly why: "ended" | "nothing" | "never" };
 
 /** A fault as it happened. */

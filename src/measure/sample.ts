@@ -64,6 +64,17 @@ export class Sample {
     return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }
 
+  /** How many values are at most `limit`, of those that can be judged. A censored one is above any limit, one under way only once it has passed it. */
+  within(limit: number): { readonly within: number; readonly count: number } {
+    const histogram = this.#histogram;
+    const known = histogram?.total ?? this.#values.length;
+    const share = histogram?.cumulative().findLast(({ bound }) => bound * this.#unit <= limit)?.share ?? 0;
+    return {
+      within: histogram === null ? this.#values.filter((value) => value <= limit).length : Math.round(share * known),
+      count: known + this.#censored.length + this.#underWay.filter((least) => least > limit).length,
+    };
+  }
+
   /** By nearest rank; null for an empty sample. */
   quantile(percent: 50 | 90 | 99): number | null {
     return this.summary()[`p${percent}`];

@@ -6,6 +6,7 @@ import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
 import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
+import { withinEventLimit } from "./event-limit.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import type { OnProgress, RunSummary, SimulationJob, SimulationResult } from "./simulator.ts";
 import { expectedById } from "./sweep/run-expectations.ts";
@@ -39,7 +40,14 @@ export function observed(
   const onGrowth = withinHeapLimit(scenario);
   const inspection = statuses === null ? {} : { inspection: statuses };
   return {
-    options: { seed, wire, probes: [...probes, ...exporters], onProgress, onGrowth, ...inspection },
+    options: {
+      seed,
+      wire,
+      probes: [...probes, ...exporters],
+      onProgress: withinEventLimit(scenario, onProgress),
+      onGrowth,
+      ...inspection,
+    },
     result: (events) => ({
       run: {
         seed,

@@ -9,6 +9,7 @@ export function overridePath(text: string): string[] {
   }
   const [, varied] = /^explore\.vary\.(.+)$/.exec(text) ?? [];
   if (varied !== undefined) return ["explore", "vary", varied];
+  if (text.startsWith("tune.")) return ["tune", text.slice("tune.".length)];
   const [, parent, rest] = /^(expect|baseline\.tolerance)\.(.+)$/.exec(text) ?? [];
   if (parent === undefined || rest === undefined) return text.split(".");
   if (parent !== "expect") return [...parent.split("."), rest];

@@ -11,7 +11,7 @@ import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
 import { backgroundOptions, presetOptions, shippedOptions, timerOptions } from "./protocol/preset-options.ts";
 import { releaseName } from "./protocol/schema.ts";
-import { type Written, writtenAt } from "./written.ts";
+import { type Written, type WrittenMapping, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
 /**
@@ -24,6 +24,16 @@ export function printScenario(source: ScenarioSource): string {
   completeScenario(tree, source.read);
   const { value } = fill(tree, scenarioOutline(), "", null, tree);
   return documentOf(value as ReadonlyMap<string, Printed>, [`${source.file} with every default filled in`]);
+}
+
+/** What a valid scenario has at a path, written or by default; undefined unless that is a single value. */
+export function effectiveValue(tree: WrittenMapping, path: readonly string[]): string | number | boolean | undefined {
+  let value: Printed["value"] | undefined = fill(tree, scenarioOutline(), "", null, tree).value;
+  for (const step of path) {
+    if (typeof value !== "object" || value === null) return undefined;
+    value = ("get" in value ? value.get(step) : value[Number(step)])?.value;
+  }
+  return typeof value === "object" ? undefined : value;
 }
 
 /** `root` is the whole scenario, on which some defaults depend. */

@@ -30,6 +30,7 @@ import { defaultBinWidth, maxBins } from "./series-bins.ts";
 import type { Sites } from "./sites/settings.ts";
 import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
+import { resolveTuning, type Tuning } from "./tune/tuning.ts";
 import { workloadSchema } from "./workload/schema.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
@@ -39,6 +40,7 @@ export interface Resolved {
   readonly scenario: Scenario;
   readonly sweep: Sweep | null;
   readonly exploration: Exploration;
+  readonly tuning: Tuning;
   /** How each of its tables and graphs was read. No part of the scenario, whose digest would then depend on how its files are written. */
   readonly readings: readonly string[];
 }
@@ -134,6 +136,7 @@ export function resolve(
   if (invariants === "converge") checkConvergence(scenario, context);
   const sweep = resolveSweep(declared.sweep, tree, problems);
   const exploration = resolveExploration(declared.explore, tree, problems);
+  const tuning = resolveTuning(declared.tune, tree, problems);
   problems.throwIfAny();
   return {
     scenario: {
@@ -144,6 +147,7 @@ export function resolve(
     },
     sweep,
     exploration,
+    tuning,
     readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],
   };
 }

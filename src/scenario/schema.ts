@@ -22,6 +22,7 @@ import { hostSchema } from "./host/schema.ts";
 import { networkSchema } from "./network/schema.ts";
 import { protocolSchema } from "./protocol/schema.ts";
 import { sweepSchema } from "./sweep/schema.ts";
+import { tuneSchema } from "./tune/schema.ts";
 import { workloadSchema } from "./workload/schema.ts";
 
 /** The schema of scenario files. Parsing converts units and fills in defaults; `resolve.ts` makes checks that involve several fields. */
@@ -99,6 +100,7 @@ export const scenarioSchema = mapping({
     .exactOptional()
     .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),
   explore: exploreSchema.exactOptional().describe("What `gossipsim explore` searches for, and what it varies."),
+  tune: tuneSchema.exactOptional().describe("What `gossipsim tune` optimizes, and what it varies."),
 });
 
 /** For a text such as "1-5" or "1, 7, 9": how a scenario says it. */

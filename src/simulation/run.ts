@@ -15,8 +15,8 @@ export interface RunOptions {
   readonly probes: readonly Probe[];
   /** `counted`: messages travel as records that know their encoded length. `encoded`: as bytes, encoded and decoded each time. */
   readonly wire?: "counted" | "encoded";
-  /** Called every few thousand events with the virtual time and the share of membership known; it cannot change the run. */
-  readonly onProgress?: (time: Time, membership: number) => void;
+  /** Called every few thousand events with the virtual time, the share of membership known and the events so far; it cannot change the run. */
+  readonly onProgress?: (time: Time, membership: number, events: number) => void;
   /** Called before the typed arrays for messages, infos and stamps grow, with the bytes that they will take. It may throw to end the run. */
   readonly onGrowth?: (bytes: number) => void;
   readonly inspection?: Inspection;
@@ -129,7 +129,7 @@ function reporting(
   let events = 0;
   return () => {
     if (++events % 4096 === 0) {
-      onProgress(scheduler.now, membership.share);
+      onProgress(scheduler.now, membership.share, events);
     }
     return isOver();
   };

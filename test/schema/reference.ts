@@ -66,7 +66,7 @@ const anyMetric: Row = [
   "`expect.METRIC`",
   "mapping or list of mapping",
   "",
-  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
+  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `share`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
 ];
 
 function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {

@@ -112,7 +112,9 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
       ? {}
       : {
           expect: {
-            limits: scenario.expect.filter((expectation) => hasUsualScope(expectation, scenario)),
+            limits: scenario.expect.filter(
+              (expectation) => expectation.share === undefined && hasUsualScope(expectation, scenario),
+            ),
             judge: (point, runs) => judgePoint(study, point, runs),
           },
         }),

@@ -5,7 +5,7 @@ import { Histogram } from "../histogram.ts";
 import { KeyGroups } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
 import { Sample } from "../sample.ts";
-import { type GroupSamples, isComplete, type SpreadVersion, thresholds } from "./version.ts";
+import { type GroupSamples, isComplete, type SpreadVersion, type Threshold, thresholds } from "./version.ts";
 
 /** The live nodes that lack a version when the run ends. */
 export interface Shortfall {
@@ -85,6 +85,11 @@ export class SpreadSamples {
   /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
   leastTimes(): SpreadTimes {
     return this.#byThreshold((sample) => sample.leastSummary());
+  }
+
+  /** How many versions reached so many thousandths of the nodes within `limit`. */
+  within(threshold: number, limit: Duration): ReturnType<Sample["within"]> {
+    return present(this.#times[thresholds.indexOf(threshold as Threshold)]).within(limit);
   }
 
   /** `bytes`: the protobuf bytes that were sent. */

@@ -1,11 +1,12 @@
-import { present } from "../../kernel/assert.ts";
-import { formatDuration, formatPercent } from "../../kernel/units.ts";
+import { notNull, present } from "../../kernel/assert.ts";
+import { exactDuration, exactPercent, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
 import { type MetricUnit, metricByName } from "../../metrics/catalog.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
 import { formatMetric } from "../format.ts";
+import { tallyInWords, tallyOf } from "./tally.ts";
 
 /** Whether an expectation of the scenario was met. Values in the metric's unit. */
 export interface Verdict {
@@ -60,6 +61,7 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
       value: expected.value,
       ...("censored" in expected ? { censored: true } : {}),
     }));
+    if (expectation.share !== undefined) return { metric, over, values, ...onShare(expectation, found, values) };
     const bounds = boundsOf(expectation)
       .map(([bound, limit]) => boundVerdict(bound, limit, over, values))
       .sort((a, b) => Number(a.met) - Number(b.met));
@@ -67,6 +69,30 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
     const finding = findingInWords(expectation, present(bounds[0]), found, unit);
     return { subject: `${metric}${scopeInWords(scope)}`, metric, unit, label, met, finding, over, bounds, values };
   });
+}
+
+/** The values are the shares of the versions that were in time. Their mean is weighted, so that it is the share of all versions. */
+function onShare({ metric, scope, over, max, share }: Expectation, found: readonly Found[], values: Verdict["values"]) {
+  const [limit, time] = [present(share), exactDuration(notNull(max))];
+  const subject = `${metric.replace(/\.max$/, "")} within ${time}${scopeInWords(scope)}`;
+  const bySeed = boundVerdict("min", limit, over, values);
+  const deciding =
+    over === "mean" ? found : found.filter(({ expected }) => expected.value === bySeed.value).slice(0, 1);
+  const tally = tallyOf(deciding.map(({ expected }) => expected));
+  const value = bySeed.value === null ? null : tally.within / tally.count;
+  const bound = { ...bySeed, value, met: meetsLimit("min", limit, { value }) };
+  const seeds = over === "mean" || found.length === 1 ? "" : ` with seed ${deciding[0]?.seed}`;
+  const without = found.find(({ expected }) => expected.value === null);
+  const said = value === null ? absenceInWords(metric, scope, present(without)) : `${tallyInWords(tally)}${seeds}`;
+  const finding = `${said}, at least ${exactPercent(limit)} expected`;
+  return {
+    subject,
+    unit: "share",
+    label: `versions within ${time}`,
+    met: bound.met,
+    finding,
+    bounds: [bound],
+  } as const;
 }
 
 type Bound = BoundVerdict["bound"];

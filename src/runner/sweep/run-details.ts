@@ -7,7 +7,7 @@ const curve = z
   .readonly();
 
 const expectedValue = z.union([
-  z.object({ value: z.number(), censored: z.literal(true).exactOptional() }),
+  z.object({ value: z.number(), censored: z.literal(true).exactOptional(), count: z.int().min(1).exactOptional() }),
   z.object({ value: z.null(), why: z.enum(["ended", "nothing", "never"]) }),
 ]);
 

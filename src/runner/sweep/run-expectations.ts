@@ -26,8 +26,9 @@ export function hasUsualScope({ metric, scope: { keys, nodes, from, to } }: Expe
 }
 
 /** A version that is still under way counts once it has outlived the limit, so there the limit affects the value. */
-function essenceOf({ metric, scope, max }: Expectation): Expectation {
-  return { metric, scope, over: "worst", min: null, max: metric.startsWith("dissemination.t") ? max : null };
+function essenceOf({ metric, scope, max, share }: Expectation): Expectation {
+  const limit = metric.startsWith("dissemination.t") ? max : null;
+  return { metric, scope, over: "worst", min: null, max: limit, ...(share === undefined ? {} : { share: 1 }) };
 }
 
 /** Under which a run keeps the value of an expectation. A digest, since a scope may list thousands of nodes. */

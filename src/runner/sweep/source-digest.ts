@@ -24,7 +24,7 @@ export function readWithDigest(source: ScenarioSource): { readonly study: Study;
 }
 
 /** For a run whose point and seed are given. */
-const decidesNothing = ["name", "description", "seed", "seeds", "expect", "baseline", "sweep", "explore"];
+const decidesNothing = ["name", "description", "seed", "seeds", "expect", "baseline", "sweep", "explore", "tune"];
 
 function sortedKeys(_: string, value: unknown): unknown {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;

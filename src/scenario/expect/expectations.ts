@@ -48,11 +48,11 @@ export function resolveExpectations(
         scenario,
         context,
       );
-      const { over, min = null, max = null } = expectation;
-      const id = JSON.stringify([metric.name, over, scope]);
+      const { over, min = null, max = null, share } = expectation;
+      const id = JSON.stringify([metric.name, over, scope, share]);
       if (seen.has(id)) context.problems.add(at, `${metric.name} is expected twice over the same part of the run`);
       seen.add(id);
-      return { metric: metric.name, scope, over, min, max };
+      return { metric: metric.name, scope, over, min, max, ...(share === undefined ? {} : { share }) };
     });
   });
 }
@@ -106,18 +106,20 @@ function resolveScope(
 
 /** Rejects bounds that every run meets, or none. (A metric without a value violates any bound.) */
 function checkBounds(
-  { min, max, from = 0 }: DeclaredExpectation,
+  { min, max, share, from = 0 }: DeclaredExpectation,
   metric: Metric,
   path: FieldPath,
   context: Context,
 ): void {
   const { problems, duration, written } = context;
   const { name, unit, always } = metric;
-  const wrong = (key: "min" | "max", why: string) =>
+  const wrong = (key: "min" | "max" | "share", why: string) =>
     problems.add([...path, key], `${why}, found ${written([...path, key])}`);
   if (min === undefined && max === undefined) problems.add(path, 'expected "min" or "max" or both, found neither');
   if (min !== undefined && max !== undefined && min > max)
     wrong("min", `expected at most "max", ${written([...path, "max"])}`);
+  if (share === 0) wrong("share", "expected more than 0 %, which no run can be below");
+  if (share !== undefined && min !== undefined) wrong("min", 'expected only "max" beside "share"');
   if (min === 0 && always && name !== mayBeNegative) wrong("min", "expected more than 0, which no run can be below");
   if (max !== undefined && max >= 1 && unit === "share" && always)
     wrong("max", "expected less than 100 %, which no run can be above");

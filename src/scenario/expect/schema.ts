@@ -43,7 +43,7 @@ export function expectationFields() {
     ).exactOptional();
   };
   const fieldOf = (metric: Metric) => {
-    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos}`;
+    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare.test(metric.name)}`;
     const kind = kinds.get(key) ?? kindOf(metric);
     kinds.set(key, kind);
     return kind.describe(`Expectations about: ${metric.label}.`);
@@ -96,6 +96,14 @@ const scopeFields = once(() => ({
   to: positiveDurationOr("end").exactOptional().describe("Only before this moment."),
 }));
 
+const takesShare = /^dissemination\.t[\d.]+max$/;
+
+const shareField = once(() => ({
+  share: share()
+    .exactOptional()
+    .describe("Only this share of the versions must be within `max`; with `over: mean`, of all seeds together."),
+}));
+
 function expectation({ name, unit, qualifiers }: Metric) {
   const scopes = scopeFields();
   const has = (key: string) => qualifiers.includes(key === "from" || key === "to" ? "window" : (key as Qualifier));
@@ -111,8 +119,12 @@ function expectation({ name, unit, qualifiers }: Metric) {
         .prefault(defaults.over)
         .describe("Which value of several seeds is meant; `p95`: the value that all but 5 % of the seeds stay within."),
       ...(kept as typeof scopes),
+      ...((takesShare.test(name) ? shareField() : {}) as ReturnType<typeof shareField>),
     },
-    new Map(misplaced),
+    new Map([
+      ...misplaced,
+      ["share", '"share" goes with a dissemination time without a statistic, such as dissemination.t100'],
+    ]),
   );
 }
 

@@ -9,6 +9,8 @@ export interface Expectation {
   readonly over: "worst" | "mean" | "median" | "p95";
   readonly min: number | null;
   readonly max: number | null;
+  /** Of a dissemination time: the share of the versions that must be within `max`. Absent: the metric itself must be. */
+  readonly share?: number;
 }
 
 /** Which part of a run a metric is measured over. */

@@ -204,7 +204,7 @@ function axisOf(
   at: FieldPath,
   { add }: SweepContext,
 ): DrawnAxis | null {
-  const texts = rows.map((row) => row.map((value, column) => textOf(value, present(paths[column]))));
+  const texts = rows.map((row) => row.map((value, column) => levelText(value, present(paths[column]))));
   const seen = new Set<string>();
   for (const values of texts) {
     const key = values.join("\n");
@@ -231,7 +231,7 @@ function axisOf(
 }
 
 /** As a `--set` takes it in the folder in which the program runs. */
-function textOf({ written }: LevelValue, path: string): string {
+export function levelText({ written }: Pick<LevelValue, "written">, path: string): string {
   const value = plainValue(written);
   const names = typeof value === "string" && outlinesAt(overridePath(path)).some(isPath);
   return yamlOf(names ? resolvePath(written.place.line === 0 ? "" : written.place.file, value as string) : value);

@@ -14,7 +14,18 @@ export interface VariedField {
 }
 
 /** Fields that have to be the same for all points of a study, or do not affect runs. */
-const fixed = new Set(["name", "description", "extends", "seed", "seeds", "expect", "baseline", "sweep", "explore"]);
+const fixed = new Set([
+  "name",
+  "description",
+  "extends",
+  "seed",
+  "seeds",
+  "expect",
+  "baseline",
+  "sweep",
+  "explore",
+  "tune",
+]);
 
 /** Whether there is such a field, which can be varied, and no other axis varies it. */
 export function checkVariedField(
@@ -52,7 +63,7 @@ export function checkVariedField(
 
 /** What is wrong with a field of a sweep whose value is no list of levels; null where only the value is. */
 export function misplacedLevels([section, key, ...rest]: FieldPath, value: unknown): string | null {
-  if (section !== "sweep" || typeof key !== "string" || rest.length > 0) return null;
+  if ((section !== "sweep" && section !== "tune") || typeof key !== "string" || rest.length > 0) return null;
   const [inner] = isMapping(value) ? Object.keys(value) : [];
   const path = `${key}.${inner}`;
   if (inner !== undefined && outlinesAt(overridePath(path)).length > 0)

@@ -1,0 +1,39 @@
+import type * as z from "zod";
+import { enumOf, isMapping, listOf, mappingAndMore, oneOf, text, whole } from "../fields.ts";
+import { levels } from "../sweep/schema.ts";
+
+const metrics = () =>
+  oneOf(
+    { one: text("the name of a metric"), several: listOf(text("the name of a metric"), "a list of metrics", 1) },
+    (value) => (Array.isArray(value) ? "several" : "one"),
+  );
+
+const values = oneOf({ auto: enumOf("auto"), levels }, (value) => {
+  if (value === "auto") return "auto";
+  const isRange = isMapping(value) && ["from", "to"].some((key) => key in value);
+  if (Array.isArray(value) || isRange) return "levels";
+  return {
+    expected:
+      "a list of values, a range such as { from: 1, to: 8 }, or auto; beside the paths of fields, tune has minimize, maximize, runs and confirm",
+  };
+});
+
+export const tuneSchema = mappingAndMore(
+  {
+    minimize: metrics()
+      .exactOptional()
+      .describe("The metric whose mean over the seeds is to be least. Two metrics in all give a Pareto front."),
+    maximize: metrics().exactOptional().describe("The same for metrics of which more is better."),
+    runs: whole(1, 1_000_000)
+      .exactOptional()
+      .describe("The most runs, with those that confirm (default: 300 for each metric, more with many seeds)."),
+    confirm: whole(2, 100_000)
+      .exactOptional()
+      .describe("On how many new seeds the result is confirmed (default: as many as the search has, at least 10)."),
+  },
+  values.describe(
+    "The values of the field with this path, as `--set` takes it: a list, a range as in `sweep`, or `auto` for the protocol's own. Without any such path, all that the protocol declares varies.",
+  ),
+);
+
+export type DeclaredTuning = z.output<typeof tuneSchema>;

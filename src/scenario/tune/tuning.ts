@@ -1,0 +1,89 @@
+import { present } from "../../kernel/assert.ts";
+import { distributions, type Metric, type MetricName, metricByName } from "../../metrics/catalog.ts";
+import { expectedMetric } from "../expect/schema.ts";
+import { suggestion } from "../nearest-name.ts";
+import type { Problems } from "../problems.ts";
+import type { SourcePosition } from "../scenario-error.ts";
+import type { DeclaredRange } from "../sweep/schema.ts";
+import type { LevelValue } from "../sweep/sweep-levels.ts";
+import { checkVariedField } from "../sweep/varied-field.ts";
+import { type FieldPath, placeOf, show, type WrittenMapping } from "../written.ts";
+import { tunedLevels } from "./levels.ts";
+import type { DeclaredTuning } from "./schema.ts";
+
+/** What a scenario's `tune` says. */
+export interface Tuning {
+  /** At most two. */
+  readonly objectives: readonly Objective[];
+  /** Null: by default. */
+  readonly runs: number | null;
+  readonly confirm: number | null;
+  /** Empty: those that the protocol declares. */
+  readonly fields: readonly TunedField[];
+}
+
+export interface Objective {
+  readonly metric: Metric<MetricName>;
+  readonly direction: "minimize" | "maximize";
+}
+
+export interface TunedField {
+  /** As `--set` takes it. */
+  readonly path: string;
+  readonly place: SourcePosition;
+  /** Null for `auto`. Only a module's code knows which of its options are whole numbers. */
+  readonly levels: ((isWhole: boolean) => readonly LevelValue[]) | null;
+}
+
+/** `tree` gives the places. */
+export function resolveTuning(declared: DeclaredTuning | undefined, tree: WrittenMapping, problems: Problems): Tuning {
+  const { minimize = [], maximize = [], runs = null, confirm = null, ...varied } = declared ?? {};
+  const add = (path: FieldPath, problem: string) => problems.add(["tune", ...path], problem);
+  const objectives = objectivesOf([minimize].flat(), [maximize].flat(), (key, problem) => add([key], problem));
+  const columns = Object.keys(varied).map((path) => ({ path, at: [path] }));
+  const fields = columns
+    .filter((column) => checkVariedField(column, columns, add))
+    .map(({ path }): TunedField => {
+      const values = present((varied as Record<string, "auto" | unknown[] | DeclaredRange>)[path]);
+      const at = ["tune", path];
+      const levels =
+        values === "auto" ? null : (isWhole: boolean) => tunedLevels(tree, values, { at, isWhole, problems });
+      // For its mistakes.
+      levels?.(false);
+      return { path, place: placeOf(tree, at), levels };
+    });
+  return { objectives, runs, confirm, fields };
+}
+
+/** The objectives with these names; `add` gets what is wrong with them. */
+export function objectivesOf(
+  minimize: readonly string[],
+  maximize: readonly string[],
+  add: (direction: Objective["direction"], problem: string) => void,
+): Objective[] {
+  const named = [
+    ...minimize.map((name) => ({ name, direction: "minimize" as const })),
+    ...maximize.map((name) => ({ name, direction: "maximize" as const })),
+  ];
+  const objectives: Objective[] = [];
+  for (const { name, direction } of named) {
+    const metric = expectedMetric(name) as Metric<MetricName> | undefined;
+    const problem = metric === undefined ? unknownMetric(name) : problemOf({ metric, direction }, objectives);
+    if (problem !== null) add(direction, problem);
+    else objectives.push({ metric: present(metric), direction });
+  }
+  return objectives;
+}
+
+function unknownMetric(name: string): string {
+  return `no metric is called ${show(name)}${suggestion(name, [...metricByName.keys(), ...distributions])}`;
+}
+
+function problemOf({ metric: { name, worse }, direction }: Objective, earlier: readonly Objective[]): string | null {
+  if (earlier.some(({ metric }) => metric.name === name)) return `${name} is named twice`;
+  if (earlier.length === 2) return `expected one or two metrics, found ${name} as a third; give it a limit in "expect"`;
+  // What a protocol's own counter means is unknown.
+  if (name.startsWith("protocol.") || worse !== (direction === "minimize" ? "lower" : "higher")) return null;
+  const [better, other] = direction === "minimize" ? ["more", "maximize"] : ["less", "minimize"];
+  return `${better} of ${name} is better, so use "${other}"; "gossipsim explore" searches for the worst case`;
+}
