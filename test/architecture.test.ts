@@ -23,6 +23,8 @@ const allowed: Record<string, readonly string[]> = {
     "metrics",
     "protocol",
     "protocols/registry.ts",
+    "protocols/fields.ts",
+    "type:protocols/settings.ts",
     "yaml",
     "zod",
     "fast-xml-parser",
@@ -30,9 +32,19 @@ const allowed: Record<string, readonly string[]> = {
     "graphology",
     "graphology-components",
   ],
-  simulation: ["kernel", "network", "protocol", "scenario", "protocols/drivers.ts"],
-  "protocols/registry.ts": ["protocol", "protocols/memberlist"],
-  "protocols/drivers.ts": ["kernel", "scenario", "simulation", "protocols/cockroach", "protocols/registry.ts"],
+  simulation: ["kernel", "network", "protocol", "scenario", "protocols/drivers.ts", "type:protocols/settings.ts"],
+  // The composition root: only these files say which protocols there are.
+  "protocols/registry.ts": ["type:scenario", "protocols/cockroach", "protocols/memberlist"],
+  "protocols/fields.ts": ["protocols/cockroach"],
+  "protocols/settings.ts": ["type:gossip", "type:protocols/cockroach"],
+  "protocols/drivers.ts": [
+    "kernel",
+    "protocol",
+    "scenario",
+    "simulation",
+    "protocols/cockroach",
+    "protocols/registry.ts",
+  ],
   // What a user's module could import too.
   "protocols/memberlist": ["kernel", "protocol", "yaml"],
   "protocols/cockroach": [
@@ -40,6 +52,7 @@ const allowed: Record<string, readonly string[]> = {
     "compression",
     "kernel",
     "metrics",
+    "protocol",
     "gossip",
     "grpc",
     "network",
@@ -61,6 +74,7 @@ const allowed: Record<string, readonly string[]> = {
     "measure",
     "charts",
     "protocols/registry.ts",
+    "type:protocols/settings.ts",
     "yaml",
     "zod",
     "fast-xml-builder",
@@ -154,40 +168,10 @@ const allowed: Record<string, readonly string[]> = {
   ],
   // What the library hands to programs stands beside it.
   "compat/definitions.ts": ["scenario"],
-  "compat/results.ts": ["type:metrics", "type:scenario", "type:measure", "type:report"],
+  "compat/results.ts": ["type:protocols/settings.ts", "type:metrics", "type:scenario", "type:measure", "type:report"],
   "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
   "index.ts": ["type:app", "type:protocol", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };
-
-const cockroach = ["gossip", "app", "protocols/cockroach"];
-
-/**
- * The files of the simulator's layers that name CockroachDB: it is the default protocol, whose releases and `use` are fields of the scenario format. Random
- * worlds are of it alone, and so is the packet capture. The list may only get shorter.
- */
-const namingCockroach = [
-  "explore/world.ts",
-  "exports/create-exporter.ts",
-  "exports/create-formatter.ts",
-  ...[
-    "cluster/schema",
-    "expect/convergence",
-    "faults/settings",
-    "network/network",
-    "print",
-    "protocol/preset-options",
-    "protocol/schema",
-    "protocol/settings",
-    "remarks",
-    "resolve",
-    "scenario",
-    "workload/application",
-    "workload/published-keys",
-    "workload/schema",
-    "workload/settings",
-    "workload/workload",
-  ].map((file) => `scenario/${file}.ts`),
-];
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
 const impure = (file: string) =>
@@ -203,16 +187,14 @@ describe("layers", () => {
     const wrong = importsOf(text)
       .map(({ source, typeOnly }) => ({ target: targetOf(file, source), typeOnly }))
       .filter(({ target }) => target !== folder && !(target === "node" && impure(file)))
-      .filter(({ target }) => !(namingCockroach.includes(file) && cockroach.includes(target)))
       .filter(({ target, typeOnly }) => !allows(file in allowed ? file : folder, target, typeOnly));
     expect(wrong).toEqual([]);
   });
 
-  test("every file that may name CockroachDB does", () => {
-    const naming = files.filter(({ file, text }) =>
-      importsOf(text).some(({ source }) => cockroach.includes(targetOf(file, source))),
-    );
-    expect(naming.map(({ file }) => file)).toEqual(expect.arrayContaining(namingCockroach));
+  test("the simulator's layers may import no particular protocol", () => {
+    const isParticular = (target: string) => /^(?:type:)?(?:gossip|app|protocols\/\w+)$/.test(target);
+    const layers = ["metrics", "network", "scenario", "simulation", "measure", "exports", "report", "explore", "web"];
+    expect(layers.flatMap((layer) => allowed[layer]).filter((target) => isParticular(target!))).toEqual([]);
   });
 
   test("clients, servers and policies reach records through the store alone", () => {

@@ -3,10 +3,11 @@
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import type { cockroachKinds } from "../metrics/catalog.ts";
+import type { ProtocolSettings } from "../protocols/settings.ts";
 import type { Change, Comparison } from "../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../report/run/report.ts";
 import type { Verdict } from "../report/run/verdicts.ts";
-import type { HostedSettings, ProtocolSettings } from "../scenario/protocol/settings.ts";
+import type { HostedSettings } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { renamedInComparison, renamedInScenario, withOldReportNames, withOldRunNames } from "./old-names.ts";
 import { withNewNames, withOldNames } from "./renamed.ts";

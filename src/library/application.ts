@@ -1,6 +1,6 @@
 import { mustBeFunction } from "../app/listeners.ts";
 import { defaultFailureTimeout } from "../app/platform.ts";
-import { remarksOn } from "../scenario/remarks.ts";
+import { remarksOn } from "../scenario/protocol/choice.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf, mapApplication } from "../scenario/workload/settings.ts";
 

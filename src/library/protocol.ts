@@ -2,9 +2,9 @@ import { whyNotMeant } from "../metrics/meaning.ts";
 import { checkedProtocol } from "../protocol/declarations.ts";
 import type { OptionValue } from "../protocol/options.ts";
 import type { Host, Node, Protocol } from "../protocol/protocol.ts";
+import { remarksOn } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
 import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";
-import { remarksOn } from "../scenario/remarks.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** A `Protocol`, whatever the types of its options and messages. */

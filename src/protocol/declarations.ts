@@ -1,11 +1,11 @@
-import type { Protocol } from "./protocol.ts";
+import type { Protocol, ProtocolDeclarations } from "./protocol.ts";
 
 export function kindsOf({ kinds }: Pick<Protocol, "kinds">): readonly string[] {
   return kinds ?? ["message"];
 }
 
 /** The metrics that runs of this protocol have beside the common ones. */
-export function ownMetricsOf(protocol: Protocol): string[] {
+export function ownMetricsOf(protocol: ProtocolDeclarations): string[] {
   return [
     ...kindsOf(protocol).flatMap((kind) => [`bytes.${kind}`, `messages.${kind}`]),
     ...(protocol.parts ?? []).map((part) => `parts.${part}`),

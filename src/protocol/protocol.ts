@@ -32,6 +32,9 @@ export interface Protocol<
   start(host: Host<Message>, options: Options): State;
 }
 
+/** What is known of a protocol without running it. */
+export type ProtocolDeclarations = Omit<Protocol, "start">;
+
 export interface CounterSpec {
   readonly label: string;
 }

@@ -1,4 +1,5 @@
 import { present } from "../kernel/assert.ts";
+import type { Protocol } from "../protocol/protocol.ts";
 import { type HostedSettings, isHosted } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
@@ -15,6 +16,6 @@ export function driverOf(scenario: Scenario): Driver {
 }
 
 function shippedCode({ preset, options }: HostedSettings): ProtocolCode {
-  const { protocol } = present(shippedWith(preset));
+  const protocol = present(shippedWith(preset)).protocol as Protocol;
   return { protocol, options, load: () => protocol, failure: (error) => error };
 }

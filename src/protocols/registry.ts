@@ -1,9 +1,20 @@
-import type { ShippedProtocol } from "../protocol/protocol.ts";
+import type { RegisteredProtocol } from "../scenario/protocol/rules.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { cockroach } from "./cockroach/index.ts";
 import { memberlist } from "./memberlist/index.ts";
 
-/** The protocols that scenarios choose by a preset, besides CockroachDB's releases. */
-export const shippedProtocols: readonly ShippedProtocol[] = [memberlist];
+/** The protocols that scenarios choose by a preset. */
+export const shippedProtocols: readonly RegisteredProtocol[] = [cockroach, memberlist];
 
-export function shippedWith(preset: unknown): ShippedProtocol | undefined {
+export function shippedWith(preset: unknown): RegisteredProtocol | undefined {
   return shippedProtocols.find(({ presets }) => typeof preset === "string" && Object.hasOwn(presets, preset));
+}
+
+/** Undefined for a user's protocol, whatever it calls itself. */
+export function shippedIn({
+  protocol,
+}: {
+  readonly protocol: Pick<Scenario["protocol"], "preset">;
+}): RegisteredProtocol | undefined {
+  return "module" in protocol && protocol.module !== undefined ? undefined : shippedWith(protocol.preset);
 }

@@ -1,4 +1,3 @@
-import { createExporter } from "../exports/create-exporter.ts";
 import { exportFormatOf } from "../exports/export-format.ts";
 import { narrowed, type Selection } from "../exports/narrowed.ts";
 import { Notes, pageSize } from "../exports/notes.ts";
@@ -6,6 +5,7 @@ import { GrowingFile } from "../files/growing-file.ts";
 import { present } from "../kernel/assert.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
+import { createExporter } from "./create-exporter.ts";
 import { FormatThread } from "./format-thread.ts";
 import { type FileMaker, type FilePage, type FormattedFile, FormattedFiles } from "./formatted-files.ts";
 

@@ -1,6 +1,5 @@
-import type { Release } from "../gossip/releases/versions.ts";
 import { present } from "../kernel/assert.ts";
-import { shippedWith } from "../protocols/registry.ts";
+import { shippedIn } from "../protocols/registry.ts";
 import { startDefaults } from "./cluster/cluster.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
@@ -9,8 +8,9 @@ import { readLayers, type ScenarioSource } from "./layers.ts";
 import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts";
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
-import { backgroundOptions, presetOptions, shippedOptions, timerOptions } from "./protocol/preset-options.ts";
-import { releaseName } from "./protocol/schema.ts";
+import { rulesOf } from "./protocol/choice.ts";
+import { writtenOptions } from "./protocol/written-options.ts";
+import type { Scenario } from "./scenario.ts";
 import { type Written, type WrittenMapping, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
@@ -21,14 +21,14 @@ import { documentOf, type Printed } from "./yaml-text.ts";
  */
 export function printScenario(source: ScenarioSource): string {
   const tree = readLayers(source);
-  completeScenario(tree, source.read);
-  const { value } = fill(tree, scenarioOutline(), "", null, tree);
+  const scenario = completeScenario(tree, source.read);
+  const { value } = fill(tree, scenarioOutline(), "", null, { tree, scenario });
   return documentOf(value as ReadonlyMap<string, Printed>, [`${source.file} with every default filled in`]);
 }
 
 /** What a valid scenario has at a path, written or by default; undefined unless that is a single value. */
-export function effectiveValue(tree: WrittenMapping, path: readonly string[]): string | number | boolean | undefined {
-  let value: Printed["value"] | undefined = fill(tree, scenarioOutline(), "", null, tree).value;
+export function effectiveValue(root: Root, path: readonly string[]): string | number | boolean | undefined {
+  let value: Printed["value"] | undefined = fill(root.tree, scenarioOutline(), "", null, root).value;
   for (const step of path) {
     if (typeof value !== "object" || value === null) return undefined;
     value = ("get" in value ? value.get(step) : value[Number(step)])?.value;
@@ -36,8 +36,13 @@ export function effectiveValue(tree: WrittenMapping, path: readonly string[]): s
   return typeof value === "object" ? undefined : value;
 }
 
-/** `root` is the whole scenario, on which some defaults depend. */
-function fill(node: Written, outline: Outline, path: string, origin: string | null, root: Written): Printed {
+/** The whole scenario, on which some defaults depend. */
+interface Root {
+  readonly tree: WrittenMapping;
+  readonly scenario: Scenario;
+}
+
+function fill(node: Written, outline: Outline, path: string, origin: string | null, root: Root): Printed {
   const { kind } = outline;
   if (kind.type === "forms") {
     const given = parts(node, path);
@@ -62,7 +67,7 @@ function fillMapping(
   { kind }: Outline,
   path: string,
   origin: string | null,
-  root: Written,
+  root: Root,
 ): ReadonlyMap<string, Printed> {
   const pathOf = (key: string) => (path === "" ? key : `${path}.${key}`);
   if (kind.type !== "mapping") {
@@ -95,7 +100,7 @@ function fillMore(
   outline: Outline,
   path: string,
   origin: string | null,
-  root: Written,
+  root: Root,
 ): Printed {
   const [field] = node.kind === "list" ? outlinesAt(overridePath(key)).filter(isPath) : [];
   return fill(node, field ?? outline, path, origin, root);
@@ -125,44 +130,30 @@ function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults 
 }
 
 /** What is filled in only once it is known what else was written. */
-function lateDefaults(path: string, keys: ReadonlySet<string>, given: Siblings, root: Written): LateDefaults {
+function lateDefaults(
+  path: string,
+  keys: ReadonlySet<string>,
+  given: Siblings,
+  { tree, scenario }: Root,
+): LateDefaults {
   const byDefault = (key: string, value: unknown) => new Map([[key, { value, origin: "default" }]]);
+  const rules = rulesOf(scenario);
   if (path === "") {
-    const protocol = given("protocol");
-    const isHosted = isHostedIn(root);
-    const preset = protocol?.kind === "mapping" ? protocol.entries.get("preset")?.value : undefined;
-    const use = preset?.kind === "scalar" ? releaseName(preset.value) : defaults.preset;
-    const workload = byDefault("workload", isHosted ? [] : [{ use }]);
+    const workload = byDefault("workload", rules.usualWorkload(scenario));
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
-  if (isHostedIn(root) && path !== "network.sites" && path !== "workload[].use")
-    return path === "protocol" ? shippedDefaults(given("preset")) : new Map();
-  if (path === "cluster.start") return lateStart(given, writtenAt(root, ["cluster", "overlay"]));
-  if (path === "network" || path === "network.keepalive")
-    return optionsOf(writtenAt(root, ["protocol", "preset"]), timerOptions);
+  if (path === "cluster.start" && rules.assignsIds) return lateStart(given, writtenAt(tree, ["cluster", "overlay"]));
   if (path === "network.sites" && !keys.has("rtt") && !keys.has("table"))
     return byDefault("names", [defaults.siteName]);
-  if (path === "protocol") return optionsOf(given("preset"), presetOptions);
-  return path === "workload[].use" ? optionsOf(given("version"), backgroundOptions) : new Map();
-}
-
-function isHostedIn(root: Written): boolean {
-  const preset = writtenAt(root, ["protocol", "preset"]);
-  const isShipped = preset?.kind === "scalar" && shippedWith(preset.value) !== undefined;
-  return isShipped || writtenAt(root, ["protocol", "module"]) !== undefined;
-}
-
-/** None for a module. */
-function shippedDefaults(preset: Written | undefined): LateDefaults {
-  const origin = preset?.kind === "scalar" ? String(preset.value) : "";
-  return new Map([...shippedOptions(origin)].map(([key, value]) => [key, { value, origin }]));
-}
-
-/** The options that a release stands for, with its name as their origin. */
-function optionsOf(name: Written | undefined, options: (release: Release) => ReadonlyMap<string, unknown>) {
-  const release = (name?.kind === "scalar" ? releaseName(name.value) : defaults.preset) as Release;
-  return new Map([...options(release)].map(([key, value]) => [key, { value, origin: release }]));
+  const { preset } = scenario.protocol;
+  const supplied =
+    path === "protocol"
+      ? { preset, options: shippedIn(scenario)?.presets[preset]?.options ?? {} }
+      : rules.supplied(path, scenario);
+  if (supplied === null) return new Map();
+  const options = writtenOptions(supplied.options, path.replace("[]", ".0").split("."));
+  return new Map([...options].map(([key, value]) => [key, { value, origin: supplied.preset }]));
 }
 
 /** A transport or a release that is one word stands for its parts. */

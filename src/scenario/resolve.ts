@@ -1,7 +1,5 @@
 import { type Duration, millisecond } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
-import { clusterRelease, resolveGroupReleases } from "../protocols/cockroach/scenario/group-releases.ts";
-import { resolveProtocol } from "../protocols/cockroach/scenario/release.ts";
 import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
 import { resolveLocalities } from "./cluster/locality.ts";
@@ -9,7 +7,6 @@ import { resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
 import { defaults } from "./defaults.ts";
-import { checkConvergence } from "./expect/convergence.ts";
 import { resolveExpectations } from "./expect/expectations.ts";
 import { resolveTolerances } from "./expect/tolerances.ts";
 import { type Exploration, resolveExploration } from "./explore/exploration.ts";
@@ -21,9 +18,7 @@ import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
 import { Problems } from "./problems.ts";
-import { cockroachOnlyIn, resolveHosted, withHosted } from "./protocol/hosted.ts";
-import { lapsedFields } from "./protocol/lapsed.ts";
-import { remarksOn } from "./remarks.ts";
+import { chooseProtocol, rulesOf } from "./protocol/choice.ts";
 import type { Scenario } from "./scenario.ts";
 import type { Declared } from "./schema.ts";
 import { defaultBinWidth, maxBins } from "./series-bins.ts";
@@ -31,7 +26,6 @@ import type { Sites } from "./sites/settings.ts";
 import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
 import { resolveTuning, type Tuning } from "./tune/tuning.ts";
-import { workloadSchema } from "./workload/schema.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -76,27 +70,15 @@ export function resolve(
     undefined,
   );
   const cluster = resolveCluster(declared.cluster, nodes, { join, overlay, localities }, problems);
-  // Another protocol takes the place of the default release below.
-  const [release, hosted] =
-    "preset" in declared.protocol
-      ? [declared.protocol, null]
-      : [{ preset: defaults.preset }, resolveHosted(declared.protocol, readFileAt, context)];
-  const network = resolveNetwork(declared.network, {
-    sites,
-    readFileAt,
-    context,
-    preset: release.preset,
-  });
-  const protocol = resolveProtocol(release, ["protocol"], context);
-  const workload = resolveWorkload(declared.workload ?? [workloadSchema.parse({ use: release.preset })], {
-    nodes,
-    names,
-    readFileAt,
-    context,
-  });
+  const choice = chooseProtocol(declared, tree, { readFileAt, context });
+  const { settings: protocol, timers, ownWorkload } = choice;
+  const rules = rulesOf({ protocol });
+  const network = resolveNetwork(declared.network, { sites, readFileAt, context, timers });
+  const items = declared.workload ?? rules.usualWorkload({ protocol });
+  const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);
   const groupHosts = resolveGroupHosts(declared.cluster.groups ?? [], host);
-  const common: Scenario = {
+  const scenario = choice.complete({
     name: declared.name,
     description: declared.description,
     seeds: resolveSeeds(declared, problems),
@@ -107,7 +89,7 @@ export function resolve(
     host,
     protocol,
     workload,
-    groupReleases: resolveGroupReleases(declared.cluster.groups ?? [], clusterRelease(protocol, workload), context),
+    groupReleases: [],
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
     faults: resolveFaults(declared.faults, cluster.nodes.length, names, network, context),
     ...namedTargets(declared.faults, names, nodes),
@@ -116,24 +98,17 @@ export function resolve(
     invariants: null,
     tolerances: resolveTolerances(declared.baseline?.tolerance, problems),
     remarks: [],
-  };
-  const scenario = hosted === null ? common : withHosted(common, hosted);
-  if (hosted !== null) {
-    const { preset } = hosted.settings;
-    context.remarks.push(...lapsedFields(declared, tree, preset));
-    if (scenario.stop !== null && !scenario.cluster.descriptors)
-      problems.add(["stop"], "waits for membership, which is not measured (protocol.membership, cluster.descriptors)");
-    for (const [path, what] of cockroachOnlyIn(scenario))
-      problems.add([path], `only CockroachDB's protocol can have ${what}, and this is ${preset}`);
-  }
+  });
   checkTimes(scenario, context, tree);
   checkTimePasses(scenario, context);
   // The keys are unknown if a recording could not be read.
-  if (workload.length < (declared.workload?.length ?? 1)) problems.throwIfAny();
+  const isRead = (item: object) => !("use" in item);
+  if (workload.filter(isRead).length < items.filter(isRead).length) problems.throwIfAny();
   checkCallbacks(scenario, context);
   const { invariants = null, ...expectations } = declared.expect;
   const expect = resolveExpectations(expectations, scenario, names, context);
-  if (invariants === "converge") checkConvergence(scenario, context);
+  for (const problem of invariants === "converge" ? rules.convergenceProblems(scenario, context) : [])
+    problems.add(["expect", "invariants"], `cannot be converge: ${problem}`);
   const sweep = resolveSweep(declared.sweep, tree, problems);
   const exploration = resolveExploration(declared.explore, tree, problems);
   const tuning = resolveTuning(declared.tune, tree, problems);
@@ -141,7 +116,7 @@ export function resolve(
   return {
     scenario: {
       ...scenario,
-      remarks: [...(sites.warnings ?? []), ...context.remarks, ...remarksOn(scenario)],
+      remarks: [...(sites.warnings ?? []), ...context.remarks, ...rules.remarks(scenario)],
       expect,
       invariants,
     },

@@ -1,12 +1,12 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import type { GroupRelease } from "../protocols/cockroach/scenario/group-releases.ts";
+import type { GroupRelease, ProtocolSettings } from "../protocols/settings.ts";
 import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";
 import type { NetworkSettings } from "./network/settings.ts";
-import type { HostedSettings, ProtocolSettings } from "./protocol/settings.ts";
+import type { HostedSettings } from "./protocol/settings.ts";
 import type { WorkloadItem } from "./workload/settings.ts";
 
 /**

@@ -1,11 +1,12 @@
 import { Random } from "../kernel/random.ts";
 import { Scheduler } from "../kernel/scheduler.ts";
 import type { Network, NetworkOptions } from "../network/network.ts";
+import type { BackgroundSettings } from "../protocols/settings.ts";
 import { filledIn } from "../scenario/cluster/placeholders.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { ApplicationItem, BackgroundSettings } from "../scenario/workload/settings.ts";
+import type { ApplicationItem } from "../scenario/workload/settings.ts";
 import { joinList } from "./join.ts";
 import { Rerouting } from "./links.ts";
 import { Machine, type MachineOwner } from "./machine.ts";

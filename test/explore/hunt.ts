@@ -1,6 +1,6 @@
 import { shrink } from "../../src/explore/shrink.ts";
 import { tryScenario } from "../../src/explore/trial.ts";
-import { randomWorld } from "../../src/explore/world.ts";
+import { randomWorld } from "../../src/protocols/cockroach/random-world.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { completeScenario, parseScenario } from "../../src/scenario/parse.ts";
 

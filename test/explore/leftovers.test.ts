@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { randomWorld } from "../../src/explore/world.ts";
+import { randomWorld } from "../../src/protocols/cockroach/random-world.ts";
 import { growthOf } from "./leftovers.ts";
 
 /** Bytes. Measurements differ by a tenth of it; an entry of a log for each message would take several times as much. */

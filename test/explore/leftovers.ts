@@ -1,8 +1,8 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect } from "vitest";
-import type { RandomWorld } from "../../src/explore/world.ts";
 import { minute, type Time } from "../../src/kernel/time.ts";
+import type { RandomWorld } from "../../src/protocols/cockroach/random-world.ts";
 import type { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

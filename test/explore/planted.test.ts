@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { shrink } from "../../src/explore/shrink.ts";
 import { tryScenario } from "../../src/explore/trial.ts";
-import { randomWorld } from "../../src/explore/world.ts";
 import { InfoStore } from "../../src/gossip/store/infostore.ts";
+import { randomWorld } from "../../src/protocols/cockroach/random-world.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { completeScenario, parseScenario } from "../../src/scenario/parse.ts";
 

@@ -1,6 +1,6 @@
 import { shrink } from "../../src/explore/shrink.ts";
 import { tryScenario } from "../../src/explore/trial.ts";
-import { type RandomWorld, randomWorld } from "../../src/explore/world.ts";
+import { type RandomWorld, randomWorld } from "../../src/protocols/cockroach/random-world.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { writeScenario } from "../../src/scenario/write.ts";

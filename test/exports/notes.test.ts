@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { createExporter } from "../../src/exports/create-exporter.ts";
 import { type EventWriter, eventFormatter } from "../../src/exports/event-notes.ts";
 import { type NotePage, NoteReader, Notes, pageSize } from "../../src/exports/notes.ts";
 import { parseScenario } from "../../src/index.ts";
+import { createExporter } from "../../src/runner/create-exporter.ts";
 
 /** Notes, with all their pages so far. */
 function pagesOf(write: (notes: Notes) => void): NotePage[] {

@@ -12,7 +12,7 @@ import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { scenarioOf } from "./support.ts";
 
-const presets = ["cockroach-2.1", "cockroach-25.4", ...shippedProtocols.flatMap(({ presets }) => Object.keys(presets))];
+const presets = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
 const protocols = [
   ...presets.map((preset) => `{ preset: ${preset} }`),
   "{ module: push.mjs }",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { remarksOn } from "../../src/scenario/remarks.ts";
+import { remarksOn } from "../../src/scenario/protocol/choice.ts";
 import { parse } from "./support.ts";
 
 const scenario = (cluster: string, more = "") =>

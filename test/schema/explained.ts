@@ -1,6 +1,6 @@
 import { type Release, releases } from "../../src/gossip/releases/versions.ts";
+import { presetOptions } from "../../src/protocols/cockroach/scenario/preset-options.ts";
 import type { Outline } from "../../src/scenario/outline.ts";
-import { presetOptions } from "../../src/scenario/protocol/preset-options.ts";
 import { reasonFor } from "./reasons.ts";
 
 /** What a field means, what holds when it is not written, and why. */

@@ -9,7 +9,7 @@ import {
   steps,
 } from "../../src/gossip/releases/versions.ts";
 import { exactDuration } from "../../src/kernel/units.ts";
-import { backgroundOptions, presetOptions } from "../../src/scenario/protocol/preset-options.ts";
+import { backgroundOptions, presetOptions } from "../../src/protocols/cockroach/scenario/preset-options.ts";
 
 /** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
 const rules: Readonly<Record<string, string>> = {

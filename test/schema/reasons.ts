@@ -3,9 +3,11 @@ import { join } from "node:path";
 import { repository } from "../cli/support.ts";
 
 const folder = join(repository, "src/scenario");
-const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
+const own = join(repository, "src/protocols/cockroach/scenario");
+const sources = [folder, own]
+  .flatMap((place) => readdirSync(place, { recursive: true, encoding: "utf8" }).map((file) => join(place, file)))
   .filter((file) => file.endsWith(".ts"))
-  .map((file) => readFileSync(join(folder, file), "utf8"));
+  .map((file) => readFileSync(file, "utf8"));
 const written = readFileSync(join(folder, "defaults.ts"), "utf8");
 
 /** Why each default is what it is: the comment above it. */

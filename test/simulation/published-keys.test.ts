@@ -1,8 +1,9 @@
 import { describe, expect, it, test } from "vitest";
 import { backgrounds } from "../../src/gossip/releases/versions.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
+import { publishedKeys } from "../../src/scenario/protocol/choice.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { fitsAny, publishedKeys } from "../../src/scenario/workload/published-keys.ts";
+import { fitsAny } from "../../src/scenario/workload/published-keys.ts";
 import { run } from "../../src/simulation/run.ts";
 import { smallWorld } from "../measure/support.ts";
 import { record } from "./support.ts";

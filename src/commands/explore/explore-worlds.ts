@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { ExploredRun } from "../../explore/found.ts";
-import { randomWorld } from "../../explore/world.ts";
+import { randomWorld } from "../../protocols/cockroach/random-world.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import type { Io } from "../../runner/io.ts";
 import type { Simulator } from "../../runner/simulator.ts";

@@ -5,8 +5,8 @@ import type { NodeDescriptor } from "../../gossip/wire/descriptors.ts";
 import { encodeStoreDescriptor } from "../../gossip/wire/descriptors.ts";
 import { readableValue, type ValueContext } from "../../gossip/wire/readable-values.ts";
 import type { Random } from "../../kernel/random.ts";
+import type { BackgroundSettings } from "../../protocols/cockroach/scenario/settings.ts";
 import type { CockroachPublishers } from "../../protocols/cockroach/workload/publishers.ts";
-import type { BackgroundSettings } from "../../scenario/workload/settings.ts";
 import type { Publication } from "../../simulation/workload/publishers.ts";
 import type { ProcessTimetable } from "./process-timetable.ts";
 

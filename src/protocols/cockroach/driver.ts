@@ -1,9 +1,9 @@
 import { cockroachKinds } from "../../metrics/catalog.ts";
-import { cockroachSettings } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import { invariantsProbe } from "./invariants/invariants-probe.ts";
 import type { TracedGossip } from "./probe.ts";
+import { cockroachSettings } from "./scenario/settings.ts";
 import { CockroachWorld } from "./world.ts";
 
 export function cockroachDriver(scenario: Scenario): Driver {

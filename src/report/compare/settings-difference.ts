@@ -1,5 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
-import { shippedWith } from "../../protocols/registry.ts";
+import { shippedIn } from "../../protocols/registry.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
@@ -25,9 +25,8 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
     .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
 }
 
-function familyOf({ protocol }: ReportedScenario): string {
-  if (!isHosted(protocol)) return "cockroach";
-  return protocol.module === undefined ? (shippedWith(protocol.preset)?.protocol.name ?? "") : "module";
+function familyOf(scenario: ReportedScenario): string {
+  return shippedIn(scenario)?.protocol.name ?? "module";
 }
 
 /** With the paths of a scenario file. Different protocols have no options in common, so only their names are compared. */

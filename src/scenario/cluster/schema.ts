@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { useField } from "../../protocols/cockroach/scenario/background-schema.ts";
+import { groupProtocolSchema, useField } from "../../protocols/fields.ts";
 import { defaults } from "../defaults.ts";
 import {
   anyKeys,
@@ -17,7 +17,6 @@ import {
 } from "../fields.ts";
 import { groupHostSchema } from "../host/schema.ts";
 import { overlaySchema } from "../overlay/schema.ts";
-import { groupProtocolSchema } from "../protocol/schema.ts";
 import { maxNodes, nodeId, nodeName } from "./node-fields.ts";
 
 const nodeNameList = () => listOf(nodeName(), "a list of nodes");

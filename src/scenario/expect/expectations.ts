@@ -2,13 +2,14 @@ import { formatDuration } from "../../kernel/units.ts";
 import type { Metric } from "../../metrics/catalog.ts";
 import { whyNotMeant } from "../../metrics/meaning.ts";
 import { ownMetricsOf } from "../../protocol/declarations.ts";
-import { shippedWith } from "../../protocols/registry.ts";
+import { shippedIn } from "../../protocols/registry.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
 import { suggestion } from "../nearest-name.ts";
+import { publishedKeys } from "../protocol/choice.ts";
 import type { Scenario } from "../scenario.ts";
-import { checkKeys, type KeyForm, publishedKeys } from "../workload/published-keys.ts";
+import { checkKeys, type KeyForm } from "../workload/published-keys.ts";
 import type { FieldPath } from "../written.ts";
 import type { DeclaredExpectations } from "./schema.ts";
 import { expectedMetric } from "./schema.ts";
@@ -71,7 +72,7 @@ function byMetric({ protocol = {}, ...listed }: DeclaredExpectations): [string[]
 
 /** Null if it has the metric. A user's module is asked when it is loaded. */
 function lackedByPreset(name: string, { protocol }: Scenario): string | null {
-  const shipped = shippedWith(protocol.preset);
+  const shipped = shippedIn({ protocol });
   if (shipped === undefined || !name.startsWith("protocol.")) return null;
   const known = ownMetricsOf(shipped.protocol);
   return known.includes(name) ? null : `${protocol.preset} has no such metric${suggestion(name, known)}`;

@@ -1,3 +1,4 @@
+import { version } from "../../protocols/fields.ts";
 import { maxNodes, nodeName, nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
@@ -20,7 +21,6 @@ import {
   text,
   whole,
 } from "../fields.ts";
-import { version } from "../protocol/schema.ts";
 
 /** More moments of one fault than these are a process: churn. */
 export const maxTimes = 10_000;

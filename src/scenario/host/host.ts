@@ -1,7 +1,8 @@
 import type { DeclaredCluster } from "../cluster/schema.ts";
 import type { Context } from "../context.ts";
+import { publishedKeys } from "../protocol/choice.ts";
 import type { Scenario } from "../scenario.ts";
-import { checkKeys, publishedKeys } from "../workload/published-keys.ts";
+import { checkKeys } from "../workload/published-keys.ts";
 import type { DeclaredHost } from "./schema.ts";
 import type { GroupHost, HostSettings } from "./settings.ts";
 

@@ -1,8 +1,8 @@
-import { connectionTimers, type Release } from "../../gossip/releases/versions.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
+import type { ProtocolChoice } from "../protocol/rules.ts";
 import { withLinkLatencies } from "../sites/graph-sites.ts";
 import type { Sites } from "../sites/settings.ts";
 import { show } from "../written.ts";
@@ -19,12 +19,11 @@ export function resolveNetwork(
     readonly sites: Sites;
     readonly readFileAt: ReadFileAt;
     readonly context: Context;
-    readonly preset: Release;
+    readonly timers: ProtocolChoice["timers"];
   },
 ): NetworkSettings {
-  const { readFileAt, context } = resolved;
+  const { readFileAt, context, timers: usual } = resolved;
   const { problems, written } = context;
-  const usual = connectionTimers[resolved.preset];
   const { heartbeat = usual.heartbeat, silence } = declared.keepalive;
   const path = ["network", "keepalive", "silence"];
   if (silence < heartbeat) {

@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { exactDuration } from "../../kernel/units.ts";
 import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
-import type { ShippedProtocol } from "../../protocol/protocol.ts";
 import { anyKeys, boolean, duration, enumOf, filePath, mapping, real, share, size, whole } from "../fields.ts";
+import type { RegisteredProtocol } from "./rules.ts";
 
 type Shipped = { readonly preset: string } & Readonly<Record<string, OptionValue>>;
 
 /** `protocol` with a preset of this protocol. */
-export function shippedSchema({ protocol, presets }: ShippedProtocol) {
+export function shippedSchema({ protocol, presets }: RegisteredProtocol) {
   const options = Object.entries(protocol.options ?? {}).map(([name, spec]) => [
     name,
     optionField(spec)

@@ -1,10 +1,15 @@
 import { present } from "../../kernel/assert.ts";
+import { second } from "../../kernel/time.ts";
 import type { OptionValue } from "../../protocol/options.ts";
 import { shippedWith } from "../../protocols/registry.ts";
-import type { Context } from "../context.ts";
 import { moduleAt } from "../module-code.ts";
-import type { ReadFileAt } from "../named-file.ts";
+import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
+import type { Declared } from "../schema.ts";
+import { listedKeys } from "../workload/published-keys.ts";
+import type { WrittenMapping } from "../written.ts";
+import { lapsedFields } from "./lapsed.ts";
+import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 import type { DeclaredHosted } from "./schema.ts";
 import type { HostedSettings } from "./settings.ts";
 
@@ -14,8 +19,68 @@ export interface HostedChoice {
   readonly hasMembership: boolean;
 }
 
+/** The rules of a protocol without any of its own. */
+export const usualRules: Omit<ScenarioRules, "choose"> = {
+  assignsIds: false,
+  usualWorkload: () => [],
+  supplied: () => null,
+  keys: (scenario) => scenario.workload.flatMap((item) => listedKeys(item, scenario)),
+  remarks: (scenario) => [
+    ...idleness(scenario),
+    ...abruptStops(scenario),
+    ...lateNodes(scenario),
+    ...lostInfos(scenario),
+  ],
+  convergenceProblems: () => [
+    "only CockroachDB's protocol has a known deadline; expect `hold`, and a bound on `recovery.membership`",
+  ],
+};
+
+function idleness({ workload, cluster }: Scenario): string[] {
+  return workload.length === 0 && !cluster.descriptors ? ["nothing is published: `workload` is empty"] : [];
+}
+
+function abruptStops({ faults, cluster }: Scenario): string[] {
+  const isAbrupt = cluster.descriptors && faults.some((fault) => fault.kind === "stop" && fault.drain === 0);
+  return isAbrupt ? ["a `stop` without `drain` gives its nodes no time to say that they leave"] : [];
+}
+
+/** Plain sockets use neither. They are those of the default preset, and part of the digest of the settings. */
+const idleTimers = { heartbeat: 3 * second, connectTimeout: 6 * second };
+
+export function chooseHosted(
+  declared: Declared & { readonly protocol: DeclaredHosted },
+  tree: WrittenMapping,
+  reading: ScenarioReading,
+): ProtocolChoice {
+  const { problems, remarks } = reading.context;
+  const hosted = resolveHosted(declared.protocol, reading);
+  const { preset } = hosted.settings;
+  const refuse = (path: string, what: string) =>
+    problems.add([path], `only CockroachDB's protocol can have ${what}, and this is ${preset}`);
+  return {
+    settings: hosted.settings,
+    timers: idleTimers,
+    ownWorkload(item) {
+      if (!("use" in item)) refuse("workload", "an application");
+      return [];
+    },
+    complete(common) {
+      const scenario = withHosted(common, hosted);
+      remarks.push(...lapsedFields(declared, tree, preset));
+      if (scenario.stop !== null && !scenario.cluster.descriptors)
+        problems.add(
+          ["stop"],
+          "waits for membership, which is not measured (protocol.membership, cluster.descriptors)",
+        );
+      for (const [path, what] of cockroachOnlyIn(scenario)) refuse(path, what);
+      return scenario;
+    },
+  };
+}
+
 /** Fills in the options that the scenario leaves to its preset, or reads the module. */
-export function resolveHosted(declared: DeclaredHosted, readFileAt: ReadFileAt, context: Context): HostedChoice {
+function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: ScenarioReading): HostedChoice {
   const { problems, remarks } = context;
   if ("module" in declared) {
     const named = { at: ["protocol", "module"], name: declared.module, example: "./push.mjs" };

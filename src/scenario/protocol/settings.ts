@@ -1,14 +1,8 @@
-import type { GossipOptions } from "../../gossip/releases/options.ts";
-import type { Release } from "../../gossip/releases/versions.ts";
 import type { OptionValue } from "../../protocol/options.ts";
+import type { ProtocolSettings } from "../../protocols/settings.ts";
 import type { ModuleCode } from "../workload/settings.ts";
 
-/** The options of a release, with those of the scenario laid over them. */
-export interface ProtocolSettings extends GossipOptions {
-  readonly preset: Release;
-}
-
-/** The settings of a protocol that runs on the `Protocol` interface: any but CockroachDB's. */
+/** The settings of a protocol that declares its options as `Protocol.options`. */
 export interface HostedSettings {
   /** Of a user's protocol: the name of its file, or its own. */
   readonly preset: string;
@@ -24,16 +18,6 @@ export function isHosted<Hosted extends Pick<HostedSettings, "options">>(
   protocol: ProtocolSettings | Hosted,
 ): protocol is Hosted {
   return "options" in protocol;
-}
-
-/** For code that only runs of CockroachDB's protocol reach. */
-export function cockroachSettings({
-  protocol,
-}: {
-  readonly protocol: ProtocolSettings | HostedSettings;
-}): ProtocolSettings {
-  if (isHosted(protocol)) throw new TypeError(`expected a release of CockroachDB, found ${protocol.preset}`);
-  return protocol;
 }
 
 /** The user's module that is the scenario's protocol, if there is one. */

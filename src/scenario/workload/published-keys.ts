@@ -1,13 +1,10 @@
-import { memberPrefix } from "../../app/keys.ts";
-import { sentinelKey } from "../../gossip/keys.ts";
 import type { Cluster } from "../cluster/settings.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
-import { isHosted } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { wildcard } from "../wildcard.ts";
 import { type FieldPath, show } from "../written.ts";
-import { applicationOf, type BackgroundSettings, type ReplayedInfo, type WorkloadItem } from "./settings.ts";
+import type { ReplayedInfo, WorkloadItem } from "./settings.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
 
@@ -19,53 +16,15 @@ export interface KeyForm {
   readonly isPattern?: true;
 }
 
-type Publishing = Pick<Scenario, "cluster" | "network" | "protocol" | "workload">;
+export type Publishing = Pick<Scenario, "cluster" | "network" | "protocol" | "workload">;
 
-/** All the keys that can be published in a scenario, by the nodes themselves or as its workload says. */
-export function publishedKeys(scenario: Publishing): KeyForm[] {
-  const { cluster, protocol } = scenario;
-  if (isHosted(protocol)) return workloadKeys(scenario);
-  const each = (form: string): KeyForm => ({ form, nodes: upTo(cluster.nodes.length), of: [] });
-  return [
-    ...(cluster.descriptors ? [each("node:{node}")] : []),
-    ...(Number.isFinite(protocol.clientsInterval) ? [each("gossip-clients:{node}")] : []),
-    ...(cluster.start.ids === "at-start" ? [] : [each("cluster-id")]),
-    ...workloadKeys(scenario),
-    ...(applicationOf(scenario)?.keys ?? []).map((form): KeyForm => ({ form, nodes: [], of: [], isPattern: true })),
-  ];
-}
-
-/** The keys that the workload has nodes publish, apart from an application's own. */
-export function workloadKeys({ cluster, network, workload }: Omit<Publishing, "protocol">): KeyForm[] {
-  return workload.flatMap((item): KeyForm[] => {
-    if ("replay" in item)
-      return replayedKeys(item.replay).flatMap(({ key, from }) =>
-        byPlace(key, { from, of: null }, cluster.nodes, network.sites),
-      );
-    if ("module" in item)
-      return [sentinelKey, `${memberPrefix}{node}`].map((form) => ({
-        form,
-        nodes: upTo(cluster.nodes.length),
-        of: [],
-      }));
-    if ("infos" in item) return item.infos.flatMap(({ key }) => byPlace(key, item, cluster.nodes, network.sites));
-    return backgroundKeys(item, cluster.nodes.length);
-  });
-}
-
-function backgroundKeys(item: BackgroundSettings, count: number): KeyForm[] {
-  const { storesPerNode, systemConfig, distsqlVersion, tableStatistics, tables, droppedTables, removedNodes } = item;
-  const form = (text: string, ids = 1): KeyForm => ({ form: text, nodes: upTo(ids), of: [] });
-  const hasStatistics = tableStatistics !== null && Number.isFinite(tableStatistics);
-  return [
-    ...["sentinel", "cluster-id", "first-range"].map((key) => form(key)),
-    form("liveness:{node}", count),
-    form("distsql-draining:{node}", count + removedNodes),
-    ...(distsqlVersion ? [form("distsql-version:{node}", count)] : []),
-    ...(storesPerNode > 0 ? [form("store:{node}", count * storesPerNode)] : []),
-    ...(systemConfig === null || systemConfig === 0 ? [] : [form("system-db")]),
-    ...(hasStatistics || droppedTables > 0 ? [form("table-stat-added:{node}", tables + droppedTables)] : []),
-  ];
+/** The keys that an item of the workload lists or replays. The protocol knows those of other items. */
+export function listedKeys(item: WorkloadItem, { cluster, network }: Pick<Scenario, "cluster" | "network">): KeyForm[] {
+  if ("replay" in item)
+    return replayedKeys(item.replay).flatMap(({ key, from }) =>
+      byPlace(key, { from, of: null }, cluster.nodes, network.sites),
+    );
+  return "infos" in item ? item.infos.flatMap(({ key }) => byPlace(key, item, cluster.nodes, network.sites)) : [];
 }
 
 /** Each key of a recording, with the nodes that publish it. */
@@ -133,7 +92,7 @@ export function fitsAny(pattern: string, keys: readonly KeyForm[]): boolean {
 const maxTries = 1_000_000;
 
 /** From 1, without room for them all: stores may be many. */
-function upTo(count: number): Iterable<number> {
+export function upTo(count: number): Iterable<number> {
   return {
     *[Symbol.iterator]() {
       for (let id = 1; id <= count; id++) yield id;

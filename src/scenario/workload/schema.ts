@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { useField } from "../../protocols/cockroach/scenario/background-schema.ts";
+import { useField } from "../../protocols/fields.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
@@ -104,3 +104,9 @@ export const workloadSchema = oneKind({
 });
 
 export type DeclaredWorkload = z.output<typeof workloadSchema>;
+
+/** The items that the protocol resolves: what nodes publish by themselves, and applications. */
+export type DeclaredOwnWorkload = Extract<
+  DeclaredWorkload,
+  { use: unknown } | { module: unknown } | { appKeys: unknown }
+>;

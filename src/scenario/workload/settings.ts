@@ -1,16 +1,9 @@
-import type { AppOptions } from "../../app/interface.ts";
-import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
-import type { Release } from "../../gossip/releases/versions.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { BackgroundSettings } from "../../protocols/settings.ts";
 import type { Distribution } from "../distribution.ts";
 
 /** Bytes. */
 export const maxValueSize = 64 * 1024 * 1024;
-
-/** What the nodes of a release publish by themselves, with the scenario's changes. */
-export interface BackgroundSettings extends BackgroundOptions {
-  readonly use: Release;
-}
 
 export type WorkloadItem =
   | BackgroundSettings
@@ -46,7 +39,7 @@ export interface ApplicationItem {
   /** Patterns of the keys that it may publish. */
   readonly keys: readonly string[];
   /** Placeholders in texts as in keys. */
-  readonly options: AppOptions;
+  readonly options: Readonly<Record<string, string | number | boolean>>;
   readonly failureTimeout: Duration;
   /** For `verify`: reading the real clock or random numbers ends the run. */
   readonly isStrict?: true;

@@ -1,21 +1,17 @@
-import { resolveUse } from "../../protocols/cockroach/scenario/background.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import { placeholders } from "../cluster/placeholders.ts";
 import type { Cluster } from "../cluster/settings.ts";
 import { type Context, checkBeforeEnd } from "../context.ts";
 import { checkDrawn } from "../distribution.ts";
 import type { ReadFileAt } from "../named-file.ts";
+import type { ProtocolChoice } from "../protocol/rules.ts";
 import type { FieldPath } from "../written.ts";
-import { resolveApplication } from "./application.ts";
 import { keyProblems } from "./key-problems.ts";
 import { parseReplay } from "./replay.ts";
-import type { DeclaredWorkload } from "./schema.ts";
+import type { DeclaredOwnWorkload, DeclaredWorkload } from "./schema.ts";
 import type { PublishedInfo, WorkloadItem } from "./settings.ts";
 
-type DeclaredPublishing = Exclude<
-  DeclaredWorkload,
-  { use: unknown } | { replay: unknown } | { module: unknown } | { appKeys: unknown }
->;
+type DeclaredPublishing = Exclude<DeclaredWorkload, DeclaredOwnWorkload | { replay: unknown }>;
 type DeclaredInfo = Pick<Extract<DeclaredWorkload, { key: unknown }>, "key" | "size" | "ttl">;
 
 /** Names that a workload can refer to. */
@@ -24,11 +20,12 @@ interface World {
   readonly names: NodeNames;
   readonly readFileAt: ReadFileAt;
   readonly context: Context;
+  readonly ownWorkload: ProtocolChoice["ownWorkload"];
 }
 
 export function resolveWorkload(
   declared: readonly DeclaredWorkload[],
-  { nodes, names, readFileAt, context }: World,
+  { nodes, names, readFileAt, context, ownWorkload }: World,
 ): WorkloadItem[] {
   const known = placeholders(nodes);
   const firstUse = declared.findIndex((item) => "use" in item);
@@ -46,13 +43,13 @@ export function resolveWorkload(
       const { problems } = context;
       if (index !== firstApplication)
         problems.add(path, `workload.${firstApplication} is an application already; let one module start both`);
-      return problems.attempt(() => resolveApplication(item, path, { readFileAt, context }), []);
+      return problems.attempt(() => ownWorkload(item, path), []);
     }
     if (!("use" in item)) return resolvePublishing(item, path, known, names, context);
     if (index !== firstUse) {
       context.problems.add([...path, "use"], `workload.${firstUse} already says what nodes publish by themselves`);
     }
-    return resolveUse(item.use, [...path, "use"], context);
+    return ownWorkload(item, path);
   });
 }
 

@@ -2,8 +2,8 @@ import type { Exporter, ExportOptions } from "../../../exports/export.ts";
 import { Codec } from "../../../gossip/wire/wire.ts";
 import { millisecond, type Time } from "../../../kernel/time.ts";
 import type { PacketContent, PacketLink } from "../../../network/observer.ts";
-import { cockroachSettings } from "../../../scenario/protocol/settings.ts";
 import type { CockroachProbe } from "../probe.ts";
+import { cockroachSettings } from "../scenario/settings.ts";
 import { captureNote, purposes } from "./capture-notes.ts";
 import { MessageNotes, type Travelling } from "./message-notes.ts";
 

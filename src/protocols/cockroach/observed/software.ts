@@ -1,6 +1,6 @@
 import { type Release, releaseNames, releases } from "../../../gossip/releases/versions.ts";
 import { exactDuration } from "../../../kernel/units.ts";
-import { presetOptions } from "../../../scenario/protocol/preset-options.ts";
+import { presetOptions } from "../scenario/preset-options.ts";
 import type { ObservedCluster } from "./cluster.ts";
 import { nodesInWords } from "./live-nodes.ts";
 import { type Patched, patchedIn } from "./patches.ts";

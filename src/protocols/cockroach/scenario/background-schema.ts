@@ -14,8 +14,8 @@ import {
   size,
   whole,
 } from "../../../scenario/fields.ts";
-import { version } from "../../../scenario/protocol/schema.ts";
 import { maxValueSize } from "../../../scenario/workload/settings.ts";
+import { version } from "./schema.ts";
 
 const valueSize = () => size(0, maxValueSize);
 

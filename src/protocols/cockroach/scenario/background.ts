@@ -1,9 +1,9 @@
 import type { BackgroundOptions } from "../../../gossip/releases/background-options.ts";
 import { backgrounds, type Release, releaseNames } from "../../../gossip/releases/versions.ts";
 import type { Context } from "../../../scenario/context.ts";
-import type { BackgroundSettings } from "../../../scenario/workload/settings.ts";
 import type { FieldPath } from "../../../scenario/written.ts";
 import type { DeclaredUse } from "./background-schema.ts";
+import type { BackgroundSettings } from "./settings.ts";
 
 /** Fills in the options that the scenario leaves to the release. Those that the release does not have lapse, so that any scenario can try another one. */
 export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems, remarks }: Context): BackgroundSettings {

@@ -1,22 +1,10 @@
 import { backgrounds, changeRelease, type Release, releases } from "../../../gossip/releases/versions.ts";
 import type { DeclaredCluster } from "../../../scenario/cluster/schema.ts";
 import type { Context } from "../../../scenario/context.ts";
-import type { ProtocolSettings } from "../../../scenario/protocol/settings.ts";
-import type { BackgroundSettings, WorkloadItem } from "../../../scenario/workload/settings.ts";
+import type { WorkloadItem } from "../../../scenario/workload/settings.ts";
 import { resolveUse } from "./background.ts";
 import { resolveProtocol } from "./release.ts";
-
-/** The release of a node, with its options. */
-export interface NodeRelease {
-  readonly protocol: ProtocolSettings;
-  /** What it publishes by itself; null for nothing. */
-  readonly background: BackgroundSettings | null;
-}
-
-/** The release of a group whose nodes run another one than the rest of the cluster, or the same with other options. */
-export interface GroupRelease extends NodeRelease {
-  readonly group: string;
-}
+import type { GroupRelease, NodeRelease, ProtocolSettings } from "./settings.ts";
 
 /** The release of the nodes that no group says otherwise of. */
 export function clusterRelease(protocol: ProtocolSettings, workload: readonly WorkloadItem[]): NodeRelease {

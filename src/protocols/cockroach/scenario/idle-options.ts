@@ -1,7 +1,7 @@
 import type { BackgroundOptions } from "../../../gossip/releases/background-options.ts";
 import { backgrounds } from "../../../gossip/releases/versions.ts";
 import { formatDuration } from "../../../kernel/units.ts";
-import type { BackgroundSettings } from "../../../scenario/workload/settings.ts";
+import type { BackgroundSettings } from "./settings.ts";
 
 /** Options that only have an effect together with another one. */
 const dependent: readonly {

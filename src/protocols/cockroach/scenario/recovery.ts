@@ -2,8 +2,8 @@ import { type Duration, second, type Time } from "../../../kernel/time.ts";
 import type { Distribution } from "../../../scenario/distribution.ts";
 import type { Fault } from "../../../scenario/faults/settings.ts";
 import { overlayDepth } from "../../../scenario/overlay/graph.ts";
-import { cockroachSettings } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { cockroachSettings } from "./settings.ts";
 
 /** When a cluster must be whole again after its start and its faults. */
 export interface RecoveryDeadline {

@@ -1,12 +1,12 @@
 import { releases } from "../../../gossip/releases/versions.ts";
 import type { Context } from "../../../scenario/context.ts";
-import type { DeclaredProtocol } from "../../../scenario/protocol/schema.ts";
-import type { ProtocolSettings } from "../../../scenario/protocol/settings.ts";
 import type { FieldPath } from "../../../scenario/written.ts";
+import type { DeclaredRelease } from "./schema.ts";
+import type { ProtocolSettings } from "./settings.ts";
 
 /** Fills in the options that the scenario leaves to its preset, and finds those that contradict each other. */
 export function resolveProtocol(
-  declared: DeclaredProtocol,
+  declared: DeclaredRelease,
   path: FieldPath,
   { problems, written }: Context,
 ): ProtocolSettings {

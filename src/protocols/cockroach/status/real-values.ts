@@ -5,7 +5,7 @@ import { encodeValue, valueData } from "../../../gossip/wire/checksum.ts";
 import { decodeNodeDescriptor, encodeNodeDescriptor, type ServerVersion } from "../../../gossip/wire/descriptors.ts";
 import { readableValue } from "../../../gossip/wire/readable-values.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import type { NodeRelease } from "../scenario/group-releases.ts";
+import type { NodeRelease } from "../scenario/settings.ts";
 
 /** These values are already valid, or are never read. */
 const settled = new Set([clusterIdKey, sentinelKey, systemConfigKey]);

@@ -7,11 +7,12 @@ import { sentinelKey } from "../../../gossip/keys.ts";
 import type { Random } from "../../../kernel/random.ts";
 import type { Time } from "../../../kernel/time.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { fitsAny, workloadKeys } from "../../../scenario/workload/published-keys.ts";
+import { fitsAny } from "../../../scenario/workload/published-keys.ts";
 import type { ApplicationItem } from "../../../scenario/workload/settings.ts";
 import type { Machine } from "../../../simulation/machine.ts";
 import type { Workload } from "../../../simulation/workload/publishers.ts";
 import type { Host } from "../host.ts";
+import { workloadKeys } from "../scenario/keys.ts";
 import { MachinePlatform } from "./machine-platform.ts";
 import type { CockroachPublishers } from "./publishers.ts";
 

@@ -2,9 +2,9 @@ import { clusterIdKey, sentinelKey, systemConfigKey } from "../../../gossip/keys
 import { exponential } from "../../../kernel/distributions.ts";
 import type { Random } from "../../../kernel/random.ts";
 import { type Duration, hour } from "../../../kernel/time.ts";
-import type { BackgroundSettings } from "../../../scenario/workload/settings.ts";
 import { filledValue } from "../../../simulation/workload/filled-value.ts";
 import type { Publication, Workload } from "../../../simulation/workload/publishers.ts";
+import type { BackgroundSettings } from "../scenario/settings.ts";
 import type { CockroachPublishers } from "./publishers.ts";
 import { Stores } from "./stores.ts";
 

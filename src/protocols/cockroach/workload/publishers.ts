@@ -1,5 +1,5 @@
-import type { BackgroundSettings } from "../../../scenario/workload/settings.ts";
 import type { Publication, Publishers } from "../../../simulation/workload/publishers.ts";
+import type { BackgroundSettings } from "../scenario/settings.ts";
 
 /** The nodes, as CockroachDB's background traffic needs them. */
 export interface CockroachPublishers extends Publishers {

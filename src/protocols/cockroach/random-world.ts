@@ -1,10 +1,10 @@
-import { type Release, releaseNames, releases } from "../gossip/releases/versions.ts";
-import { present } from "../kernel/assert.ts";
-import { Random } from "../kernel/random.ts";
-import { type Duration, millisecond, second } from "../kernel/time.ts";
-import { recoveryOf, spread } from "../protocols/cockroach/scenario/recovery.ts";
-import { parseScenario } from "../scenario/parse.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import { type Release, releaseNames, releases } from "../../gossip/releases/versions.ts";
+import { present } from "../../kernel/assert.ts";
+import { Random } from "../../kernel/random.ts";
+import { type Duration, millisecond, second } from "../../kernel/time.ts";
+import { parseScenario } from "../../scenario/parse.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { recoveryOf, spread } from "./scenario/recovery.ts";
 
 /** A small random cluster with random faults, for finding defects of the protocol and of the simulation. */
 export interface RandomWorld {

@@ -1,9 +1,9 @@
+import { contentFormatter } from "../exports/content-notes.ts";
+import { eventLinesFormatter } from "../exports/events-jsonl.ts";
+import { eventTableFormatter } from "../exports/events-parquet.ts";
+import type { Formatter, FormatterOptions } from "../exports/export.ts";
+import type { ExportFormat } from "../exports/export-format.ts";
 import { captureFormatter } from "../protocols/cockroach/capture/capture-formatter.ts";
-import { contentFormatter } from "./content-notes.ts";
-import { eventLinesFormatter } from "./events-jsonl.ts";
-import { eventTableFormatter } from "./events-parquet.ts";
-import type { Formatter, FormatterOptions } from "./export.ts";
-import type { ExportFormat } from "./export-format.ts";
 
 export function createFormatter(format: ExportFormat, options: FormatterOptions): Formatter {
   switch (format) {

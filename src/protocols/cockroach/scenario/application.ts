@@ -1,11 +1,11 @@
-import { defaultFailureTimeout, leastFailureTimeout } from "../../app/platform.ts";
-import { exactDuration } from "../../kernel/units.ts";
-import type { Context } from "../context.ts";
-import { moduleAt } from "../module-code.ts";
-import type { ReadFileAt } from "../named-file.ts";
-import type { FieldPath } from "../written.ts";
-import type { DeclaredWorkload } from "./schema.ts";
-import type { ApplicationItem } from "./settings.ts";
+import { defaultFailureTimeout, leastFailureTimeout } from "../../../app/platform.ts";
+import { exactDuration } from "../../../kernel/units.ts";
+import type { Context } from "../../../scenario/context.ts";
+import { moduleAt } from "../../../scenario/module-code.ts";
+import type { ReadFileAt } from "../../../scenario/named-file.ts";
+import type { DeclaredWorkload } from "../../../scenario/workload/schema.ts";
+import type { ApplicationItem } from "../../../scenario/workload/settings.ts";
+import type { FieldPath } from "../../../scenario/written.ts";
 
 type Declared = Extract<DeclaredWorkload, { module: unknown } | { appKeys: unknown }>;
 

@@ -1,0 +1,31 @@
+import { releaseNames, releases, steps } from "../../gossip/releases/versions.ts";
+import { cockroachKinds } from "../../metrics/catalog.ts";
+import type { Protocol } from "../../protocol/protocol.ts";
+import type { RegisteredProtocol } from "../../scenario/protocol/rules.ts";
+import { cockroachRules } from "./scenario/rules.ts";
+import type { ProtocolSettings } from "./scenario/settings.ts";
+
+/** `protocol.ts` adds the code, which only threads that simulate load. */
+export const cockroachDeclarations: Omit<
+  Protocol<Readonly<Record<string, unknown>> & ProtocolSettings>,
+  "start" | "options"
+> = {
+  name: "cockroach",
+  kinds: cockroachKinds,
+  // Nodes that started together publish their clients keys together.
+  period: ({ clientsInterval }) => clientsInterval,
+};
+
+export const cockroach: RegisteredProtocol = {
+  protocol: cockroachDeclarations,
+  presets: Object.fromEntries(
+    releaseNames.map((name) => [
+      name,
+      {
+        description: name === "greatdb" ? "GreatDB." : `CockroachDB ${steps[name].covers}.`,
+        options: { ...releases[name] },
+      },
+    ]),
+  ),
+  rules: cockroachRules,
+};

@@ -1,0 +1,29 @@
+import { present } from "../../kernel/assert.ts";
+import { shippedIn, shippedWith } from "../../protocols/registry.ts";
+import type { Scenario } from "../scenario.ts";
+import type { Declared } from "../schema.ts";
+import type { KeyForm, Publishing } from "../workload/published-keys.ts";
+import type { WrittenMapping } from "../written.ts";
+import { chooseHosted, usualRules } from "./hosted.ts";
+import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
+
+export function chooseProtocol(declared: Declared, tree: WrittenMapping, reading: ScenarioReading): ProtocolChoice {
+  const { protocol, cluster } = declared;
+  return "preset" in protocol
+    ? present(shippedWith(protocol.preset)?.rules).choose(protocol, cluster, reading)
+    : chooseHosted({ ...declared, protocol }, tree, reading);
+}
+
+export function rulesOf(scenario: Pick<Scenario, "protocol">): Omit<ScenarioRules, "choose"> {
+  return shippedIn(scenario)?.rules ?? usualRules;
+}
+
+/** All the keys that can be published in a scenario. */
+export function publishedKeys(scenario: Publishing): KeyForm[] {
+  return rulesOf(scenario).keys(scenario);
+}
+
+/** Warnings about scenarios that run but probably do not do what their author wants. */
+export function remarksOn(scenario: Scenario): string[] {
+  return rulesOf(scenario).remarks(scenario);
+}
