@@ -89,7 +89,7 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
 function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode | null>, driver: Driver): string | null {
   const state = nodes.get(node);
   if (state === undefined) return null;
-  const known = state === null ? "is down" : driver.knowledgeOf?.(state, [...nodes.keys()]);
+  const known = state === null ? "is down" : driver.code.knowledgeOf?.(state, [...nodes.keys()]);
   return known === undefined ? null : `node ${node} ${known}`;
 }
 

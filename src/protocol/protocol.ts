@@ -11,7 +11,7 @@ import type { OptionSpecs } from "./options.ts";
 export interface Protocol<
   Options = Record<string, unknown>,
   Message = unknown,
-  State extends Node<Message> = Node<Message>,
+  State extends Node<Message, never> = Node<Message>,
 > {
   readonly name: string;
   /** What a scenario may set. `start` gets every option, in base units. */
@@ -40,9 +40,9 @@ export interface CounterSpec {
 }
 
 /** One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. */
-export interface Node<Message = unknown> {
+export interface Node<Message = unknown, Published = Item> {
   /** The workload publishes an item here. The node holds it from now on, without a call of `deliver`. */
-  publish(item: Item): void;
+  publish(item: Published): void;
   /** A datagram has arrived. */
   receive?(from: number, message: Message): void;
   /** A peer has connected, and its first message follows. */

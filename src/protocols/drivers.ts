@@ -1,21 +1,24 @@
 import { present } from "../kernel/assert.ts";
-import type { Protocol } from "../protocol/protocol.ts";
-import { type HostedSettings, isHosted } from "../scenario/protocol/settings.ts";
+import type { HostedSettings } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { Driver } from "../simulation/driver.ts";
-import { attachedCode, type ProtocolCode } from "../simulation/hosted/code.ts";
-import { hostedDriver } from "../simulation/hosted/driver.ts";
-import { cockroachDriver } from "./cockroach/driver.ts";
-import { shippedWith } from "./registry.ts";
+import type { ProtocolCode } from "../simulation/code.ts";
+import { createDriver, type Driver } from "../simulation/driver.ts";
+import { attachedCode } from "../simulation/hosted/code.ts";
+import { cockroachCode } from "./cockroach/protocol.ts";
+import { shippedIn } from "./registry.ts";
+
+/** By name, for the entries of the registry that have only declarations: commands that simulate nothing need not load their code. */
+const separateCode = new Map<string, (scenario: Scenario) => ProtocolCode>([["cockroach", cockroachCode]]);
 
 /** A run has one protocol, so that each call site on a message's path meets one class. */
 export function driverOf(scenario: Scenario): Driver {
-  const { protocol } = scenario;
-  if (!isHosted(protocol)) return cockroachDriver(scenario);
-  return hostedDriver(scenario, protocol.module === undefined ? shippedCode(protocol) : attachedCode(protocol));
+  return createDriver(codeOf(scenario));
 }
 
-function shippedCode({ preset, options }: HostedSettings): ProtocolCode {
-  const protocol = present(shippedWith(preset)).protocol as Protocol;
-  return { protocol, options, load: () => protocol, failure: (error) => error };
+function codeOf(scenario: Scenario): ProtocolCode {
+  const settings = scenario.protocol as HostedSettings;
+  const protocol = shippedIn(scenario)?.protocol;
+  if (protocol === undefined) return attachedCode(settings);
+  if (!("start" in protocol)) return present(separateCode.get(protocol.name))(scenario);
+  return { protocol, options: settings.options, load: () => protocol, failure: (error) => error };
 }

@@ -1,21 +1,29 @@
 import type { Duration } from "../kernel/time.ts";
+import { kindsOf } from "../protocol/declarations.ts";
 import type { Protocol } from "../protocol/protocol.ts";
-import type { Probe } from "./trace.ts";
-import type { BrokenInvariant, TracedNode } from "./traced.ts";
-import type { World, WorldOptions } from "./world.ts";
+import type { InvariantWatch, ProtocolCode } from "./code.ts";
+import { declaredInvariants } from "./invariants.ts";
 
-/**
- * The protocol of one scenario, as runs and measurements see it. Every `Protocol` has the driver in `hosted/`. A protocol that needs more control than
- * `Host` gives, over its processor's jobs or the memory of its messages, has one of its own.
- */
-export interface Driver extends Required<Pick<Protocol, "kinds" | "parts" | "metrics">> {
+/** The protocol of one scenario as runs and measurements see it: its code, and its declarations with their defaults. */
+export interface Driver
+  extends Required<Pick<Protocol, "kinds" | "parts" | "metrics"> & Pick<ProtocolCode, "hasOverlay">> {
+  readonly code: ProtocolCode;
   /** The length of its slowest regular round; Infinity for none. */
   readonly period: Duration;
-  /** Whether infos travel over lasting connections, which it reports with `connection`. Otherwise any node may send to any other. */
-  readonly hasOverlay: boolean;
-  readonly createWorld: (options: WorldOptions) => World;
-  /** Watches what `expect.invariants` asks for. `broken` is the first that did not hold. */
-  invariants(): { readonly probes: readonly Probe[]; broken(): BrokenInvariant | null };
-  /** What a node knows, for a reader who compares two runs; `nodes` are all that have started. */
-  knowledgeOf?(node: TracedNode, nodes: readonly number[]): string;
+  /** Watches what `expect.invariants` asks for. */
+  invariants(): InvariantWatch;
+}
+
+export function createDriver(code: ProtocolCode): Driver {
+  const { protocol, options } = code;
+  const period = protocol.period?.(options) ?? 0;
+  return {
+    code,
+    kinds: kindsOf(protocol),
+    parts: protocol.parts ?? [],
+    metrics: protocol.metrics ?? {},
+    period: period > 0 ? period : Number.POSITIVE_INFINITY,
+    hasOverlay: code.hasOverlay ?? false,
+    invariants: () => code.watch?.() ?? declaredInvariants(),
+  };
 }

@@ -10,14 +10,12 @@ export interface Inspection<Node = { readonly id: number }> {
 /** Schedules the visits. Returns a function that makes the last one. */
 export function scheduleInspection(world: World, inspection: Inspection | undefined): () => void {
   if (inspection === undefined) return () => {};
-  const { machines, scheduler } = world;
+  const { protocol, scheduler } = world;
   let visited = -1;
   const visitAll = () => {
     if (scheduler.now === visited) return;
     visited = scheduler.now;
-    const running = machines.flatMap(({ id, isRunning, host }) =>
-      isRunning && host !== null ? [world.inspected(id, host)] : [],
-    );
+    const running = world.live().map((id) => protocol.inspect?.(id) ?? { id });
     inspection.visit(scheduler.now, running);
   };
   const next = () => {

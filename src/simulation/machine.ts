@@ -4,7 +4,7 @@ import type { Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import { WallClock } from "./faults/wall-clock.ts";
-import type { Process } from "./process.ts";
+import type { HostedProcess } from "./hosted/process.ts";
 import type { Trace } from "./trace.ts";
 import type { Publication } from "./workload/publishers.ts";
 
@@ -15,13 +15,13 @@ import type { Publication } from "./workload/publishers.ts";
 export type ProcessState = "running" | "paused" | "suspended" | "down";
 
 /** The run, as seen by a machine. */
-export interface MachineOwner<Host extends Process> {
+export interface MachineOwner {
   readonly scheduler: Scheduler;
   readonly trace: Trace;
   /** Makes a process for the machine's current life. */
-  launch(machine: Machine<Host>): Host;
-  /** The process starts its work as a node of the cluster. */
-  startNode(machine: Machine<Host>, host: Host): void;
+  launch(machine: Machine): HostedProcess;
+  /** The node has started as a member of its cluster. */
+  nodeStarted(id: number): void;
 }
 
 /**
@@ -30,20 +30,20 @@ export interface MachineOwner<Host extends Process> {
  * Several causes may act on a machine at once. It is down for as long as any cause holds it down, or else suspended, or else paused; its
  * slowness is the product of all factors, and its clock is off by the sum of all skews. A machine begins with one hold, `down`, until its start.
  */
-export class Machine<Host extends Process = Process> {
+export class Machine {
   readonly id: number;
   readonly place: NodePlace;
   readonly endpoint: Endpoint;
   readonly random: Random;
   /** Null while the node is down. A process may listen before it has started to work. */
-  host: Host | null = null;
+  host: HostedProcess | null = null;
   /** Counts the starts; 0 before the first. */
   life = 0;
   /** The cluster has given the node an id, which is on its disk from then on. Until then it publishes nothing. */
   isMember: boolean;
   /** Since when there has been no running member of the cluster here; null while there is one. */
   silentSince: Time | null = 0;
-  readonly #owner: MachineOwner<Host>;
+  readonly #owner: MachineOwner;
   readonly #holds = { down: 1, suspended: 0, paused: 0 };
   #hasExited = false;
   #slowdowns: readonly { readonly factor: number }[] = [];
@@ -51,7 +51,7 @@ export class Machine<Host extends Process = Process> {
   /** What a frozen process would have published: the last value of each key. */
   #unpublished: Map<string, Publication> | null = null;
 
-  constructor(owner: MachineOwner<Host>, own: Pick<Machine, "id" | "place" | "endpoint" | "random" | "isMember">) {
+  constructor(owner: MachineOwner, own: Pick<Machine, "id" | "place" | "endpoint" | "random" | "isMember">) {
     this.#owner = owner;
     this.id = own.id;
     this.place = own.place;
@@ -109,7 +109,7 @@ export class Machine<Host extends Process = Process> {
   }
 
   /** Brings up a process that accepts streams. */
-  listen(): Host {
+  listen(): HostedProcess {
     const { scheduler, trace } = this.#owner;
     const host = this.#owner.launch(this);
     host.slowness = this.#slowness();
@@ -168,14 +168,15 @@ export class Machine<Host extends Process = Process> {
     }
   }
 
-  #start(): Host {
+  #start(): HostedProcess {
     this.life++;
     const host = this.host ?? this.listen();
-    this.#owner.startNode(this, host);
+    host.start();
+    if (this.isMember) this.#owner.nodeStarted(this.id);
     return host;
   }
 
-  #freeze(host: Host, state: "paused" | "suspended", graceful: boolean): void {
+  #freeze(host: HostedProcess, state: "paused" | "suspended", graceful: boolean): void {
     const { scheduler, trace } = this.#owner;
     this.silentSince ??= scheduler.now;
     if (state === "paused") host.pause();
@@ -183,7 +184,7 @@ export class Machine<Host extends Process = Process> {
     trace.paused(scheduler.now, this.id);
   }
 
-  #resume(host: Host): void {
+  #resume(host: HostedProcess): void {
     const { scheduler, trace } = this.#owner;
     if (this.isMember) this.silentSince = null;
     trace.resumed(scheduler.now, this.id);

@@ -5,8 +5,6 @@ import type { WallClock } from "./faults/wall-clock.ts";
 import { CallbackJob, type Job, type Worker } from "./job.ts";
 import type { Processor } from "./processor.ts";
 import type { Trace } from "./trace.ts";
-import type { TracedNode } from "./traced.ts";
-import type { Publication } from "./workload/publishers.ts";
 
 export interface ProcessOptions {
   readonly id: number;
@@ -18,13 +16,14 @@ export interface ProcessOptions {
   readonly processor: Processor;
 }
 
-/** One life of one node, as faults and workloads see it. A subclass runs a protocol in it. */
+/** One life of one node, as faults and the processor see it. `HostedProcess` runs the protocol in it. */
 export abstract class Process implements Worker {
   readonly id: number;
   readonly scheduler: Scheduler;
   readonly trace: Trace;
   readonly endpoint: Endpoint;
   readonly processor: Processor;
+  readonly settings: HostSettings;
   readonly processing: HostSettings["processing"];
   isSuspended = false;
   slowness = 1;
@@ -41,16 +40,12 @@ export abstract class Process implements Worker {
     this.trace = options.trace;
     this.endpoint = options.endpoint;
     this.processor = options.processor;
+    this.settings = options.settings;
     this.processing = options.settings.processing;
   }
 
-  abstract get traced(): TracedNode;
   /** Opens its sockets. */
   abstract listen(): void;
-  abstract publish(publications: readonly Publication[]): void;
-
-  /** Frees what the garbage collector does not, once probes have seen it end. */
-  dispose(): void {}
 
   /** Crashes; peers see connection resets. */
   crash(): void {

@@ -6,9 +6,10 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
+import { scheduleInvariants } from "./invariants.ts";
 import { Membership } from "./membership.ts";
 import { fanOut, type Probe } from "./trace.ts";
-import type { World } from "./world.ts";
+import { World } from "./world.ts";
 
 export interface RunOptions {
   readonly seed: number;
@@ -45,16 +46,17 @@ export interface BegunRun {
   readonly finish: () => RunResult;
 }
 
-/** Prepares a run, for a caller that runs its scheduler. `createWorld` replaces the protocol's own. */
-export function begin(scenario: Scenario, options: RunOptions, createWorld = driverOf(scenario).createWorld): BegunRun {
+/** Prepares a run, for a caller that runs its scheduler. `code` replaces that of the scenario's protocol. */
+export function begin(scenario: Scenario, options: RunOptions, code = driverOf(scenario).code): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length);
   const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
   const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);
-  const world = createWorld({ seed, trace, encodes: wire === "encoded", onGrowth });
+  const world = new World(scenario, { seed, trace, encodes: wire === "encoded", onGrowth }, code);
   const { scheduler, network } = world;
 
+  const finishInvariants = scheduleInvariants(world);
   const finishInspection = scheduleInspection(world, options.inspection);
   scheduleStarts(world, scenario);
   const faults = scheduleFaults(world, scenario.faults);
@@ -65,7 +67,8 @@ export function begin(scenario: Scenario, options: RunOptions, createWorld = dri
     isOver: onProgress === undefined ? isOver : reporting(onProgress, world, membership, isOver),
     finish() {
       finishInspection();
-      world.finish();
+      finishInvariants();
+      world.protocol.finish?.();
       const endTime = scheduler.now;
       network.messages.check();
       network.settle();

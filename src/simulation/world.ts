@@ -1,79 +1,104 @@
+import { present } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
 import { Scheduler } from "../kernel/scheduler.ts";
-import type { Network, NetworkOptions } from "../network/network.ts";
-import type { BackgroundSettings } from "../protocols/settings.ts";
+import type { Endpoint } from "../network/endpoint.ts";
+import { type Network, plainSockets } from "../network/network.ts";
+import { kindsOf } from "../protocol/declarations.ts";
 import { filledIn } from "../scenario/cluster/placeholders.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";
+import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { ApplicationItem } from "../scenario/workload/settings.ts";
+import type { WorkloadItem } from "../scenario/workload/settings.ts";
+import type { ProtocolCode, SystemRun, SystemRunOptions } from "./code.ts";
+import { ItemMaker } from "./hosted/items.ts";
+import { HostedProcess, type HostedRun } from "./hosted/process.ts";
+import { TimerPool } from "./hosted/timers.ts";
 import { joinList } from "./join.ts";
 import { Rerouting } from "./links.ts";
 import { Machine, type MachineOwner } from "./machine.ts";
 import { createNetwork } from "./network.ts";
-import type { Process, ProcessOptions } from "./process.ts";
 import { type Processor, SingleCore } from "./processor.ts";
 import { ArrivalOrder, GoOrder } from "./run-queue.ts";
 import { SeveralCores } from "./several-cores.ts";
+import type { SystemProtocol } from "./system.ts";
 import type { Trace } from "./trace.ts";
-import type { Publication, Publishers, Workload } from "./workload/publishers.ts";
+import type { Publication, Workload } from "./workload/publishers.ts";
 import { publishing } from "./workload/publishing.ts";
 import { replay } from "./workload/replay.ts";
 
-export interface WorldOptions {
+export interface WorldOptions extends SystemRunOptions {
   readonly seed: number;
   readonly trace: Trace;
-  /** Whether messages are really encoded and decoded on their way. */
-  readonly encodes: boolean;
-  /** Called before memory outside the heap grows, with the bytes that it will take. */
-  readonly onGrowth?: ((bytes: number) => void) | undefined;
 }
 
-/** Everything that exists in one run: the network, a machine for each node, and the workloads. A subclass says which processes the machines run. */
-export abstract class World<Host extends Process = Process> implements Publishers, MachineOwner<Host> {
+/** Everything that exists in one run: the network, a machine for each node, the protocol, and the workloads. */
+export class World implements SystemRun, HostedRun, MachineOwner {
   readonly scenario: Scenario;
+  readonly options: WorldOptions;
   readonly scheduler = new Scheduler();
   readonly random: Random;
   readonly trace: Trace;
   readonly network: Network;
   /** Null where paths never change. */
   readonly rerouting: Rerouting | null;
+  readonly code: ProtocolCode;
+  readonly protocol: SystemProtocol;
+  readonly kinds: readonly string[];
+  readonly parts: readonly string[];
+  readonly items: ItemMaker;
+  readonly timers = new TimerPool();
+  isObserved = false;
   /** By node id - 1. */
-  abstract readonly machines: readonly Machine<Host>[];
-  protected abstract readonly workloads: readonly Workload[];
+  readonly machines: readonly Machine[];
+  /** Those of the machines, so that a datagram touches one object less. */
+  readonly endpoints: readonly Endpoint[];
+  readonly workloads: readonly Workload[];
   readonly #groupHosts: ReadonlyMap<string, GroupHost>;
   /** The processor of all nodes; null when each has its own. */
   readonly #sharedProcessor: Processor | null;
+  /** By node id - 1, in a fixed overlay. */
+  #neighbours: ReturnType<typeof overlayNeighbours> | undefined;
 
-  constructor(scenario: Scenario, { seed, trace }: WorldOptions, transport?: Partial<NetworkOptions>) {
-    const { network, host } = scenario;
+  constructor(scenario: Scenario, options: WorldOptions, code: ProtocolCode) {
+    const { cluster, network, host, workload } = scenario;
     this.scenario = scenario;
-    this.random = new Random(`seed ${seed}`);
-    this.trace = trace;
-    this.network = createNetwork(scenario, this, transport);
+    this.options = options;
+    this.random = new Random(`seed ${options.seed}`);
+    this.trace = options.trace;
+    this.network = createNetwork(scenario, this, code.transport ?? plainSockets(network.transport));
     const { links } = this.network;
     this.rerouting =
       links === null || network.reroute === undefined ? null : new Rerouting(network, links, this.scheduler);
     this.#groupHosts = new Map((scenario.groupHosts ?? []).map((own) => [own.group, own]));
     this.#sharedProcessor = host.processor === "shared" ? this.#newProcessor() : null;
+    this.code = code;
+    this.protocol = code.load(this);
+    this.kinds = kindsOf(this.protocol);
+    this.parts = this.protocol.parts ?? [];
+    this.items = new ItemMaker(cluster.nodes.length);
+    this.machines = cluster.nodes.map((place, index) => this.#newMachine(index + 1, place));
+    this.endpoints = this.machines.map(({ endpoint }) => endpoint);
+    this.workloads = workload.map((item, index) => this.#newWorkload(item, index));
   }
 
-  abstract launch(machine: Machine<Host>): Host;
-  abstract startNode(machine: Machine<Host>, host: Host): void;
-  /** Called after the last event. */
-  abstract finish(): void;
-
-  /** Gives a machine another release, for its next process. */
-  upgrade(_id: number, to: string): void {
-    throw new Error(`${this.scenario.protocol.preset} has no release ${to}`);
+  launch(machine: Machine): HostedProcess {
+    const { scheduler, trace } = this;
+    const { id, place, endpoint } = machine;
+    const processor = this.#sharedProcessor ?? this.#newProcessor();
+    const settings = this.#hostSettings(place);
+    return new HostedProcess({ id, scheduler, trace, endpoint, processor, settings }, this, machine);
   }
 
-  /** What an inspection sees of a running node. */
-  inspected(id: number, _host: Host): { readonly id: number } {
-    return { id };
+  nodeStarted(id: number): void {
+    for (const workload of this.workloads) workload.nodeStarted(id);
   }
 
-  machine(id: number): Machine<Host> {
+  exitEarly(id: number): void {
+    this.machine(id).exitEarly();
+  }
+
+  machine(id: number): Machine {
     const machine = this.machines[id - 1];
     if (machine === undefined) throw new RangeError(`there is no node ${id}`);
     return machine;
@@ -87,6 +112,7 @@ export abstract class World<Host extends Process = Process> implements Publisher
   /** Lets the node say that it is about to stop. */
   announceStop(id: number): void {
     for (const workload of this.workloads) workload.nodeStopping(id);
+    this.machine(id).host?.leave();
   }
 
   // An arrow function, since workloads hand it around.
@@ -109,28 +135,31 @@ export abstract class World<Host extends Process = Process> implements Publisher
     return joinList(join, id, nodes.length, random).filter((peer) => start.dialSelf || peer !== id);
   }
 
-  protected createMachines(isMember: (id: number, place: NodePlace) => boolean): Machine<Host>[] {
-    return this.scenario.cluster.nodes.map((place, index) => {
-      const id = index + 1;
-      const endpoint = this.network.attach(id, place.site, this.#rates(place));
-      const random = this.random.fork(`node ${id}`);
-      return new Machine(this, { id, place, endpoint, random, isMember: isMember(id, place) });
-    });
+  seedsOf(id: number): readonly number[] {
+    const { overlay, nodes } = this.scenario.cluster;
+    if (overlay === undefined) return this.joinList(id);
+    this.#neighbours ??= overlayNeighbours(overlay, nodes.length);
+    const { dials, admits } = present(this.#neighbours[id - 1]);
+    return [...new Set([...dials, ...admits])].sort((a, b) => a - b);
   }
 
-  /** `own` makes the workloads that need more of a protocol than publishing. */
-  protected createWorkloads(own: (item: ApplicationItem | BackgroundSettings, random: Random) => Workload): Workload[] {
-    return this.scenario.workload.map((item, index) => {
-      if ("replay" in item) return replay(item, this);
-      const random = this.random.fork(`workload ${index}`);
-      return "module" in item || "use" in item ? own(item, random) : publishing(item, random, this);
-    });
+  siteOf(id: number): string {
+    return present(this.scenario.network.sites[this.machine(id).place.site]);
   }
 
-  protected processOptions({ id, place, endpoint }: Machine<Host>): ProcessOptions {
-    const { scheduler, trace } = this;
-    const processor = this.#sharedProcessor ?? this.#newProcessor();
-    return { id, scheduler, trace, endpoint, processor, settings: this.#hostSettings(place) };
+  #newMachine(id: number, place: NodePlace): Machine {
+    const endpoint = this.network.attach(id, place.site, this.#rates(place));
+    const random = this.random.fork(`node ${id}`);
+    return new Machine(this, { id, place, endpoint, random, isMember: this.protocol.hasId?.(id) ?? true });
+  }
+
+  #newWorkload(item: WorkloadItem, index: number): Workload {
+    if ("replay" in item) return replay(item, this);
+    const random = this.random.fork(`workload ${index}`);
+    if ("infos" in item) return publishing(item, random, this);
+    const own = this.protocol.workload?.(item, random);
+    if (own === undefined) throw new Error(`${this.protocol.name} has neither background traffic nor applications`);
+    return own;
   }
 
   /** What the node's group says of its hosts, or else the file of the sites. */

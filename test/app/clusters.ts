@@ -4,11 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { App, GossipNode } from "../../src/app/interface.ts";
 import { defineScenario } from "../../src/index.ts";
-import { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
+import { cockroachCode } from "../../src/protocols/cockroach/protocol.ts";
 import { Gossip } from "../../src/real-node/index.ts";
 import type { RealNode } from "../../src/real-node/real-node.ts";
 import { runnable } from "../../src/runner/code/app-code.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
+import { World } from "../../src/simulation/world.ts";
 import { until } from "../grpc/support.ts";
 
 /** Nodes with the ids 1 to 3, of which 1 founds the cluster. */
@@ -64,7 +65,8 @@ export function simulatedCluster(failureTimeout: string): Cluster {
     started.set(node.id, node);
     return apps.get(node.id)?.(node, host);
   };
-  const world = new CockroachWorld(runnable(scenario, each), { seed: 1, trace: fanOut([]), encodes: true });
+  const loaded = runnable(scenario, each);
+  const world = new World(loaded, { seed: 1, trace: fanOut([]), encodes: true }, cockroachCode(loaded));
   const { scheduler } = world;
   const wait = async (condition: () => boolean) => {
     while (!condition()) {

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { Server } from "../../src/gossip/peers/server.ts";
-import { Host } from "../../src/protocols/cockroach/host.ts";
+import { CockroachNode } from "../../src/protocols/cockroach/node.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
@@ -68,8 +68,8 @@ describe("verify", () => {
 
   test("detects code that reads the clock", { tags: "slow" }, async () => {
     const createSimulator = tampering(() => {
-      const uniform = Host.prototype.uniform;
-      const spy = vi.spyOn(Host.prototype, "uniform").mockImplementation(function (this: Host) {
+      const uniform = CockroachNode.prototype.uniform;
+      const spy = vi.spyOn(CockroachNode.prototype, "uniform").mockImplementation(function (this: CockroachNode) {
         return (uniform.call(this) + performance.now()) % 1;
       });
       return () => spy.mockRestore();

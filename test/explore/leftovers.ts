@@ -1,9 +1,11 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect } from "vitest";
+import type { Records } from "../../src/gossip/store/records/records.ts";
 import { minute, type Time } from "../../src/kernel/time.ts";
+import { CockroachNode } from "../../src/protocols/cockroach/node.ts";
+import { cockroachCode } from "../../src/protocols/cockroach/protocol.ts";
 import type { RandomWorld } from "../../src/protocols/cockroach/random-world.ts";
-import type { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { begin } from "../../src/simulation/run.ts";
@@ -42,12 +44,20 @@ export function expectNothingGoesOn(world: RandomWorld): void {
   const aftermathOf = (dead: Scenario) => {
     const starts = new Map<number, Time>();
     const probe: Probe = { nodeUp: (time, node) => starts.has(node) || starts.set(node, time) };
-    const { scheduler, world: made } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] });
-    const { records } = made as CockroachWorld;
+    const shared = new Set<Records>();
+    const code = cockroachCode(dead, {
+      network: {},
+      createNode(host, options) {
+        shared.add(options.records);
+        return new CockroachNode(host, options);
+      },
+    });
+    const { scheduler } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] }, code);
     scheduler.run(end + 10 * minute);
     const before = scheduler.executed;
     scheduler.run(end + 20 * minute);
-    expect(records.sizes, "records after the end of all processes").toEqual({ facts: 0, messages: 0, stamps: 0 });
+    for (const { sizes } of shared)
+      expect(sizes, "records after the end of all processes").toEqual({ facts: 0, messages: 0, stamps: 0 });
     return { starts: [...starts.values()], events: scheduler.executed - before };
   };
   const { starts, events } = aftermathOf(crashed(world, end));

@@ -6,9 +6,11 @@ import { later } from "../../src/gossip/stamp.ts";
 import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, type Response } from "../../src/gossip/wire/messages.ts";
 import type { NetworkNode } from "../../src/grpc/network-node.ts";
-import { CockroachWorld } from "../../src/protocols/cockroach/world.ts";
+import type { CockroachNode } from "../../src/protocols/cockroach/node.ts";
+import { cockroachCode } from "../../src/protocols/cockroach/protocol.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
+import { World } from "../../src/simulation/world.ts";
 import { millisecond, scenario } from "../simulation/support.ts";
 import { descriptorOf, listeningNode, until } from "./support.ts";
 
@@ -26,9 +28,10 @@ interface Place {
 }
 
 function simulated(): Promise<Place> {
-  const world = new CockroachWorld(scenario({ nodes: 3 }), { seed: 1, trace: fanOut([]), encodes: true });
+  const three = scenario({ nodes: 3 });
+  const world = new World(three, { seed: 1, trace: fanOut([]), encodes: true }, cockroachCode(three));
   const { scheduler } = world;
-  const hosts = world.machines.map((machine) => machine.listen());
+  const hosts = world.machines.map((machine) => machine.listen().system as CockroachNode);
   return Promise.resolve({
     environments: hosts,
     cores: hosts.map(({ gossip }) => gossip),

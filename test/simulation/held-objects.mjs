@@ -18,7 +18,7 @@ const counts = [];
 const visit = () =>
   counts.push({
     ...Object.fromEntries(Object.entries(classes).map(([name, one]) => [name, queryObjects(one, { format: "count" })])),
-    ...world.records.sizes,
+    ...world.machine(world.live()[0]).host.system.records.sizes,
   });
 const { scheduler, world } = begin(scenario, {
   seed: 1,

@@ -8,11 +8,12 @@ import type { Endpoint } from "../../src/network/endpoint.ts";
 import { Topology } from "../../src/network/fabric/topology.ts";
 import { Network } from "../../src/network/network.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
-import { Host } from "../../src/protocols/cockroach/host.ts";
+import { CockroachNode } from "../../src/protocols/cockroach/node.ts";
 import { SingleCore } from "../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../src/simulation/run-queue.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";
 import { descriptor, v21 } from "../gossip/support.ts";
+import { BareProcess } from "./bare-process.ts";
 import { second } from "./support.ts";
 
 export const addressOf = (id: number) => `node${id}:26257`;
@@ -37,11 +38,12 @@ type Adjustable = { -readonly [K in keyof GossipOptions]: GossipOptions[K] };
 export class TestWorld {
   readonly scheduler = new Scheduler();
   readonly records = new Records({ isChecked: true });
-  readonly hosts = new Map<number, Host>();
+  readonly hosts = new Map<number, CockroachNode>();
   readonly #random: Random;
   readonly #network: Network;
   readonly #trace;
   readonly #endpoints = new Map<string, Endpoint>();
+  readonly #processes = new Map<number, BareProcess>();
   readonly #lives = new Map<number, number>();
   readonly #options = new Map<number, Adjustable>();
 
@@ -77,17 +79,11 @@ export class TestWorld {
     }
     const options = { ...v21, ...given.options };
     this.#options.set(id, options);
-    const host = new Host({
-      records: this.records,
+    const process = new BareProcess({
       id,
-      nodeId: id,
-      address,
-      clusterId,
       scheduler: this.scheduler,
       random: this.#random.fork(`node ${id} life ${life}`),
       endpoint,
-      resolve: (target) => resolve(target, this.#endpoints.get(target) ?? null),
-      gossip: options,
       settings: {
         processing: { message: 0, info: 0, wakeUp: 0, wakeDelay: 0, stream: 0, streamSpread: 0 },
         processor: "own",
@@ -97,25 +93,32 @@ export class TestWorld {
         persistAddresses: false,
       },
       processor: new SingleCore(this.scheduler, new ArrivalOrder()),
+      trace: this.#trace,
+    });
+    this.#processes.set(id, process);
+    const host = new CockroachNode(process, {
+      records: this.records,
+      nodeId: id,
+      address,
+      clusterId,
+      resolve: (target) => resolve(target, this.#endpoints.get(target) ?? null),
+      gossip: options,
       storage: given.storage ?? null,
       codec: null,
       compressedLength: null,
-      trace: this.#trace,
       onConnected: () => {},
     });
     this.hosts.set(id, host);
     given.before?.(host.gossip);
     host.listen();
-    host.start(
-      join.map((target) => (typeof target === "number" ? addressOf(target) : target)),
-      () => describes && host.gossip.setNodeDescriptor(descriptor(id, address)),
-    );
+    host.join(join.map((target) => (typeof target === "number" ? addressOf(target) : target)));
+    if (describes) host.gossip.setNodeDescriptor(descriptor(id, address));
     return host.gossip;
   }
 
   /** Dies without a word. */
   stop(id: number): void {
-    this.hosts.get(id)!.crash();
+    this.#processes.get(id)!.crash();
     this.hosts.delete(id);
   }
 

@@ -1,19 +1,15 @@
 import { releaseNames, releases, steps } from "../../gossip/releases/versions.ts";
 import { cockroachKinds } from "../../metrics/catalog.ts";
-import type { Protocol } from "../../protocol/protocol.ts";
+import type { ProtocolDeclarations } from "../../protocol/protocol.ts";
 import type { RegisteredProtocol } from "../../scenario/protocol/rules.ts";
 import { cockroachRules } from "./scenario/rules.ts";
-import type { ProtocolSettings } from "./scenario/settings.ts";
 
 /** `protocol.ts` adds the code, which only threads that simulate load. */
-export const cockroachDeclarations: Omit<
-  Protocol<Readonly<Record<string, unknown>> & ProtocolSettings>,
-  "start" | "options"
-> = {
+export const cockroachDeclarations: ProtocolDeclarations = {
   name: "cockroach",
   kinds: cockroachKinds,
   // Nodes that started together publish their clients keys together.
-  period: ({ clientsInterval }) => clientsInterval,
+  period: ({ clientsInterval }) => Number(clientsInterval),
 };
 
 export const cockroach: RegisteredProtocol = {

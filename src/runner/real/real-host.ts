@@ -12,8 +12,9 @@ import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
 import type { SimulatedSink } from "../../protocols/cockroach/activity-job.ts";
-import { Host, type HostOptions } from "../../protocols/cockroach/host.ts";
+import { CockroachNode, type CockroachNodeOptions } from "../../protocols/cockroach/node.ts";
 import type { Job } from "../../simulation/job.ts";
+import type { SystemHost } from "../../simulation/system.ts";
 import type { GrpcServer, GrpcThread } from "./grpc-threads.ts";
 import { leadToServer, Tunnel, type TunnelOwner } from "./tunnel.ts";
 
@@ -30,7 +31,7 @@ export interface RealRun extends TunnelOwner {
 const log: Log = () => {};
 
 /** A host whose node is a gRPC server on a port of its own. It reaches the others over gRPC, through tunnels. */
-export class RealHost extends Host {
+export class RealHost extends CockroachNode {
   readonly run: RealRun;
   readonly #codec: Codec;
   readonly #intake: Intake;
@@ -39,8 +40,8 @@ export class RealHost extends Host {
   /** The tunnels that lead here, by the address that the server sees. */
   readonly #incoming = new Map<string, StreamEnd>();
 
-  constructor(options: HostOptions, run: RealRun) {
-    super(options);
+  constructor(host: SystemHost, options: CockroachNodeOptions, run: RealRun) {
+    super(host, options);
     this.run = run;
     this.#codec = new Codec(options.gossip.dialect, options.records.keys);
     this.#intake = new Intake({
@@ -50,12 +51,12 @@ export class RealHost extends Host {
       wallTime: () => this.wallTime(),
       log,
     });
-    const thread = present(run.threads[options.id % run.threads.length]);
+    const thread = present(run.threads[host.id % run.threads.length]);
     this.#server = thread.serve(options.clusterId, (stream) => this.#accept(stream));
   }
 
   override listen(): void {
-    const { endpoint } = this.options;
+    const { endpoint } = this.host;
     endpoint.listen((end) => {
       const tunnel = new Tunnel(this.run, endpoint, end);
       void this.#server.port.then((port) =>
@@ -69,10 +70,10 @@ export class RealHost extends Host {
   }
 
   override dial(address: string, handler: ClientStreamHandler): ClientStream {
-    const { clusterId, endpoint, resolve } = this.options;
+    const { clusterId, resolve } = this.options;
     const target = present(resolve(address) ?? undefined);
     const { run } = this;
-    const tunnel = new Tunnel(run, endpoint, target);
+    const tunnel = new Tunnel(run, this.host.endpoint, target);
     const client: GossipClient = new GossipClient(address, this.#entered(handler, tunnel.outlet), {
       ownAddress: this.options.address,
       clusterId,
@@ -87,14 +88,9 @@ export class RealHost extends Host {
     return new TracedStream<Request>(this, client, tunnel.outlet);
   }
 
-  override crash(): void {
-    super.crash();
+  override dispose(): void {
     this.disconnect();
-  }
-
-  override stop(): void {
-    super.stop();
-    this.disconnect();
+    super.dispose();
   }
 
   /** Closes all that is open. */

@@ -1,6 +1,7 @@
 import { second } from "../../kernel/time.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
-import { CockroachWorld, type Outside } from "../../protocols/cockroach/world.ts";
+import type { Outside } from "../../protocols/cockroach/cluster.ts";
+import { cockroachCode } from "../../protocols/cockroach/protocol.ts";
 import type { RealTime } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { begin, type RunOptions, type RunResult } from "../../simulation/run.ts";
@@ -31,16 +32,16 @@ export async function runReal(
     threads: threads.all,
   };
   const outside: Outside = {
-    createHost(hostOptions) {
-      const host = new RealHost(hostOptions, shared);
-      hosts.add(host);
-      return host;
+    createNode(host, nodeOptions) {
+      const node = new RealHost(host, nodeOptions, shared);
+      hosts.add(node);
+      return node;
     },
     // gRPC notices by itself that a peer is silent.
     network: { overhead: bareTcp, silence: 3600 * second, observer: bytes },
   };
   const free = withFreeProcessors(scenario);
-  const run = begin(free, options, (made) => new CockroachWorld(free, { ...made, outside }));
+  const run = begin(free, options, cockroachCode(free, outside));
   const clock = new RealClock(run.scheduler, scenario.duration, threads.waker);
   enter = clock.enter;
   try {

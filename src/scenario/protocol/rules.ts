@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import type { ProtocolDeclarations, ShippedProtocol } from "../../protocol/protocol.ts";
+import type { Protocol, ProtocolDeclarations, ShippedProtocol } from "../../protocol/protocol.ts";
 import type { DeclaredCluster } from "../cluster/schema.ts";
 import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -11,7 +11,7 @@ import type { FieldPath } from "../written.ts";
 
 /** An entry of the registry. A protocol whose code is large has only its declarations here, and its code in `protocols/drivers.ts`. */
 export interface RegisteredProtocol extends Omit<ShippedProtocol, "protocol"> {
-  readonly protocol: ProtocolDeclarations;
+  readonly protocol: Protocol | ProtocolDeclarations;
   /** Of a protocol with fields of its own in the scenario format (`protocols/fields.ts`). */
   readonly rules?: ScenarioRules;
 }

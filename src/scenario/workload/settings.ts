@@ -5,9 +5,11 @@ import type { Distribution } from "../distribution.ts";
 /** Bytes. */
 export const maxValueSize = 64 * 1024 * 1024;
 
+/** What needs more of a protocol than publishing. */
+export type OwnWorkloadItem = BackgroundSettings | ApplicationItem;
+
 export type WorkloadItem =
-  | BackgroundSettings
-  | ApplicationItem
+  | OwnWorkloadItem
   | {
       /** What is published together. `{node}`, `{group}` and `{site}` in a key are those of the node that publishes it, `{of}` is one of `of`. */
       readonly infos: readonly PublishedInfo[];

@@ -229,7 +229,7 @@ class Schedule {
     const nodes = idsOf(machines);
     for (const id of nodes) this.#world.announceStop(id);
     this.#timeline.after(drain, () => {
-      for (const id of nodes) this.#world.upgrade(id, to);
+      for (const id of nodes) this.#world.protocol.upgrade?.(id, to);
       this.#hold(machines, { state: "down", lasts: restart, effect: { kind: "upgrade", nodes, to } });
     });
   }

@@ -2,8 +2,8 @@ import type { Time } from "../../kernel/time.ts";
 import type { Protocol } from "../../protocol/protocol.ts";
 import type { HostedSettings } from "../../scenario/protocol/settings.ts";
 
-/** A protocol, ready to run. Of a user's module a scenario has only the text: the runner makes this of it. */
-export interface ProtocolCode {
+/** A user's protocol, ready to run. A scenario has only its text: the runner makes this of it. */
+export interface UserCode {
   /** For its declarations. */
   readonly protocol: Protocol;
   /** In base units. */
@@ -15,16 +15,16 @@ export interface ProtocolCode {
 }
 
 /** Beside the settings and not in them, so that a scenario stays plain data. */
-const codeOfSettings = new WeakMap<HostedSettings, ProtocolCode>();
+const codeOfSettings = new WeakMap<HostedSettings, UserCode>();
 
 /** A copy of the settings that runs this code. */
-export function withProtocolCode(settings: HostedSettings, code: ProtocolCode): HostedSettings {
+export function withProtocolCode(settings: HostedSettings, code: UserCode): HostedSettings {
   const copy = { ...settings };
   codeOfSettings.set(copy, code);
   return copy;
 }
 
-export function attachedCode(settings: HostedSettings): ProtocolCode {
+export function attachedCode(settings: HostedSettings): UserCode {
   const code = codeOfSettings.get(settings);
   if (code === undefined) throw new Error("the protocol of the scenario has not been loaded");
   return code;

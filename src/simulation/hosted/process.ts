@@ -4,22 +4,12 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
-import type {
-  Cancellable,
-  Host,
-  Item,
-  Node,
-  PeerState,
-  Protocol,
-  Size,
-  Stream,
-  StreamListener,
-} from "../../protocol/protocol.ts";
-import type { Machine } from "../machine.ts";
+import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocol/protocol.ts";
 import { Process, type ProcessOptions } from "../process.ts";
+import type { SystemHost, SystemNode, SystemProtocol } from "../system.ts";
 import type { TracedNode } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
-import type { ProtocolCode } from "./code.ts";
+import type { UserCode } from "./code.ts";
 import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
 import { type Channel, TransferJob } from "./jobs.ts";
 import { HostedMessage, type MessageNames, undeclared } from "./message.ts";
@@ -28,27 +18,30 @@ import type { TimerPool } from "./timers.ts";
 
 /** What the processes of a run share. */
 export interface HostedRun extends MessageNames {
-  readonly protocol: Protocol;
-  readonly code: ProtocolCode;
+  readonly protocol: SystemProtocol;
+  readonly code: Pick<UserCode, "options" | "failure">;
   readonly items: ItemMaker;
   readonly timers: TimerPool;
   readonly network: Network;
-  readonly machines: readonly Machine[];
-  /** Those of the machines, so that a datagram touches one object less. */
+  /** By node id - 1. */
   readonly endpoints: readonly Endpoint[];
   /** Probes are at work inside a call of the protocol: what is thrown now is not the protocol's error. */
   isObserved: boolean;
   seedsOf(id: number): readonly number[];
   siteOf(id: number): string;
+  /** Ends the process of a node before its drain is over. */
+  exitEarly(id: number): void;
 }
 
 const peerStates: readonly PeerState[] = ["alive", "suspect", "dead", "left"];
 
-/** One life of a node that runs a `Protocol`. It is that node's `Host`, and its UDP socket. */
-export class HostedProcess extends Process implements Host, StreamProcess, Channel, TracedNode {
+/** One life of a node, of any protocol. It is that node's `Host`, and its UDP socket. */
+export class HostedProcess extends Process implements SystemHost, StreamProcess, Channel, TracedNode {
   readonly life: number;
   readonly #run: HostedRun;
-  readonly #random: Random;
+  readonly randomStream: Random;
+  /** Null unless the protocol has `boot`. */
+  readonly system: SystemNode | null;
   /** Null until it has started. */
   #node: Node | null = null;
   #isLeaving = false;
@@ -56,17 +49,22 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   /** By the index of the key: the version that it holds. */
   readonly #held: number[] = [];
 
-  constructor(options: ProcessOptions, run: HostedRun, { life, random }: Machine) {
+  constructor(
+    options: ProcessOptions,
+    run: HostedRun,
+    { life, random }: { readonly life: number; readonly random: Random },
+  ) {
     super(options);
     this.life = life;
     this.#run = run;
-    this.#random = random.fork(`life ${life}`);
+    this.randomStream = random.fork(`life ${life}`);
+    this.system = run.protocol.boot?.(this) ?? null;
   }
 
   // For the simulator
 
   get traced(): TracedNode {
-    return this;
+    return this.system?.traced ?? this;
   }
 
   get nodeId(): number {
@@ -82,6 +80,11 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   listen(): void {
+    if (this.system === null) this.#openSockets();
+    else this.system.listen();
+  }
+
+  #openSockets(): void {
     this.endpoint.receiver = this;
     this.endpoint.listen((end) =>
       HostedStream.accepted(this, end, (stream) => (this.#node?.accept ? this.#node.accept(stream) : null)),
@@ -100,18 +103,25 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   publish(publications: readonly Publication[]): void {
-    this.perform(() => {
-      for (const publication of publications) {
-        const record = this.#run.items.make(this.scheduler.now, this.id, publication);
-        this.#hold(record, 0, 0);
-        this.call(() => this.#node?.publish(record.item));
-      }
-    }, this);
+    if (this.system === null) this.perform(() => this.#publishItems(publications), this);
+    else this.system.publish(publications);
+  }
+
+  #publishItems(publications: readonly Publication[]): void {
+    for (const publication of publications) {
+      const record = this.#run.items.make(this.scheduler.now, this.id, publication);
+      this.#hold(record, 0, 0);
+      this.call(() => this.#node?.publish(record.item));
+    }
   }
 
   leave(): void {
     this.#isLeaving = true;
     this.#perform(() => this.#node?.leave?.());
+  }
+
+  dispose(): void {
+    this.system?.dispose();
   }
 
   call(code: () => unknown): void {
@@ -124,7 +134,8 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
 
   /** In the process's own strand, so that nothing overtakes its start. */
   #perform(code: () => unknown): void {
-    this.perform(() => this.call(code), this);
+    if (this.system === null) this.perform(() => this.call(code), this);
+    else this.call(code);
   }
 
   #failure(error: unknown): unknown {
@@ -171,7 +182,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   // For the protocol (see Host)
 
   get nodes(): number {
-    return this.#run.machines.length;
+    return this.#run.endpoints.length;
   }
 
   get seeds(): readonly number[] {
@@ -188,7 +199,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   random(): number {
-    return this.#random.uniform();
+    return this.randomStream.uniform();
   }
 
   after(delay: Duration, fire: () => void): Cancellable {
@@ -203,12 +214,12 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   }
 
   send(to: number, message: unknown, size: Size | number): void {
-    this.#machine("send", to);
+    this.#endpointOf("send", to);
     this.sendOver(this, to, message, size);
   }
 
   connect(to: number, listener: StreamListener): Stream {
-    const { endpoint } = this.#machine("connect", to);
+    const endpoint = this.#endpointOf("connect", to);
     const run = this.#run;
     checkListener("connect", listener);
     run.isObserved = true;
@@ -220,7 +231,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   deliver(item: Item, from: number): void {
     const record = PublishedItem.recordOf(item);
     if (item.version <= (this.#held[record.key.index] ?? 0)) return;
-    this.#machine("deliver", from);
+    this.#endpointOf("deliver", from);
     if (record.wasSent[from] === 0)
       throw new RangeError(`deliver: node ${from} has sent no message with this item; list it in the size's \`items\``);
     const run = this.#run;
@@ -239,7 +250,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
   sees(peer: number, state: PeerState): void {
     const run = this.#run;
     if (!run.protocol.membership) throw new TypeError("sees: the protocol must declare `membership: true`");
-    this.#machine("sees", peer);
+    this.#endpointOf("sees", peer);
     if (!peerStates.includes(state))
       throw new RangeError(`sees: expected ${peerStates.join(", ")}; found ${shown(state)}`);
     if (peer === this.id) return;
@@ -250,7 +261,7 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
 
   exit(): void {
     if (!this.#isLeaving) throw new TypeError("exit: only after `leave`; faults decide when a node goes down");
-    this.perform(() => this.#machine("exit", this.id).exitEarly(), this);
+    this.perform(() => this.#run.exitEarly(this.id), this);
   }
 
   count(metric: string, amount = 1): void {
@@ -261,9 +272,9 @@ export class HostedProcess extends Process implements Host, StreamProcess, Chann
     this.trace.counted(this.scheduler.now, this.id, metric, amount);
   }
 
-  #machine(caller: string, id: number): Machine {
-    const machine = typeof id === "number" ? this.#run.machines[id - 1] : undefined;
-    if (machine !== undefined) return machine;
+  #endpointOf(caller: string, id: number): Endpoint {
+    const endpoint = typeof id === "number" ? this.#run.endpoints[id - 1] : undefined;
+    if (endpoint !== undefined) return endpoint;
     throw new RangeError(`${caller}: expected a node from 1 to ${this.nodes}, found ${shown(id)}`);
   }
 }

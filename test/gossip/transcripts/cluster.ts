@@ -9,13 +9,14 @@ import { Network } from "../../../src/network/network.ts";
 import { across } from "../../../src/network/rules/link-selector.ts";
 import type { Rule } from "../../../src/network/rules/rules.ts";
 import { overheadOf } from "../../../src/network/tcp/overhead.ts";
-import { Host } from "../../../src/protocols/cockroach/host.ts";
+import { CockroachNode } from "../../../src/protocols/cockroach/node.ts";
 import { AddressStorage } from "../../../src/protocols/cockroach/storage.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { SingleCore } from "../../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../../src/simulation/run-queue.ts";
 import type { Trace } from "../../../src/simulation/trace.ts";
+import { BareProcess } from "../../simulation/bare-process.ts";
 import { descriptor } from "../support.ts";
 
 export interface ClusterOptions {
@@ -45,8 +46,9 @@ export class Cluster {
   readonly #endpoints = new Map<number, Endpoint>();
   /** Who started last at an address; where nobody has yet, the host is there and refuses. */
   readonly #movedIn = new Map<string, Endpoint>();
-  readonly #hosts = new Map<number, Host>();
+  readonly #hosts = new Map<number, CockroachNode>();
   readonly #starts = new Map<number, Start>();
+  readonly #processes = new Map<number, BareProcess>();
   readonly #lives = new Map<number, number>();
   readonly #stores = new Map<number, AddressStorage>();
   #scenario = scenarioWith([]);
@@ -86,34 +88,38 @@ export class Cluster {
     this.#lives.set(id, life);
     this.#starts.set(id, start);
     this.#movedIn.set(address, endpoint);
-    const host = new Host({
-      records: this.records,
+    const process = new BareProcess({
       id,
-      nodeId: id,
-      address,
-      clusterId: clusterIdOf(start.cluster),
       scheduler: this.scheduler,
       random: new Random(`${this.#options.seed}/node ${id}/life ${life}`),
       endpoint,
-      resolve: (target) => this.#endpointAt(target),
-      gossip: protocol,
       settings,
       processor: new SingleCore(this.scheduler, new ArrivalOrder()),
+      trace: this.#options.trace,
+    });
+    this.#processes.set(id, process);
+    const host = new CockroachNode(process, {
+      records: this.records,
+      nodeId: id,
+      address,
+      clusterId: clusterIdOf(start.cluster),
+      resolve: (target) => this.#endpointAt(target),
+      gossip: protocol,
       codec: this.#options.wire === "encoded" ? new Codec(protocol.dialect) : null,
       compressedLength: null,
-      trace: this.#options.trace,
       storage: settings.persistAddresses ? this.#storageOf(id) : null,
       onConnected: () => this.#options.onConnected(id),
     });
     this.#hosts.set(id, host);
     this.#options.trace.nodeUp(this.scheduler.now, id, host.gossip, host.processor);
     host.listen();
-    host.start(start.join.map(addressOf), () => host.gossip.setNodeDescriptor(descriptor(id, address)));
+    host.join(start.join.map(addressOf));
+    host.gossip.setNodeDescriptor(descriptor(id, address));
   }
 
   crash(ids: readonly number[]): void {
     for (const id of ids) {
-      this.host(id).crash();
+      this.#processes.get(this.host(id).id)!.crash();
       this.#hosts.delete(id);
     }
   }
@@ -141,7 +147,7 @@ export class Cluster {
     this.#cut = null;
   }
 
-  host(id: number): Host {
+  host(id: number): CockroachNode {
     const host = this.#hosts.get(id);
     if (host === undefined) throw new Error(`node ${id} is not up`);
     return host;
@@ -177,7 +183,7 @@ export class Cluster {
   }
 
   /** Those that are up, in the order of their starts. */
-  hosts(): IterableIterator<Host> {
+  hosts(): IterableIterator<CockroachNode> {
     return this.#hosts.values();
   }
 }

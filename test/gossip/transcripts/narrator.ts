@@ -7,7 +7,7 @@ import { compareUtf8 } from "../../../src/gossip/wire/varint.ts";
 import { assert } from "../../../src/kernel/assert.ts";
 import { second, type Time } from "../../../src/kernel/time.ts";
 import { formatDuration } from "../../../src/kernel/units.ts";
-import type { Host } from "../../../src/protocols/cockroach/host.ts";
+import type { CockroachNode } from "../../../src/protocols/cockroach/node.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 
 /** How much is told: all; what happens to connections and nodes; nothing. */
@@ -36,7 +36,7 @@ export class Narrator implements Probe {
   /** By node and key, the stamp of the info that it holds, or held until it expired. */
   readonly #held = new Map<number, Map<string, Stamp>>();
   #taking: Taking | null = null;
-  readonly #seen = new WeakMap<Host, { stalled: boolean; maxPeers: number }>();
+  readonly #seen = new WeakMap<CockroachNode, { stalled: boolean; maxPeers: number }>();
 
   /** What has happened since the last call. */
   takeLines(): string[] {
@@ -108,7 +108,7 @@ export class Narrator implements Probe {
   }
 
   /** Called after each event: tells what has changed in a node's state and is no event of its own. */
-  look(time: Time, hosts: Iterable<Host>): void {
+  look(time: Time, hosts: Iterable<CockroachNode>): void {
     for (const host of hosts) {
       const now = { stalled: host.gossip.isStalled, maxPeers: host.gossip.outgoing.maxSize };
       const before = this.#seen.get(host) ?? { stalled: false, maxPeers: now.maxPeers };

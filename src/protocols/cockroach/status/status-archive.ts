@@ -3,7 +3,7 @@ import { infoStatus } from "../../../gossip/info-status.ts";
 import { type Duration, second, type Time } from "../../../kernel/time.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Inspection } from "../../../simulation/inspection.ts";
-import type { InspectedNode } from "../world.ts";
+import type { InspectedNode } from "../cluster.ts";
 import { RealValues } from "./real-values.ts";
 
 /** Only so that the archive is the same everywhere: it has no time of its own. Without a time zone, since zip archives have none. */

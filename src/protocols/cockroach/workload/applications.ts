@@ -11,7 +11,7 @@ import { fitsAny } from "../../../scenario/workload/published-keys.ts";
 import type { ApplicationItem } from "../../../scenario/workload/settings.ts";
 import type { Machine } from "../../../simulation/machine.ts";
 import type { Workload } from "../../../simulation/workload/publishers.ts";
-import type { Host } from "../host.ts";
+import type { CockroachNode } from "../node.ts";
 import { workloadKeys } from "../scenario/keys.ts";
 import { MachinePlatform } from "./machine-platform.ts";
 import type { CockroachPublishers } from "./publishers.ts";
@@ -43,7 +43,9 @@ export function withCode(item: ApplicationItem, code: AppCode): ApplicationItem 
 
 /** The world, as an application needs it. */
 export interface AppWorld extends CockroachPublishers {
-  machine(id: number): Machine<Host>;
+  machine(id: number): Machine;
+  /** Null while it is down. */
+  node(id: number): CockroachNode | null;
 }
 
 /** Runs an application in each process of each node: from its start, when it has an id, until it crashes or stops. */
@@ -71,23 +73,23 @@ export class Applications implements Workload {
 
   nodeStarted(id: number): void {
     const machine = this.#world.machine(id);
-    const { host } = machine;
-    host?.perform(() => this.#start(machine, host));
+    const core = this.#world.node(id);
+    core?.perform(() => this.#start(machine, core));
   }
 
   nodeConnected(): void {}
 
   nodeStopping(id: number): void {
-    this.#world.machine(id).host?.perform(() => this.#running.get(id)?.leave());
+    this.#world.node(id)?.perform(() => this.#running.get(id)?.leave());
   }
 
-  #start(machine: Machine<Host>, host: Host): void {
+  #start(machine: Machine, core: CockroachNode): void {
     const { id, life } = machine;
     const random = this.#random.fork(`node ${id} life ${life}`);
-    const platform = this.#platformOf(machine, host, random.fork("node"));
+    const platform = this.#platformOf(machine, core, random.fork("node"));
     const node = new AppNode(platform);
     this.#running.set(id, node);
-    host.onExit = () => {
+    core.host.onExit = () => {
       this.#running.delete(id);
       node.crash();
     };
@@ -101,16 +103,16 @@ export class Applications implements Workload {
     }
   }
 
-  #platformOf(machine: Machine<Host>, host: Host, random: Random): Platform {
+  #platformOf(machine: Machine, core: CockroachNode, random: Random): Platform {
     const world = this.#world;
     const { id } = machine;
     return new MachinePlatform({
       ...this.#cluster,
       machine,
-      host,
+      node: core,
       random,
       timing: timingOf(this.#item.failureTimeout),
-      founds: world.isFounder(id) || host.joinAddresses.includes(host.options.address),
+      founds: world.isFounder(id) || core.joinAddresses.includes(core.options.address),
       describe: () => world.descriptors && world.publishDescriptor(id),
       warn: (error) => this.#code.warn(error, { node: id, time: world.scheduler.now }),
       failure: (error) => this.#code.failure(error, { node: id, time: world.scheduler.now }),

@@ -6,11 +6,11 @@ import type { Stamp } from "../../../gossip/stamp.ts";
 import type { Random } from "../../../kernel/random.ts";
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import type { Machine } from "../../../simulation/machine.ts";
-import type { Host } from "../host.ts";
+import type { CockroachNode } from "../node.ts";
 
 export interface MachinePlatformOptions {
-  readonly machine: Machine<Host>;
-  readonly host: Host;
+  readonly machine: Machine;
+  readonly node: CockroachNode;
   readonly random: Random;
   readonly timing: Timing;
   readonly founds: boolean;
@@ -41,25 +41,25 @@ export class MachinePlatform implements Platform {
   #end: { readonly thrown: unknown } | null = null;
 
   constructor(options: MachinePlatformOptions) {
-    const { host } = options;
+    const { node } = options;
     this.#options = options;
-    this.gossip = host.gossip;
-    this.id = host.id;
-    this.address = host.options.address;
-    this.join = host.joinAddresses;
+    this.gossip = node.gossip;
+    this.id = node.id;
+    this.address = node.options.address;
+    this.join = node.joinAddresses;
     this.founds = options.founds;
     this.timing = options.timing;
-    this.tieBreaker = host.id;
-    this.clusterId = host.options.clusterId;
+    this.tieBreaker = node.id;
+    this.clusterId = node.options.clusterId;
     this.describe = options.describe;
   }
 
   wallTime(): Stamp {
-    return this.#options.host.wallTime();
+    return this.#options.node.wallTime();
   }
 
   elapsed(): number {
-    return this.#options.host.elapsed();
+    return this.#options.node.elapsed();
   }
 
   random(): number {
@@ -67,10 +67,10 @@ export class MachinePlatform implements Platform {
   }
 
   after(delay: Duration, action: () => void): Cancel {
-    const { host } = this.#options;
+    const { node } = this.#options;
     // The job may be waiting for the processor when the timer is cancelled.
     let pending: (() => void) | null = action;
-    const timer = host.scheduler.schedule(Math.round(delay), () => host.wakeUp(() => pending?.()), host.id);
+    const timer = node.scheduler.schedule(Math.round(delay), () => node.wakeUp(() => pending?.()), node.id);
     return () => {
       pending = null;
       timer.cancel();
@@ -104,7 +104,7 @@ export class MachinePlatform implements Platform {
   /** Throws from an event of its own, where no code of the application can catch it. */
   #endRun(thrown: unknown): void {
     this.#end ??= { thrown };
-    this.#options.host.scheduler.schedule(0, () => {
+    this.#options.node.scheduler.schedule(0, () => {
       throw thrown;
     });
   }
@@ -115,10 +115,10 @@ export class MachinePlatform implements Platform {
 
   exit(done: () => void): void {
     this.after(this.gossip.options.batchDelay + flushTime, () => {
-      const { machine, host } = this.#options;
+      const { machine, node } = this.#options;
       done();
       // Not from within a job of the process that ends.
-      host.scheduler.schedule(0, () => machine.hold("down", true), host.id);
+      node.scheduler.schedule(0, () => machine.hold("down", true), node.id);
     });
   }
 
@@ -140,4 +140,4 @@ export class MachinePlatform implements Platform {
 const flushTime: Duration = 30 * millisecond;
 
 const noPromises =
-  "the application or one of its callbacks is async, and would resume only after the run; use node.ready().then(…), host.after and host.every";
+  "the application or one of its callbacks is async, and would resume only after the run; use node.ready().then(…), node.after and node.every";

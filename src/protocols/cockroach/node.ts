@@ -19,21 +19,23 @@ import type { Records } from "../../gossip/store/records/records.ts";
 import type { Codec } from "../../gossip/wire/wire.ts";
 import { exponential, jitterFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
+import type { Scheduler } from "../../kernel/scheduler.ts";
 import { type Duration, microsecond } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
-import type { CallbackSettings } from "../../scenario/host/settings.ts";
-import { CallbackJob } from "../../simulation/job.ts";
-import { Process, type ProcessOptions } from "../../simulation/process.ts";
+import type { CallbackSettings, HostSettings } from "../../scenario/host/settings.ts";
+import { CallbackJob, type Job } from "../../simulation/job.ts";
+import type { Processor } from "../../simulation/processor.ts";
+import type { SystemAccess, SystemNode } from "../../simulation/system.ts";
+import type { Trace } from "../../simulation/trace.ts";
 import type { Publication } from "../../simulation/workload/publishers.ts";
 import { ActivityJob, type SimulatedSink } from "./activity-job.ts";
 import { ClientStreamAdapter, ServerStreamAdapter, type StreamHost } from "./stream-adapters.ts";
 
-export interface HostOptions extends ProcessOptions, Pick<StreamHost, "codec" | "compressedLength" | "records"> {
+export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compressedLength" | "records"> {
   /** Its id as a node of the cluster; 0 while it has none. */
   readonly nodeId: number;
   readonly address: string;
   readonly clusterId: Uint8Array;
-  readonly random: Random;
   /** The host with this address; null when there is none. */
   readonly resolve: (address: string) => Endpoint | null;
   readonly gossip: GossipOptions;
@@ -46,12 +48,19 @@ export interface HostOptions extends ProcessOptions, Pick<StreamHost, "codec" | 
 }
 
 /**
- * One life of one node: a gossip core, the processor it runs on, and its end of the virtual network. It is the core's environment (virtual clock and
+ * One life of one node: a gossip core on a simulated host. It is the core's environment (virtual clock and
  * timers, seeded dice, streams) and reports what the core does to the trace.
  */
-export class Host extends Process implements Environment, Observer, StreamHost {
+export class CockroachNode implements SystemNode, Environment, Observer, StreamHost {
+  readonly host: SystemAccess;
+  // The host's, at hand for each message.
+  readonly id: number;
+  readonly scheduler: Scheduler;
+  readonly trace: Trace;
+  readonly processor: Processor;
+  readonly processing: HostSettings["processing"];
   readonly gossip: Gossip;
-  readonly options: HostOptions;
+  readonly options: CockroachNodeOptions;
   readonly records: Records;
   readonly codec: Codec | null;
   readonly compressedLength: ((payload: unknown) => number) | null;
@@ -64,8 +73,13 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   #wake: Random | null = null;
   #refusal: Random | null = null;
 
-  constructor(options: HostOptions) {
-    super(options);
+  constructor(host: SystemAccess, options: CockroachNodeOptions) {
+    this.host = host;
+    this.id = host.id;
+    this.scheduler = host.scheduler;
+    this.trace = host.trace;
+    this.processor = host.processor;
+    this.processing = host.settings.processing;
     this.options = options;
     this.records = options.records;
     this.codec = options.codec;
@@ -81,7 +95,7 @@ export class Host extends Process implements Environment, Observer, StreamHost {
       observer: this,
       onConnected: options.onConnected,
     });
-    for (const callback of options.settings.callbacks) this.#register(callback);
+    for (const callback of host.settings.callbacks) this.#register(callback);
   }
 
   #register({ keys, duration, late }: CallbackSettings): void {
@@ -92,7 +106,7 @@ export class Host extends Process implements Environment, Observer, StreamHost {
     });
   }
 
-  // The process
+  // For the simulator
 
   get traced(): Gossip {
     return this.gossip;
@@ -102,25 +116,41 @@ export class Host extends Process implements Environment, Observer, StreamHost {
     this.wakeUp(() => this.gossip.addInfos(publications));
   }
 
-  override dispose(): void {
+  dispose(): void {
     this.gossip.dispose();
   }
 
   /** Accepts streams from now on. */
   listen(): void {
-    this.options.endpoint.listen((stream) => new ServerStreamAdapter(this, stream));
+    this.host.endpoint.listen((stream) => new ServerStreamAdapter(this, stream));
   }
 
-  /** Joins the network by these addresses, then runs `task`. */
-  start(addresses: readonly string[], task: () => void): void {
+  /** Joins the network by these addresses. */
+  join(addresses: readonly string[]): void {
     const { storage } = this.options;
     this.joinAddresses = addresses;
     this.gossip.start(addresses);
     if (storage !== null) this.gossip.setStorage(storage);
-    task();
   }
 
   // Its work
+
+  get isSuspended(): boolean {
+    return this.host.isSuspended;
+  }
+
+  get slowness(): number {
+    return this.host.slowness;
+  }
+
+  defer(job: Job): void {
+    this.host.defer(job);
+  }
+
+  /** Runs `task` as soon as the processor is free; `strand` as in `Job`. */
+  perform(task: () => void, strand: object | null = null): void {
+    this.#work(0, task, strand);
+  }
 
   /** Like `perform`, for a loop of the node's program whose timer has gone off: it waits for its thread first. */
   wakeUp(task: () => void): void {
@@ -136,11 +166,11 @@ export class Host extends Process implements Environment, Observer, StreamHost {
 
   setUp(task: () => void): void {
     const { stream, streamSpread } = this.processing;
-    this.#setUp ??= this.options.random.fork("set-up");
+    this.#setUp ??= this.host.randomStream.fork("set-up");
     const factor = streamSpread === 0 ? 1 : jitterFactor(this.#setUp, streamSpread);
     const duration = Math.round(stream * factor);
     // A machine of its own has another core for it; the node's lock is free meanwhile.
-    if (duration === 0 || this.options.settings.processor === "shared") this.#setUpStep(duration, task);
+    if (duration === 0 || this.host.settings.processor === "shared") this.#setUpStep(duration, task);
     else this.scheduler.schedule(Math.round(duration * this.slowness), () => this.perform(task), this.id);
   }
 
@@ -152,7 +182,7 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   wakeDelay(): Duration {
     const { wakeDelay } = this.processing;
     if (wakeDelay === 0) return 0;
-    this.#wake ??= this.options.random.fork("wake");
+    this.#wake ??= this.host.randomStream.fork("wake");
     return Math.round(wakeDelay * exponential(this.#wake));
   }
 
@@ -160,7 +190,8 @@ export class Host extends Process implements Environment, Observer, StreamHost {
 
   wallTime(): Stamp {
     const { now } = this.scheduler;
-    return this.clock === null ? now : later(now, this.clock.errorAt(now));
+    const { clock } = this.host;
+    return clock === null ? now : later(now, clock.errorAt(now));
   }
 
   elapsed(): number {
@@ -168,7 +199,7 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   }
 
   uniform(): number {
-    this.#dice ??= this.options.random.fork("dice");
+    this.#dice ??= this.host.randomStream.fork("dice");
     return this.#dice.uniform();
   }
 
@@ -178,8 +209,8 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   }
 
   race(sender: Activity, receiver: Activity): void {
-    this.#race ??= this.options.random.fork("race");
-    const receiverFirst = this.#race.uniform() < this.options.settings.receiverFirst;
+    this.#race ??= this.host.randomStream.fork("race");
+    const receiverFirst = this.#race.uniform() < this.host.settings.receiverFirst;
     const [first, second] = receiverFirst ? [receiver, sender] : [sender, receiver];
     // The first needs no other thread. Activities come from `activity`.
     (first as ActivityJob).submit();
@@ -187,9 +218,9 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   }
 
   sendsAhead(): boolean | null {
-    const { refusedSends } = this.options.settings;
+    const { refusedSends } = this.host.settings;
     if (refusedSends === undefined) return null;
-    this.#refusal ??= this.options.random.fork("refusal");
+    this.#refusal ??= this.host.randomStream.fork("refusal");
     return this.#refusal.uniform() < refusedSends;
   }
 
@@ -198,8 +229,7 @@ export class Host extends Process implements Environment, Observer, StreamHost {
   }
 
   dial(address: string, handler: ClientStreamHandler): ClientStream {
-    const { endpoint, resolve } = this.options;
-    return new ClientStreamAdapter(this, handler, { from: endpoint, target: resolve(address) });
+    return new ClientStreamAdapter(this, handler, { from: this.host.endpoint, target: this.options.resolve(address) });
   }
 
   // The core's observer

@@ -9,7 +9,9 @@ import { KeyTable } from "../../gossip/store/key-table.ts";
 import { Records } from "../../gossip/store/records/records.ts";
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../../gossip/wire/descriptors.ts";
 import { Codec } from "../../gossip/wire/wire.ts";
-import { present } from "../../kernel/assert.ts";
+import { notNull, present } from "../../kernel/assert.ts";
+import type { Random } from "../../kernel/random.ts";
+import type { Scheduler } from "../../kernel/scheduler.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { NetworkOptions } from "../../network/network.ts";
@@ -18,19 +20,20 @@ import { tiersOfGroups } from "../../scenario/cluster/placeholders.ts";
 import { overlayNeighbours } from "../../scenario/overlay/graph.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fitsAny } from "../../scenario/workload/published-keys.ts";
+import type { OwnWorkloadItem } from "../../scenario/workload/settings.ts";
 import { addressOf } from "../../simulation/address.ts";
+import type { SystemRun } from "../../simulation/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
+import type { SystemHost } from "../../simulation/system.ts";
 import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
-import { World, type WorldOptions } from "../../simulation/world.ts";
 import { snappyLengths } from "./compression.ts";
-import { Host, type HostOptions } from "./host.ts";
 import { JoinRound } from "./join-round.ts";
+import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { clusterRelease, upgraded } from "./scenario/group-releases.ts";
 import { workloadKeys } from "./scenario/keys.ts";
 import type { BackgroundSettings } from "./scenario/settings.ts";
 import { cockroachSettings, type NodeRelease } from "./scenario/settings.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
-import { dropFreeJobs } from "./stream-adapters.ts";
 import { Applications, type AppWorld } from "./workload/applications.ts";
 import { Background } from "./workload/background.ts";
 
@@ -41,21 +44,22 @@ export interface InspectedNode {
   readonly release: NodeRelease;
 }
 
-/** Hosts and a transport from outside the simulation, for a run on real sockets. */
+/** Nodes and a transport from outside the simulation, for a run on real sockets. */
 export interface Outside {
-  readonly createHost: (options: HostOptions) => Host;
+  readonly createNode: (host: SystemHost, options: CockroachNodeOptions) => CockroachNode;
   /** The rest of the network stays as the scenario describes it. */
   readonly network: Partial<Pick<NetworkOptions, "overhead" | "silence" | "observer">>;
 }
 
-/** A run of CockroachDB's protocol: its nodes get ids from their cluster, describe themselves, and have a release and a disk. */
-export class CockroachWorld extends World<Host> implements AppWorld {
-  readonly records: Records;
-  readonly machines: readonly Machine<Host>[];
-  protected readonly workloads: readonly Workload[];
+/** What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a release and a disk. */
+export class CockroachCluster implements AppWorld {
+  readonly scheduler: Scheduler;
+  readonly random: Random;
+  readonly #run: SystemRun;
+  readonly #records: Records;
   readonly descriptors: boolean;
   #tiersOf: ReturnType<typeof tiersOfGroups> | undefined;
-  readonly #byAddress: ReadonlyMap<string, Endpoint>;
+  readonly #idByAddress: ReadonlyMap<string, number>;
   /** By node id - 1: whose addresses the node is given at its start. */
   readonly #joinLists: readonly (readonly number[])[];
   /** By node id - 1; null without a fixed overlay. */
@@ -78,14 +82,17 @@ export class CockroachWorld extends World<Host> implements AppWorld {
   /** Null while messages travel as records. */
   readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
   readonly #compressedLength: ((payload: unknown) => number) | null;
-  readonly #createHost: Outside["createHost"];
+  readonly #createNode: Outside["createNode"];
 
-  constructor(scenario: Scenario, options: WorldOptions & { readonly outside?: Outside }) {
-    const { encodes, outside, onGrowth } = options;
-    super(scenario, options, outside?.network);
+  constructor(run: SystemRun, createNode: Outside["createNode"] = (host, options) => new CockroachNode(host, options)) {
+    const { scenario } = run;
+    const { encodes, onGrowth } = run.options;
+    this.#run = run;
+    this.scheduler = run.scheduler;
+    this.random = run.random;
     const { cluster, network, host } = scenario;
     const protocol = cockroachSettings(scenario);
-    this.records = new Records({
+    this.#records = new Records({
       isChecked: scenario.invariants !== null,
       keys: new KeyTable({ isPermanent: true }),
       onGrowth,
@@ -101,21 +108,28 @@ export class CockroachWorld extends World<Host> implements AppWorld {
     this.#codecs = encodes ? codecs : null;
     this.#compressedLength =
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
-    this.#createHost = outside?.createHost ?? ((options) => new Host(options));
-    this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? this.joinList(index + 1) : []));
+    this.#createNode = createNode;
+    this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
     this.#policies = fixedPolicies(cluster);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
-    this.machines = this.createMachines(
-      (id, place) => cluster.start.ids === "at-start" || this.#founders.get(place.cluster) === id,
-    );
-    this.#byAddress = new Map(this.machines.map(({ id, endpoint }) => [addressOf(id), endpoint]));
-    this.workloads = this.createWorkloads((item, random) =>
-      "module" in item ? new Applications(item, random, this, scenario) : new Background(item, random, this),
-    );
+    this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
   }
 
-  override upgrade(id: number, to: Release): void {
+  // For the simulator (see SystemProtocol).
+
+  hasId(id: number): boolean {
+    const { start, nodes } = this.#run.scenario.cluster;
+    return start.ids === "at-start" || this.#founders.get(present(nodes[id - 1]).cluster) === id;
+  }
+
+  workload(item: OwnWorkloadItem, random: Random): Workload {
+    return "module" in item
+      ? new Applications(item, random, this, this.#run.scenario)
+      : new Background(item, random, this);
+  }
+
+  upgrade(id: number, to: Release): void {
     this.#software[id - 1] = upgraded(this.#softwareOf(id), to);
   }
 
@@ -123,23 +137,80 @@ export class CockroachWorld extends World<Host> implements AppWorld {
     return present(this.#software[id - 1]);
   }
 
-  override inspected(id: number, { gossip }: Host): InspectedNode {
-    return { id, gossip, release: this.#softwareOf(id) };
+  inspect(id: number): InspectedNode {
+    return { id, gossip: notNull(this.node(id)).gossip, release: this.#softwareOf(id) };
   }
 
-  override finish(): void {
-    dropFreeJobs();
+  boot(host: SystemHost): CockroachNode {
+    const machine = this.machine(host.id);
+    const { id, place, isMember } = machine;
+    const software = this.#softwareOf(id);
+    const round = new JoinRound(this.#joinAddresses(machine));
+    const node: CockroachNode = this.#createNode(host, {
+      nodeId: isMember ? id : 0,
+      address: addressOf(id),
+      clusterId: clusterIdOf(place.cluster),
+      resolve: (address) => this.#endpointAt(address),
+      gossip: software.protocol,
+      policy: this.#policies?.[id - 1] ?? shippedPolicy,
+      records: this.#records,
+      codec: this.#codecs?.[software.protocol.dialect] ?? null,
+      compressedLength: this.#compressedLength,
+      storage: this.#disks[id - 1] ?? null,
+      onConnected: () => {
+        if (machine.isMember) this.#announceConnected(machine);
+        else this.#requestId(machine, node);
+      },
+      onOutsider: (address) => {
+        const next = round.after(address);
+        if (next !== undefined) node.perform(() => node.gossip.connect(next));
+      },
+    });
+    return node;
+  }
+
+  start(id: number): CockroachNode {
+    const [machine, node] = [this.machine(id), notNull(this.node(id))];
+    node.join(this.#joinAddresses(machine));
+    if (machine.isMember) this.#introduce(machine, node);
+    return node;
+  }
+
+  #endpointAt(address: string): Endpoint | null {
+    const id = this.#idByAddress.get(address);
+    return id === undefined ? null : this.machine(id).endpoint;
   }
 
   // For workloads (see CockroachPublishers).
 
-  get nodeCount(): number {
-    return this.machines.length;
+  machine(id: number): Machine {
+    return this.#run.machine(id);
   }
 
-  publishDescriptor(node: number): void {
-    const { host } = this.machine(node);
-    host?.perform(() => host.gossip.setNodeDescriptor(this.#descriptor(node)));
+  node(id: number): CockroachNode | null {
+    // `boot` has made it.
+    return (this.machine(id).host?.system ?? null) as CockroachNode | null;
+  }
+
+  publish(node: number, publications: readonly Publication[]): void {
+    this.#run.publish(node, publications);
+  }
+
+  hasStarted(node: number): boolean {
+    return this.#run.hasStarted(node);
+  }
+
+  filledIn(text: string, node: number): string {
+    return this.#run.filledIn(text, node);
+  }
+
+  get nodeCount(): number {
+    return this.#run.machines.length;
+  }
+
+  publishDescriptor(id: number): void {
+    const node = this.node(id);
+    node?.perform(() => node.gossip.setNodeDescriptor(this.#descriptor(id)));
   }
 
   background(node: number): BackgroundSettings {
@@ -153,9 +224,9 @@ export class CockroachWorld extends World<Host> implements AppWorld {
     return encodeStoreDescriptor({ ...store, node: this.#descriptor(node), fields });
   }
 
-  restore(node: number, origin: number, { key, data }: Publication): void {
-    const { host } = this.machine(node);
-    host?.perform(() => host.gossip.restoreInfo(origin, key, data));
+  restore(id: number, origin: number, { key, data }: Publication): void {
+    const node = this.node(id);
+    node?.perform(() => node.gossip.restoreInfo(origin, key, data));
   }
 
   readonly clusterOf = (node: number): number => this.machine(node).place.cluster;
@@ -172,61 +243,27 @@ export class CockroachWorld extends World<Host> implements AppWorld {
   reaches(from: number, to: number): boolean {
     const [a, b] = [this.machine(from), this.machine(to)];
     const bothRun = a.silentSince === null && b.silentSince === null;
-    return bothRun && this.network.passes(a.endpoint, b.endpoint) && this.network.passes(b.endpoint, a.endpoint);
+    return (
+      bothRun && this.#run.network.passes(a.endpoint, b.endpoint) && this.#run.network.passes(b.endpoint, a.endpoint)
+    );
   }
 
   silentSince(node: number): Time | null {
     return this.machine(node).silentSince;
   }
 
-  // For machines (see MachineOwner).
+  // Joining
 
-  launch(machine: Machine<Host>): Host {
-    const { id, place, random, life, isMember } = machine;
-    const software = this.#softwareOf(id);
-    const round = new JoinRound(this.#joinAddresses(machine));
-    const host: Host = this.#createHost({
-      ...this.processOptions(machine),
-      nodeId: isMember ? id : 0,
-      address: addressOf(id),
-      clusterId: clusterIdOf(place.cluster),
-      random: random.fork(`life ${life}`),
-      resolve: (address) => this.#byAddress.get(address) ?? null,
-      gossip: software.protocol,
-      policy: this.#policies?.[id - 1] ?? shippedPolicy,
-      records: this.records,
-      codec: this.#codecs?.[software.protocol.dialect] ?? null,
-      compressedLength: this.#compressedLength,
-      storage: this.#disks[id - 1] ?? null,
-      onConnected: () => {
-        if (machine.isMember) this.#announceConnected(machine);
-        else this.#requestId(machine, host);
-      },
-      onOutsider: (address) => {
-        const next = round.after(address);
-        if (next !== undefined) host.perform(() => host.gossip.connect(next));
-      },
-    });
-    return host;
-  }
-
-  startNode(machine: Machine<Host>, host: Host): void {
-    host.start(this.#joinAddresses(machine), () => {
-      if (machine.isMember) this.#startWork(machine, host);
-    });
-  }
-
-  /** The node takes part: it describes itself, and publishes what the workloads say. */
-  #startWork(machine: Machine<Host>, host: Host): void {
+  /** A node that has its id describes itself, and the founder its cluster. */
+  #introduce(machine: Machine, node: CockroachNode): void {
     const { id, place } = machine;
-    if (this.descriptors) host.gossip.setNodeDescriptor(this.#descriptor(id));
+    if (this.descriptors) node.gossip.setNodeDescriptor(this.#descriptor(id));
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }
-    for (const workload of this.workloads) workload.nodeStarted(id);
   }
 
-  #joinAddresses({ id }: Machine<Host>): string[] {
+  #joinAddresses({ id }: Machine): string[] {
     return present(this.#joinLists[id - 1]).map(addressOf);
   }
 
@@ -247,38 +284,39 @@ export class CockroachWorld extends World<Host> implements AppWorld {
    * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first member that runs. Asks again while
    * it cannot be reached.
    */
-  #requestId(machine: Machine<Host>, host: Host): void {
-    if (machine.host !== host) return;
-    const { scheduler, network } = this;
-    const holder = this.machines.find(
+  #requestId(machine: Machine, node: CockroachNode): void {
+    if (this.node(machine.id) !== node) return;
+    const { scheduler, network } = this.#run;
+    const holder = this.#run.machines.find(
       (other) => other.place.cluster === machine.place.cluster && other.silentSince === null,
     );
     const [here, there] = [machine.endpoint, holder?.endpoint];
     if (there === undefined || !network.passes(here, there) || !network.passes(there, here)) {
-      scheduler.schedule(second, () => this.#requestId(machine, host), machine.id);
+      scheduler.schedule(second, () => this.#requestId(machine, node), machine.id);
       return;
     }
-    const { ids } = this.scenario.cluster.start;
+    const { ids } = this.#run.scenario.cluster.start;
     const wait = typeof ids === "number" ? ids : network.latency(here, there) + network.latency(there, here);
     const join = () => {
       machine.join();
-      host.gossip.assignId(machine.id);
-      this.#startWork(machine, host);
+      node.gossip.assignId(machine.id);
+      this.#introduce(machine, node);
+      this.#run.nodeStarted(machine.id);
       this.#announceConnected(machine);
     };
-    scheduler.schedule(wait, () => host.perform(join), machine.id);
+    scheduler.schedule(wait, () => node.perform(join), machine.id);
   }
 
-  #announceConnected({ id }: Machine<Host>): void {
-    for (const workload of this.workloads) workload.nodeConnected(id);
+  #announceConnected({ id }: Machine): void {
+    for (const workload of this.#run.workloads) workload.nodeConnected(id);
   }
 
   /** What a node that restarts with its cluster has on its disk. */
   #knownBefore(cluster: number): BootstrapRecord | null {
-    if (this.scenario.cluster.start.as === "new") return null;
+    if (this.#run.scenario.cluster.start.as === "new") return null;
     let record = this.#bootstrapRecords.get(cluster);
     if (record === undefined) {
-      const members = this.scenario.cluster.nodes.flatMap((place, index) =>
+      const members = this.#run.scenario.cluster.nodes.flatMap((place, index) =>
         place.cluster === cluster ? [index + 1] : [],
       );
       record = { addresses: members.map(addressOf), time: 0 };
@@ -301,7 +339,7 @@ export class CockroachWorld extends World<Host> implements AppWorld {
   }
 
   #plainDescriptor(nodeId: number): NodeDescriptor {
-    this.#tiersOf ??= tiersOfGroups(this.scenario.cluster);
+    this.#tiersOf ??= tiersOfGroups(this.#run.scenario.cluster);
     const locality = this.#tiersOf(this.machine(nodeId).place.group);
     return {
       nodeId,

@@ -1,0 +1,40 @@
+import { formatDuration } from "../kernel/units.ts";
+import type { InvariantWatch } from "./code.ts";
+import type { BrokenInvariant } from "./traced.ts";
+import type { World } from "./world.ts";
+
+/** Checks `Protocol.invariants` once per bin, if the scenario expects them. Returns a function that makes the last check. */
+export function scheduleInvariants(world: World): () => void {
+  const { scenario, scheduler, protocol } = world;
+  if (scenario.invariants === null || protocol.invariants === undefined) return () => {};
+  const next = () => {
+    checkInvariants(world);
+    scheduler.schedule(scenario.measure.bin, next);
+  };
+  scheduler.schedule(scenario.measure.bin, next);
+  return () => checkInvariants(world);
+}
+
+function checkInvariants({ scheduler, protocol, machines, trace }: World): void {
+  const time = scheduler.now;
+  for (const [invariant, check] of Object.entries(protocol.invariants ?? {})) {
+    for (const { id, host } of machines) {
+      const node = host?.node;
+      if (host === null || node == null || host.isSuspended) continue;
+      host.call(() => {
+        const problem = check(node);
+        if (problem == null) return;
+        trace.broke({ invariant, time, text: `${invariant}: node ${id} at ${formatDuration(time)}: ${problem}` });
+      });
+    }
+  }
+}
+
+/** Hears what those checks find. */
+export function declaredInvariants(): InvariantWatch {
+  let first: BrokenInvariant | null = null;
+  const broke = (broken: BrokenInvariant) => {
+    first ??= broken;
+  };
+  return { probes: [{ broke }], broken: () => first };
+}

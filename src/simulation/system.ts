@@ -1,0 +1,59 @@
+// What a shipped protocol may use and declare beyond the public interface. Every node gets the same host; users' modules only see less of it.
+
+import type { Random } from "../kernel/random.ts";
+import type { Host, Node, Protocol } from "../protocol/protocol.ts";
+import type { Release } from "../protocols/settings.ts";
+import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
+import type { Process } from "./process.ts";
+import type { TracedNode } from "./traced.ts";
+import type { Publication, Workload } from "./workload/publishers.ts";
+
+/** The host with its machine in the open: the processor's run queue, raw TCP with flow control, the wall clock, and the trace. */
+export type SystemHost = Host & SystemAccess;
+
+export type SystemAccess = Pick<
+  Process,
+  | "id"
+  | "scheduler"
+  | "processor"
+  | "endpoint"
+  | "trace"
+  | "settings"
+  | "clock"
+  | "slowness"
+  | "isSuspended"
+  | "defer"
+  | "onExit"
+> & {
+  /** The random stream of this life, to be forked by purpose. */
+  readonly randomStream: Random;
+};
+
+/**
+ * A node that manages its own sockets, jobs and records. The simulator calls it at once, not in a job of the processor, and hands it the values that are
+ * published together in place of items.
+ */
+export interface SystemNode extends Node<unknown, readonly Publication[]> {
+  /** What probes see of it. */
+  readonly traced: TracedNode;
+  /** Opens its sockets: when it comes up, and after a fault has closed them. */
+  listen(): void;
+  /** Frees what the garbage collector does not, once probes have seen it end. */
+  dispose(): void;
+}
+
+/** A protocol in one run. Every `Protocol` is one. */
+export interface SystemProtocol extends Protocol<Record<string, unknown>, unknown, Node<unknown, never>> {
+  /** Makes the node when its process comes up, which may be before `start` (`cluster.start.listen`). */
+  boot?(host: SystemHost): SystemNode;
+  /** False for a node that has to ask its cluster for an id, and publishes nothing until then. */
+  hasId?(node: number): boolean;
+  /** What nodes publish by themselves, and applications. */
+  workload?(item: OwnWorkloadItem, random: Random): Workload;
+  /** Gives a machine another release, for its next process. */
+  upgrade?(node: number, to: Release): void;
+  /** What an inspection sees of a running node. */
+  inspect?(node: number): { readonly id: number };
+  /** Called after the last event. */
+  finish?(): void;
+}
