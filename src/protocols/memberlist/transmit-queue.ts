@@ -1,22 +1,26 @@
-// biome-ignore-all lint/style/noNonNullAssertion: slots are in range by construction, and this code runs for every message sent.
+// biome-ignore-all lint/style/noNonNullAssertion: entries are in range by construction, and this code runs for every message sent.
 
 import { compound } from "./wire/envelopes.ts";
 
 /**
- * Each slot has a record, because while 2,000 nodes join, each of them queues a message about every other:
+ * Each queued message has an entry of numbers, because while 2,000 nodes join, each of them queues a message about every other. Entries are given out
+ * in the order of queueing, so that those which leave together are neighbours in memory.
  *
- *     | offset | meaning                                      |
- *     | 0      | serial number: higher is newer               |
- *     | 1      | transmissions so far                         |
- *     | 2      | the next older slot of its tier, or `none`   |
- *     | 3      | the next newer one                           |
+ *     | offset | meaning                                                        |
+ *     | 0      | serial number: higher is newer                                 |
+ *     | 1      | transmissions so far                                           |
+ *     | 2      | the next older entry of its tier, or the next free one; `none` |
+ *     | 3      | the next newer one                                             |
+ *     | 4      | its slot                                                       |
  */
-const stride = 4;
+const stride = 5;
 const serialAt = 0;
 const transmitsAt = 1;
 const olderAt = 2;
 const newerAt = 3;
-const none = -1;
+const slotAt = 4;
+/** Entry 0 is never given out. */
+const none = 0;
 
 /** The messages of one length that were transmitted equally often, as a list from newest to oldest. */
 interface Tier {
@@ -28,6 +32,15 @@ interface Tier {
   recent: number;
 }
 
+/** Messages that left a tier together, and are still linked from the newest on. */
+interface Batch {
+  readonly tier: Tier;
+  readonly newest: number;
+  readonly count: number;
+}
+
+const noNumbers = new Int32Array(0);
+
 /**
  * Messages that wait to be gossiped, one in each slot. They leave by fewest transmissions, then longest, then newest.
  *
@@ -37,8 +50,12 @@ interface Tier {
 export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   size = 0;
   readonly #onEviction: () => void;
-  #records: Int32Array;
-  readonly #messages: (Message | null)[];
+  /** By slot. */
+  #entries: Int32Array;
+  #records: Int32Array = noNumbers;
+  /** By entry. */
+  readonly #messages: (Message | null)[] = [null];
+  #free = none;
   /** In the order in which they are sent; none is empty. */
   readonly #tiers: Tier[] = [];
   #serial = 0;
@@ -46,46 +63,44 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   /** It grows beyond `slots` as needed. */
   constructor(slots: number, onEviction: () => void) {
     this.#onEviction = onEviction;
-    this.#records = new Int32Array(slots * stride);
-    this.#messages = new Array(slots).fill(null);
+    this.#entries = slots === 0 ? noNumbers : new Int32Array(slots);
   }
 
   has(slot: number): boolean {
-    return (this.#messages[slot] ?? null) !== null;
+    return slot < this.#entries.length && this.#entries[slot] !== none;
   }
 
   /** Replaces what is in the slot. */
   put(slot: number, message: Message): void {
-    if (slot >= this.#messages.length) this.#grow(slot);
+    if (slot >= this.#entries.length) this.#entries = grown(this.#entries, slot + 1);
     const serial = ++this.#serial;
-    if (this.has(slot)) this.#remove(slot);
-    this.#records[slot * stride + serialAt] = serial;
-    this.#records[slot * stride + transmitsAt] = 0;
-    this.#insert(slot, message);
+    if (this.has(slot)) this.#remove(this.#entries[slot]!);
+    const entry = this.#newEntry();
+    this.#entries[slot] = entry;
+    this.#messages[entry] = message;
+    this.#records[entry * stride + serialAt] = serial;
+    this.#records[entry * stride + slotAt] = slot;
+    this.#insert(entry, this.#tierFor(0, message.bytes.length));
   }
 
   /** Adds to a packet what fits into `room`, and returns the room that is left. A message is dropped with its transmission number `limit`. */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
-    const slots: number[] = [];
-    const again: Message[] = [];
+    const batches: Batch[] = [];
     let left = room;
-    for (let place = 0; place < this.#tiers.length; ) {
-      const { newest, length, transmits } = this.#tiers[place]!;
-      if (length + compound.perMessage > left) {
-        place++;
-        continue;
+    for (let place = 0; place < this.#tiers.length; place++) {
+      const tier = this.#tiers[place]!;
+      const { newest } = tier;
+      const each = tier.length + compound.perMessage;
+      let count = 0;
+      for (; each <= left && tier.newest !== none; left -= each, count++) {
+        packet.push(this.#messages[tier.newest]!);
+        this.#unlink(tier.newest, tier);
       }
-      const message = this.#messages[newest]!;
-      left -= length + compound.perMessage;
-      packet.push(message);
-      this.#unlink(newest, place);
-      if (transmits + 1 >= limit) continue;
-      this.#records[newest * stride + transmitsAt] = transmits + 1;
-      slots.push(newest);
-      again.push(message);
+      if (count > 0) batches.push({ tier, newest, count });
+      if (tier.newest === none) this.#tiers.splice(place--, 1);
     }
-    for (let index = 0; index < slots.length; index++) this.#insert(slots[index]!, again[index]!);
+    for (const batch of batches) this.#requeue(batch, limit);
     return left;
   }
 
@@ -94,57 +109,65 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     let count = 0;
     for (const tier of this.#tiers) {
       let above = Number.POSITIVE_INFINITY;
-      for (let slot = tier.newest; slot !== none; slot = this.#records[slot * stride + olderAt]!) {
-        if (this.#serialOf(slot) >= above || this.#messages[slot]?.bytes.length !== tier.length)
-          return `slot ${slot} of its queue is out of order`;
-        above = this.#serialOf(slot);
+      for (let entry = tier.newest; entry !== none; entry = this.#olderThan(entry)) {
+        if (this.#serialOf(entry) >= above || this.#messages[entry]?.bytes.length !== tier.length)
+          return `slot ${this.#records[entry * stride + slotAt]} of its queue is out of order`;
+        above = this.#serialOf(entry);
         count++;
       }
     }
     return count === this.size ? null : `its queue holds ${count} messages, and counts ${this.size}`;
   }
 
-  #insert(slot: number, message: Message): void {
-    const records = this.#records;
-    const tier = this.#tierFor(records[slot * stride + transmitsAt]!, message.bytes.length);
-    const serial = this.#serialOf(slot);
+  #requeue({ tier: { transmits, length }, newest, count }: Batch, limit: number): void {
+    const next = transmits + 1 < limit ? this.#tierFor(transmits + 1, length) : null;
+    for (let entry = newest, left = count; left > 0; left--) {
+      const older = this.#olderThan(entry);
+      if (next === null) this.#release(entry);
+      else this.#insert(entry, next);
+      entry = older;
+    }
+  }
+
+  #insert(entry: number, tier: Tier): void {
+    const serial = this.#serialOf(entry);
     const newer = this.#nextNewer(tier, serial);
-    let older = newer === none ? tier.newest : records[newer * stride + olderAt]!;
+    let older = newer === none ? tier.newest : this.#olderThan(newer);
     if (older !== none && this.#serialOf(older) === serial) {
-      this.#messages[older] = null;
+      const evicted = older;
+      older = this.#olderThan(evicted);
+      this.#release(evicted);
       this.size--;
       this.#onEviction();
-      older = records[older * stride + olderAt]!;
     }
-    this.#link(tier, newer, slot);
-    this.#link(tier, slot, older);
-    tier.recent = slot;
-    this.#messages[slot] = message;
+    this.#link(tier, newer, entry);
+    this.#link(tier, entry, older);
+    tier.recent = entry;
+    this.#records[entry * stride + transmitsAt] = tier.transmits;
     this.size++;
   }
 
-  /** The oldest slot of the tier with a higher serial number. */
+  /** The oldest entry of the tier with a higher serial number. */
   #nextNewer({ newest, oldest, recent }: Tier, serial: number): number {
     if (newest === none || this.#serialOf(newest) <= serial) return none;
     if (this.#serialOf(oldest) > serial) return oldest;
-    let slot = recent !== none && this.#serialOf(recent) > serial ? recent : newest;
-    for (;;) {
-      const older = this.#records[slot * stride + olderAt]!;
-      if (this.#serialOf(older) <= serial) return slot;
-      slot = older;
-    }
+    let entry = recent !== none && this.#serialOf(recent) > serial ? recent : newest;
+    while (this.#serialOf(this.#olderThan(entry)) > serial) entry = this.#olderThan(entry);
+    return entry;
   }
 
-  #remove(slot: number): void {
-    this.#unlink(slot, this.#placeOf(this.#records[slot * stride + transmitsAt]!, this.#messages[slot]!.bytes.length));
-  }
-
-  #unlink(slot: number, place: number): void {
+  #remove(entry: number): void {
+    const place = this.#placeOf(this.#records[entry * stride + transmitsAt]!, this.#messages[entry]!.bytes.length);
     const tier = this.#tiers[place]!;
-    this.#link(tier, this.#records[slot * stride + newerAt]!, this.#records[slot * stride + olderAt]!);
-    if (tier.recent === slot) tier.recent = none;
+    this.#unlink(entry, tier);
     if (tier.newest === none) this.#tiers.splice(place, 1);
-    this.#messages[slot] = null;
+    this.#release(entry);
+  }
+
+  /** The entry keeps its own link to the next older one. */
+  #unlink(entry: number, tier: Tier): void {
+    this.#link(tier, this.#records[entry * stride + newerAt]!, this.#olderThan(entry));
+    if (tier.recent === entry) tier.recent = none;
     if (--this.size === 0) this.#serial = 0;
   }
 
@@ -157,7 +180,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
 
   #tierFor(transmits: number, length: number): Tier {
     const place = this.#placeOf(transmits, length);
-    const found = this.#tiers[place];
+    const found = place < this.#tiers.length ? this.#tiers[place]! : null;
     if (found?.transmits === transmits && found.length === length) return found;
     const tier = { transmits, length, newest: none, oldest: none, recent: none };
     this.#tiers.splice(place, 0, tier);
@@ -177,15 +200,35 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     return low;
   }
 
-  #serialOf(slot: number): number {
-    return this.#records[slot * stride + serialAt]!;
+  #newEntry(): number {
+    const entry = this.#free;
+    if (entry !== none) {
+      this.#free = this.#olderThan(entry);
+      return entry;
+    }
+    const count = this.#messages.push(null);
+    if (count * stride > this.#records.length) this.#records = grown(this.#records, count * stride);
+    return count - 1;
   }
 
-  #grow(slot: number): void {
-    const slots = 2 * (slot + 1);
-    const records = new Int32Array(slots * stride);
-    records.set(this.#records);
-    this.#records = records;
-    while (this.#messages.length < slots) this.#messages.push(null);
+  #release(entry: number): void {
+    this.#entries[this.#records[entry * stride + slotAt]!] = none;
+    this.#messages[entry] = null;
+    this.#records[entry * stride + olderAt] = this.#free;
+    this.#free = entry;
   }
+
+  #serialOf(entry: number): number {
+    return this.#records[entry * stride + serialAt]!;
+  }
+
+  #olderThan(entry: number): number {
+    return this.#records[entry * stride + olderAt]!;
+  }
+}
+
+function grown(numbers: Int32Array, least: number): Int32Array {
+  const larger = new Int32Array(2 * least);
+  larger.set(numbers);
+  return larger;
 }

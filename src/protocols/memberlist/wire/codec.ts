@@ -1,3 +1,4 @@
+import { present } from "../../../kernel/assert.ts";
 import type { MemberlistOptions } from "../options.ts";
 import { fillerText } from "./filler.ts";
 import type { MemberNews, ProbeMessage, PushPullMessage } from "./messages.ts";
@@ -36,7 +37,8 @@ interface MemberIdentity {
 export class MemberlistCodec {
   readonly #writer = new MessagePackWriter();
   readonly #sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">;
-  readonly #identities = new Map<number, MemberIdentity>();
+  /** By id - 1. */
+  readonly #identities: MemberIdentity[] = [];
 
   constructor(sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">) {
     this.#sizes = sizes;
@@ -130,12 +132,9 @@ export class MemberlistCodec {
   }
 
   #identity(id: number): MemberIdentity {
-    let identity = this.#identities.get(id);
-    if (identity === undefined) {
-      identity = identityOf(id, this.#sizes);
-      this.#identities.set(id, identity);
-    }
-    return identity;
+    const identities = this.#identities;
+    while (identities.length < id) identities.push(identityOf(identities.length + 1, this.#sizes));
+    return present(identities[id - 1]);
   }
 }
 

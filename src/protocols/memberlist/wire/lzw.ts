@@ -5,17 +5,18 @@ const endCode = 257;
 const firstWidth = 9;
 const lastCode = 4095;
 const lastWidth = 12;
-const hashMask = 16_383;
+/** More than there are codes, so that the rows do not all compete for the same sets of the cache. */
+const rowLength = 4192;
 
 /**
  * Computes how long bytes are after LZW as in GIF, with 8-bit literals, without producing the output: codes grow from 9 to 12 bits, and the dictionary
  * starts over when it is full.
  */
 export class LzwLength {
-  /** A hash table, small enough to stay in the cache. An entry has a phrase's last byte, the code of the rest of it, and its own code; 0 is none. */
-  readonly #phrases = new Int32Array(hashMask + 1);
+  /** The code of each phrase, by its last byte and the code of the rest of it; 0 is none. Few of its entries are ever touched, and none is searched for. */
+  readonly #phrases = new Uint16Array(256 * rowLength);
   /** Where each code stands in `#phrases`, so that clearing takes no longer than filling did. */
-  readonly #places = new Uint16Array(lastCode + 1);
+  readonly #places = new Int32Array(lastCode + 1);
   #highest = endCode;
   /** The code of the phrase being read; -1 before the first byte. */
   #phrase = -1;
@@ -31,19 +32,14 @@ export class LzwLength {
     if (phrase < 0 && length > 0) phrase = bytes[at++]!;
     for (; at < length; at++) {
       const byte = bytes[at]!;
-      const key = (byte << 12) | phrase;
-      let place = (phrase + Math.imul(byte, 2531)) & hashMask;
-      let entry = phrases[place]!;
-      while (entry >>> 12 !== key && entry !== 0) {
-        place = (place + 1021) & hashMask;
-        entry = phrases[place]!;
-      }
-      if (entry !== 0) {
-        phrase = entry & lastCode;
+      const place = byte * rowLength + phrase;
+      const longer = phrases[place]!;
+      if (longer !== 0) {
+        phrase = longer;
         continue;
       }
       phrase = byte;
-      phrases[place] = (key << 12) | ++highest;
+      phrases[place] = ++highest;
       places[highest] = place;
       if (highest < lastCode) continue;
       this.#restarts++;
