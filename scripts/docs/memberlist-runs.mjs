@@ -1,17 +1,22 @@
 // @ts-check
 // What the worker threads do for memberlist.mjs.
-import { simulateCluster } from "../fidelity/memberlist/programme.mjs";
+import { simulateCluster, simulateJoin } from "../fidelity/memberlist/programme.mjs";
+
+/** @typedef {{ setUp: import("../fidelity/memberlist/programme.mjs").SetUp, seed: number }} Task */
 
 /** @type {(path: string) => Promise<never>} */
 const built = (path) => /** @type {Promise<never>} */ (import(new URL(`../../dist/${path}.js`, import.meta.url).href));
 
-/**
- * @param {{ setUp: import("../fidelity/memberlist/programme.mjs").SetUp, seed: number }} task
- * @returns {Promise<import("../fidelity/memberlist/programme.mjs").Cluster>}
- */
-export async function cluster({ setUp, seed }) {
+/** @returns {Promise<import("../fidelity/memberlist/programme.mjs").Simulator>} */
+async function simulator() {
   const { run } = await built("simulation/run");
   const { Random } = await built("kernel/random");
   const { parseScenario } = await built("index");
-  return simulateCluster({ run, Random, parse: parseScenario }, setUp, seed);
+  return { run, Random, parse: parseScenario };
 }
+
+/** @type {(task: Task) => Promise<import("../fidelity/memberlist/programme.mjs").Cluster>} */
+export const cluster = async ({ setUp, seed }) => simulateCluster(await simulator(), setUp, seed);
+
+/** @type {(task: Task) => Promise<{ joinMs: number }>} */
+export const join = async ({ setUp, seed }) => simulateJoin(await simulator(), setUp, seed);

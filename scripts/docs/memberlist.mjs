@@ -13,7 +13,10 @@ import { forSeeds } from "./pool.mjs";
 /** @typedef {import("../fidelity/memberlist/compare.mjs").Share} Share */
 
 /** @type {(nodes: number) => number} */
-const seedsFor = (nodes) => (nodes <= 8 ? 200 : nodes <= 32 ? 60 : 15);
+const seedsFor = (nodes) => (nodes <= 16 ? 200 : nodes <= 32 ? 60 : 15);
+
+/** Slow joins are rare, and a join alone is cheap. */
+const joinsPerCluster = 5;
 
 /** @type {Record<keyof typeof tolerances, string>} */
 const titles = {
@@ -33,25 +36,34 @@ const names = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
  */
 export async function memberlist() {
   const rows = await Promise.all(recordedSetUps.map(rowOf));
-  const head = ["nodes", "clusters", ...Object.values(titles), "broadcasts that miss a node, %", "slow joins, %"];
+  const head = ["set-up", "clusters", ...Object.values(titles), "broadcasts that miss a node, %", "slow joins, %"];
   return [{ block: "memberlist-fidelity", text: table("l".padEnd(head.length, "r"), head, rows) }];
 }
 
 /** @type {(recorded: import("../fidelity/memberlist/compare.mjs").RecordedSetUp) => Promise<string[]>} */
-async function rowOf({ clusters, ...setUp }) {
+async function rowOf({ clusters, furtherJoins, ...setUp }) {
   /** @type {import("../fidelity/memberlist/programme.mjs").Cluster[]} */
   const simulated = await forSeeds("memberlist-runs.mjs", "cluster", { setUp }, seedsFor(setUp.nodes));
-  const { nodes, compression, latencyMs, loss } = setUp;
+  /** @type {{ joinMs: number }[]} */
+  const joins = await forSeeds("memberlist-runs.mjs", "join", { setUp }, joinsPerCluster * simulated.length);
   const errors = names.map((name) => {
     const error = relativeError(name, clusters, simulated);
     return marked(`${error < 0 ? "−" : "+"}${percent(Math.abs(error))} %`, Math.abs(error) <= tolerances[name]);
   });
   return [
-    `${nodes}${compression ? ", LZW" : ""}${loss > 0 ? `, ${latencyMs} ms, ${100 * loss} % loss` : ""}`,
+    nameOf(setUp),
     `${simulated.length} (${clusters.length})`,
     ...errors,
-    ...[incompleteBroadcasts, slowJoins].map((shareOf) => shareCell(shareOf(clusters), shareOf(simulated))),
+    shareCell(incompleteBroadcasts(clusters), incompleteBroadcasts(simulated)),
+    shareCell(slowJoins(clusters, furtherJoins), slowJoins(joins)),
   ];
+}
+
+/** @type {(setUp: import("../fidelity/memberlist/programme.mjs").SetUp) => string} */
+function nameOf({ nodes, preset, settings, compression, latencyMs, loss }) {
+  const kind = settings === undefined ? preset?.replace("memberlist-", "") : "tuned";
+  const network = [latencyMs > 0 && `${latencyMs} ms`, loss > 0 && `${100 * loss} % loss`];
+  return [`${nodes} nodes`, kind, compression && "LZW", ...network].filter(Boolean).join(", ");
 }
 
 /** @type {(recorded: Share, simulated: Share) => string} */

@@ -56,6 +56,19 @@ test("push-pull takes log3 n + log2 ln n rounds, and a constant more", { tags: "
   expect(Math.abs(mean(runs.map(({ rounds }) => rounds)) - leading)).toBeLessThan(1);
 });
 
+/**
+ * With k = 1 a node pushes again only if its peer did not know the rumour, so the shares of a large cluster follow from round to round. The result is
+ * 0.1745; Demers' 0.18 is a simulated mean in two digits.
+ */
+function residueOfOnePush(nodes: number): number {
+  let [ignorant, active] = [1 - 1 / nodes, 1 / nodes];
+  while (active > 1e-9) {
+    const told = ignorant * (1 - Math.exp(-active));
+    [ignorant, active] = [ignorant - told, told + active * ignorant];
+  }
+  return ignorant;
+}
+
 test.each([
   [1, 0.18, 0.005],
   [2, 0.037, 0.0005],
@@ -63,10 +76,8 @@ test.each([
   [4, 0.0036, 0.00005],
   [5, 0.0012, 0.00005],
 ])("rumour mongering with k = %i leaves Demers' residue of %f", { tags: "slow" }, (k, residue, rounding) => {
-  const runs = spread(`{ module: rumour.mjs, options: { k: ${k} } }`, 1000, 32, isFull ? 200 : 10);
-  expectMean(
-    runs.map(({ reached }) => 1 - reached / 1000),
-    residue,
-    rounding,
-  );
+  const runs = spread(`{ module: rumour.mjs, options: { k: ${k} } }`, 1000, 32, isFull ? (k === 1 ? 1000 : 200) : 10);
+  const residues = runs.map(({ reached }) => 1 - reached / 1000);
+  expectMean(residues, residue, rounding);
+  if (k === 1) expectMean(residues, residueOfOnePush(1000), 0);
 });

@@ -3,9 +3,13 @@ import { readFileSync } from "node:fs";
 import { broadcasts, mean } from "./programme.mjs";
 
 /** @typedef {import("./programme.mjs").Cluster} Cluster */
-/** @typedef {import("./programme.mjs").SetUp & { clusters: Cluster[] }} RecordedSetUp */
+/**
+ * `furtherJoins` are the slow ones among clusters of which only the join was recorded.
+ *
+ * @typedef {import("./programme.mjs").SetUp & { clusters: Cluster[], furtherJoins?: Share }} RecordedSetUp
+ */
 
-/** @type {{ columns: string[], setUps: (import("./programme.mjs").SetUp & { clusters: number[][] })[] }} */
+/** @type {{ columns: string[], setUps: (Omit<RecordedSetUp, "clusters"> & { clusters: number[][] })[] }} */
 const file = JSON.parse(readFileSync(new URL("recordings.json", import.meta.url), "utf8"));
 
 /** @type {RecordedSetUp[]} */
@@ -42,11 +46,11 @@ export const incompleteBroadcasts = (clusters) => ({
 /**
  * Joins that waited for a push/pull.
  *
- * @type {(clusters: Cluster[]) => Share}
+ * @type {(clusters: Pick<Cluster, "joinMs">[], further?: Share) => Share}
  */
-export const slowJoins = (clusters) => ({
-  hits: clusters.filter(({ joinMs }) => joinMs > 10_000).length,
-  trials: clusters.length,
+export const slowJoins = (clusters, further = { hits: 0, trials: 0 }) => ({
+  hits: further.hits + clusters.filter(({ joinMs }) => joinMs > 10_000).length,
+  trials: further.trials + clusters.length,
 });
 
 /**

@@ -7,6 +7,10 @@
  * @property {boolean} compression
  * @property {number} latencyMs One way.
  * @property {number} loss
+ * @property {string} [preset] `memberlist-lan` unless given.
+ * @property {Record<string, string | number | boolean>} [settings] Those that differ from the preset's.
+ * @property {number} [gapS] The least time between broadcasts; 3.5 unless given.
+ * @property {number} [idleS] Whole periods of push/pull; 90 unless given.
  */
 
 /**
@@ -16,7 +20,7 @@
  * @property {number} joinMs Until all know all.
  * @property {number} joinBytes In the first 10 s.
  * @property {number} idleBytes Per node and second.
- * @property {number} broadcastBytes Mean of what a broadcast adds.
+ * @property {number} broadcastBytes Mean of all gossip packets and piggybacked copies in the gap after a broadcast.
  * @property {number} t50Ms Mean time until half of all nodes have a broadcast, its origin included.
  * @property {number} t100Ms The same for all nodes, among the broadcasts that reach all.
  * @property {number} incomplete How many broadcasts miss a node.
@@ -43,8 +47,8 @@ export const mean = (values) => values.reduce((sum, value) => sum + value, 0) / 
 
 /** @type {(simulator: Simulator, setUp: SetUp, seed: number) => Cluster} */
 export function simulateCluster(simulator, setUp, seed) {
-  const { joinMs, joinBytes } = join(simulator, setUp, seed);
-  const plan = planOf(new simulator.Random(`programme ${seed}`), setUp.nodes, joinMs);
+  const { joinMs, joinBytes } = simulateJoin(simulator, setUp, seed);
+  const plan = planOf(new simulator.Random(`programme ${seed}`), setUp, joinMs);
   /** @type {Map<string, number[]>} */
   const arrivals = new Map();
   const seen = { broadcastBytes: 0, idleBytes: 0, lastDeath: 0, deaths: 0 };
@@ -54,7 +58,7 @@ export function simulateCluster(simulator, setUp, seed) {
     messageSent(time, _node, message) {
       const { kind, infoCount } = message;
       if (time >= plan.idleFrom && time < plan.idleTo) seen.idleBytes += payloadOf(message);
-      else if (infoCount > 0)
+      else if (plan.isSpreading(time))
         seen.broadcastBytes += kind === "gossip" ? payloadOf(message) : piggybackedBytes * infoCount;
     },
     viewChanged(time, _node, peer, state) {
@@ -86,7 +90,7 @@ export function simulateCluster(simulator, setUp, seed) {
  *
  * @type {(simulator: Simulator, setUp: SetUp, seed: number) => Pick<Cluster, "joinMs" | "joinBytes">}
  */
-function join({ run, parse }, setUp, seed) {
+export function simulateJoin({ run, parse }, setUp, seed) {
   const known = new Set();
   const result = { joinMs: 0, joinBytes: 0 };
   /** @type {import("../../../src/simulation/trace.ts").Probe} */
@@ -107,20 +111,24 @@ function join({ run, parse }, setUp, seed) {
 
 /**
  * @param {import("../../../src/kernel/random.ts").Random} random
- * @param {number} nodes
+ * @param {SetUp} setUp
  * @param {number} joinMs
  */
-function planOf(random, nodes, joinMs) {
+function planOf(random, { nodes, gapS = 3.5, idleS = 90 }, joinMs) {
   let time = joinAt + Math.max(40 * s, Math.round(joinMs * ms) + 10 * s);
+  /** @type {number[]} */
+  const ends = [];
   const workload = Array.from({ length: broadcasts }, (_, index) => {
-    time += random.below(s) + 3.5 * s;
-    return { key: `broadcast:${index}`, size: "100 B", from: 1 + random.below(nodes), at: `${time - 3.5 * s} ns` };
+    time += random.below(s) + gapS * s;
+    ends.push(time);
+    return { key: `broadcast:${index}`, size: "100 B", from: 1 + random.below(nodes), at: `${time - gapS * s} ns` };
   });
-  // Whole periods of push/pull.
-  const [idleFrom, idleTo] = [time + 2 * s, time + (nodes > 32 && nodes <= 64 ? 122 : 92) * s];
+  const [idleFrom, idleTo] = [time + 2 * s, time + (2 + idleS) * s];
   const [killAt, victim] = [idleTo + random.below(s), 2 + random.below(nodes - 1)];
   const faults = [{ at: `${killAt} ns`, powerOff: victim }];
-  return { idleFrom, idleTo, killAt, victim, scenario: { duration: `${killAt + 60 * s} ns`, workload, faults } };
+  const isSpreading = (/** @type {number} */ now) => ends.some((end) => now >= end - gapS * s && now < end);
+  const scenario = { duration: `${killAt + 16 * gapS * s} ns`, workload, faults };
+  return { isSpreading, idleFrom, idleTo, killAt, victim, scenario };
 }
 
 /**
@@ -128,10 +136,10 @@ function planOf(random, nodes, joinMs) {
  *
  * @type {(setUp: SetUp, rest: object) => string}
  */
-function scenarioText({ nodes, compression, latencyMs, loss }, rest) {
+function scenarioText({ nodes, compression, latencyMs, loss, preset = "memberlist-lan", settings }, rest) {
   return JSON.stringify({
     name: "memberlist-recorded",
-    protocol: { preset: "memberlist-lan", compression, joinAt: "2 s", joinWithin: "1 s" },
+    protocol: { preset, ...settings, compression, joinAt: "2 s", joinWithin: "1 s" },
     cluster: { nodes, join: "first", start: { within: "1 s" } },
     network: {
       sites: { latency: latencyMs === 0 ? "1 us" : `${latencyMs} ms` },

@@ -16,7 +16,8 @@ import { run } from "../../../src/simulation/run.ts";
 const isFull = process.env.TEST_FULL === "1";
 const setUps = recordedSetUps.filter(({ nodes, compression }) => (isFull ? nodes <= 32 : nodes === 8 && compression));
 
-describe.each(setUps)("$nodes nodes, compression $compression, loss $loss", ({ clusters, ...setUp }) => {
+describe.each(setUps)("$nodes nodes, compression $compression, $latencyMs ms, loss $loss", (recorded) => {
+  const { clusters, furtherJoins: _, ...setUp } = recorded;
   test("agrees with the recordings", { timeout: 600_000 }, () => {
     const simulator = { run, Random, parse: (text: string) => parseScenario(text) as never };
     const seeds = Array.from({ length: isFull ? 200 : 40 }, (_, index) => index + 1);
@@ -27,8 +28,8 @@ describe.each(setUps)("$nodes nodes, compression $compression, loss $loss", ({ c
         .toBeLessThan(tolerance);
     // Both sides are samples, so their intervals must overlap.
     for (const shareOf of [incompleteBroadcasts, slowJoins]) {
-      const [recorded, ours] = [interval(shareOf(clusters)), interval(shareOf(simulated))];
-      expect.soft(Math.max(recorded[0], ours[0]), shareOf.name).toBeLessThan(Math.min(recorded[1], ours[1]));
+      const [theirs, ours] = [interval(shareOf(clusters)), interval(shareOf(simulated))];
+      expect.soft(Math.max(theirs[0], ours[0]), shareOf.name).toBeLessThan(Math.min(theirs[1], ours[1]));
     }
   });
 });

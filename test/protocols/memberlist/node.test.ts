@@ -1,59 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { Random } from "../../../src/kernel/random.ts";
-import { Scheduler } from "../../../src/kernel/scheduler.ts";
-import type { Host, Item, StreamListener } from "../../../src/protocol/protocol.ts";
 import { memberlistInvariants } from "../../../src/protocols/memberlist/invariants.ts";
-import { MemberlistNode } from "../../../src/protocols/memberlist/node.ts";
-import type { MemberlistOptions } from "../../../src/protocols/memberlist/options.ts";
-import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts";
-import { type MemberlistMessage, type PacketPart, standing } from "../../../src/protocols/memberlist/wire/messages.ts";
-
-const ms = 1e6;
-const quiet = { probeInterval: 1e15, gossipInterval: 0, pushPullInterval: 0 };
-
-/** Node 1, which knows `count` members, among peers that say only what the test makes them say. */
-function scripted(count: number, changes: Partial<MemberlistOptions> = {}) {
-  const scheduler = new Scheduler();
-  const random = new Random("node");
-  const sent: { ms: number; to: number; parts: readonly PacketPart[] }[] = [];
-  const dials: { ms: number; to: number; listener: StreamListener<MemberlistMessage> }[] = [];
-  const [seen, counted] = [[] as string[], [] as string[]];
-  const host: Host<MemberlistMessage> = {
-    ...{ id: 1, nodes: 40, seeds: [], site: "", life: 1, deliver() {} },
-    now: () => scheduler.now,
-    random: () => random.uniform(),
-    after: (delay, fire) => scheduler.schedule(Math.round(delay), fire),
-    send: (to, message) => message.type === "packet" && sent.push({ ms: scheduler.now / ms, to, parts: message.parts }),
-    connect(to, listener) {
-      dials.push({ ms: scheduler.now / ms, to, listener });
-      return { peer: to, send() {}, close() {}, abort() {} };
-    },
-    sees: (peer, state) => seen.push(`${scheduler.now / ms}: ${peer} ${state}`),
-    exit: () => seen.push(`${scheduler.now / ms}: exit`),
-    count: (name) => counted.push(name),
-  };
-  const node = new MemberlistNode(host, { ...memberlistPresets["memberlist-lan"].options, ...changes });
-  const { codec, members } = node.context;
-  const hear = (from: number, ...parts: PacketPart[]) => node.receive(from, { type: "packet", parts });
-  for (let id = 2; id <= count; id++) hear(id, codec.alive(id, 1));
-  const queued = () => {
-    const parts: PacketPart[] = [];
-    node.disseminator.news.fill(parts, 1e6, 1);
-    return parts.map(words);
-  };
-  queued();
-  seen.length = 0;
-  const until = (time: number) => scheduler.run(time * ms);
-  const sentOf = (type: string) => sent.filter(({ parts }) => parts[0]!.type === type);
-  return { node, codec, members, hear, until, queued, sent, sentOf, dials, seen, counted };
-}
-
-function words(part: PacketPart): string {
-  if (part.type === "user") return `user ${part.item?.key}`;
-  return "subject" in part ? `${part.type} ${part.subject}@${part.incarnation}` : `${part.type} ${part.sequence}`;
-}
-
-const item = (key: string, bytes: number, version = 1): Item => ({ key, bytes, version, origin: 1, expires: 1e15 });
+import type { MemberlistNode } from "../../../src/protocols/memberlist/node.ts";
+import { standing } from "../../../src/protocols/memberlist/wire/messages.ts";
+import { item, ms, quiet, scripted, words } from "./scripted-node.ts";
 
 describe("a probe", () => {
   test("visits each member once in a round, at the ticks", () => {
