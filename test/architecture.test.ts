@@ -8,7 +8,7 @@ const src = fileURLToPath(new URL("../src/", import.meta.url));
 /** What each folder may import beside itself: other folders, and packages. Types alone: "type:". */
 const allowed: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
-  metrics: [],
+  metrics: ["protocols/metrics.ts"],
   protocol: ["kernel"],
   gossip: ["protobufjs", "crc-32", "long"],
   // Old names and formats, as plain data. Every layer that reads or writes one may import it.
@@ -35,6 +35,7 @@ const allowed: Record<string, readonly string[]> = {
   simulation: ["kernel", "network", "protocol", "scenario", "protocols/drivers.ts", "type:protocols/settings.ts"],
   // The composition root: only these files say which protocols there are.
   "protocols/registry.ts": ["type:scenario", "protocols/cockroach", "protocols/memberlist"],
+  "protocols/metrics.ts": ["protocols/cockroach"],
   "protocols/fields.ts": ["protocols/cockroach"],
   "protocols/settings.ts": ["type:gossip", "type:protocols/cockroach"],
   "protocols/drivers.ts": [
@@ -168,7 +169,14 @@ const allowed: Record<string, readonly string[]> = {
   ],
   // What the library hands to programs stands beside it.
   "compat/definitions.ts": ["scenario"],
-  "compat/results.ts": ["type:protocols/settings.ts", "type:metrics", "type:scenario", "type:measure", "type:report"],
+  "compat/results.ts": [
+    "type:protocols/metrics.ts",
+    "type:protocols/settings.ts",
+    "type:metrics",
+    "type:scenario",
+    "type:measure",
+    "type:report",
+  ],
   "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
   "index.ts": ["type:app", "type:protocol", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
 };

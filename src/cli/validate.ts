@@ -6,7 +6,6 @@ import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
 import { protocolModuleOf } from "../scenario/protocol/settings.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
-import type { Study } from "../scenario/sweep/study.ts";
 import type { Command } from "./command.ts";
 import { requireFiles, setOption } from "./scenario-arguments.ts";
 
@@ -18,6 +17,7 @@ export const validate: Command = {
   options: {
     set: setOption,
     json: { type: "boolean", describe: "Print the results as a JSON array" },
+    "allow-code": { type: "boolean", describe: "Also load and try a protocol's module, with all your rights" },
     print: {
       type: "boolean",
       describe: "Print the complete scenario of one file: every default filled in, layers and --set applied",
@@ -37,7 +37,7 @@ export const validate: Command = {
       const { scenarioFiles } = await import("../files/scenario-files.ts");
       const { loaded, problems } = loadScenarios(scenarioFiles(files, io.cwd), overrides, io);
       const checked = await Promise.all(
-        loaded.map((each) => check(each, Math.max(minPatience, patience / loaded.length))),
+        loaded.map((each) => check(each, Math.max(minPatience, patience / loaded.length), given.flag("allow-code"))),
       );
       const errors = [...problems, ...checked.flatMap(({ error }) => error ?? [])];
       if (given.flag("json")) {
@@ -62,7 +62,7 @@ const minPatience = 20;
 interface CheckedFile {
   readonly file: string;
   readonly name: string;
-  /** The first invalid point of its sweep; null when there is none. */
+  /** The first invalid point of its sweep, or the error of its module; null when there is none. */
   readonly error: string | null;
   /** In words: nodes, sites, seeds, duration. */
   readonly size: string;
@@ -70,13 +70,18 @@ interface CheckedFile {
   readonly remarks: readonly string[];
 }
 
-/** `trialTime`: milliseconds for estimating the cost of a run. */
-async function check({ file, scenario, study, readings }: LoadedScenario, trialTime: number): Promise<CheckedFile> {
+/** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: a protocol's module may be loaded and tried. */
+async function check(
+  { file, scenario, study, readings }: LoadedScenario,
+  trialTime: number,
+  runsCode: boolean,
+): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../report/format.ts");
   const { replayInWords } = await import("../report/run/replay-in-words.ts");
   const { costInWords } = await import("../runner/run-cost.ts");
   const { triedCost } = await import("../runner/trial.ts");
   const { reportedReplay } = await import("../report/run/reported-scenario.ts");
+  const { withRunnableProtocol } = await import("../runner/code/protocol-code.ts");
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
     countOf(cluster.nodes.length, "node"),
@@ -86,30 +91,35 @@ async function check({ file, scenario, study, readings }: LoadedScenario, trialT
   ];
   const replays = workload.flatMap((item) => ("replay" in item ? [replayInWords(reportedReplay(item))] : []));
   const points = study === null ? [] : [`a sweep of ${countOf(study.sweep.points.length, "point")}`];
+  const load = runsCode ? withRunnableProtocol : () => {};
+  let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
+  const error = errorOf(file, () => {
+    if (runsCode || protocolModuleOf(scenario) === null) cost = costInWords(scenario, triedCost(scenario, trialTime));
+    if (study !== null) for (const point of study.sweep.points.keys()) load(study.scenarioAt(point));
+  });
   return {
     file,
     name,
-    error: study === null ? null : invalidPoint(study),
+    error,
     size: size.join(", "),
     remarks: [
       ...readings.map((reading) => `read ${reading}`),
       ...new Set([...network.remarks, ...scenario.remarks]),
       ...replays,
       ...points,
-      protocolModuleOf(scenario) === null
-        ? costInWords(scenario, triedCost(scenario, trialTime))
-        : "the protocol's module was not run, so its options are unchecked and its cost unknown",
+      cost,
     ],
   };
 }
 
-/** The error of the first invalid point of a sweep; null when all are valid. */
-function invalidPoint({ sweep, scenarioAt }: Study): string | null {
+/** The mistake that `attempt` finds, in one line; null for none. */
+function errorOf(file: string, attempt: () => void): string | null {
   try {
-    for (const point of sweep.points.keys()) scenarioAt(point);
+    attempt();
     return null;
   } catch (error) {
     if (error instanceof ScenarioError) return error.lines[0] ?? error.problem;
+    if (error instanceof UserError) return `${file}: ${error.message}`;
     throw error;
   }
 }

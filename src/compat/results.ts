@@ -2,7 +2,7 @@
 
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
-import type { cockroachKinds } from "../metrics/catalog.ts";
+import type { listedKinds } from "../protocols/metrics.ts";
 import type { ProtocolSettings } from "../protocols/settings.ts";
 import type { Change, Comparison } from "../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../report/run/report.ts";
@@ -53,7 +53,7 @@ export interface PublicMeasurements extends Measurements {
   /** Runs of other protocols have their own kinds in place of CockroachDB's. */
   readonly bytes: With<
     Measurements["bytes"],
-    { readonly byKind: ByKind & Record<(typeof cockroachKinds)[number], ByKind[string]> }
+    { readonly byKind: ByKind & Record<(typeof listedKinds)[number], ByKind[string]> }
   >;
   /** @deprecated Use `expected`. */
   readonly promised: Measurements["expected"];

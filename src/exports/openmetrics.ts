@@ -26,6 +26,10 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
   const messages = new Map<string, number>();
   const bytes = new Map<string, number>();
   const wire = new Map<string, number>();
+  const { hasOverlay, metrics } = driverOf(scenario);
+  const { descriptors } = scenario.cluster;
+  const views = new Map(["alive", "suspect", "dead", "left"].map((state) => [state, 0]));
+  const counters = new Map(Object.keys(metrics).map((name) => [name, 0]));
   const infos = { received: 0, fresh: 0 };
   const up = new Set<number>();
   const connections = openConnections();
@@ -80,10 +84,27 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       label: null,
       read: one(() => infos.fresh),
     },
+    {
+      name: "view_changes",
+      type: "counter",
+      help: "Changes of a node's view of a peer.",
+      label: "state",
+      read: () => views,
+    },
+    {
+      name: "protocol_events",
+      type: "counter",
+      help: "The protocol's own counters.",
+      label: "name",
+      read: () => counters,
+    },
   ];
-  const lacked = driverOf(scenario).hasOverlay
-    ? []
-    : ["connections", scenario.cluster.descriptors ? "" : "membership_known_ratio"];
+  const lacked = [
+    ...(hasOverlay ? [] : ["connections"]),
+    ...(hasOverlay || descriptors ? [] : ["membership_known_ratio"]),
+    ...(!hasOverlay && descriptors ? [] : ["view_changes"]),
+    ...(counters.size > 0 ? [] : ["protocol_events"]),
+  ];
   const families = all.filter(({ name }) => !lacked.includes(name));
   /** Lines by family and label value: OpenMetrics wants each series in one piece. */
   const series = families.map(() => new Map<string, string[]>());
@@ -130,9 +151,14 @@ export function openMetricsExporter({ scenario, from, to, write }: ContentOption
       catchUp(time);
       membership.stored(time, node, info);
     },
-    viewChanged(time, ...change) {
+    viewChanged(time, node, peer, state) {
       catchUp(time);
-      membership.viewChanged(time, ...change);
+      membership.viewChanged(time, node, peer, state);
+      if (peer !== node) add(views, state, 1);
+    },
+    counted(time, _, name, amount) {
+      catchUp(time);
+      add(counters, name, amount);
     },
     combined(time, _, received, fresh) {
       catchUp(time);

@@ -30,7 +30,6 @@ export function withProtocol(caller: string, scenario: Scenario, given: Given): 
   const whole = withHosted(scenario, { settings, hasMembership: membership });
   const [problem] = [
     ...cockroachOnlyIn(whole).map(([, what]) => `only CockroachDB's protocol can have ${what}`),
-    ...(whole.invariants === "converge" ? ["only CockroachDB's protocol can have `invariants: converge`"] : []),
     ...(whole.stop !== null && !whole.cluster.descriptors ? ["`stop` needs a protocol that reports membership"] : []),
     ...whole.expect.flatMap(({ metric }) => {
       const why = whyNotMeant(metric, whole);

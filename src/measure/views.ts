@@ -36,9 +36,12 @@ export class ViewsProbe implements Probe {
   readonly #pending = new Map<number, Change>();
   readonly #hasRun = new Set<number>();
 
-  /** `part` restricts the counts. */
-  constructor(nodes: number, part: Part = everything) {
+  readonly #onNoticed: ((subject: number, took: Duration) => void) | undefined;
+
+  /** `part` restricts the counts. `onNoticed` is called when the last live node has noticed a death or a return. */
+  constructor(nodes: number, part: Part = everything, onNoticed?: (subject: number, took: Duration) => void) {
     this.#part = part;
+    this.#onNoticed = onNoticed;
     this.#believers = new Int32Array(nodes + 1);
   }
 
@@ -139,6 +142,7 @@ export class ViewsProbe implements Probe {
     if (this.#believers[subject] !== due) return;
     change.took = time - change.since;
     this.#pending.delete(subject);
+    this.#onNoticed?.(subject, change.took);
   }
 }
 

@@ -1,3 +1,5 @@
+import { listedKinds } from "../protocols/metrics.ts";
+
 /**
  * What a metric's value counts: nanoseconds, bytes, bytes per second, a fraction of one (`share`), a multiple of one
  * (`ratio`), or plain things (`count`; may be a mean and so not whole).
@@ -25,16 +27,6 @@ export interface Metric<Name extends string = string> {
 /** The statistics of a distribution. */
 export const statistics = ["mean", "p50", "p90", "p99", "max"] as const;
 export type Statistic = (typeof statistics)[number];
-
-/** The kinds of CockroachDB's messages. */
-export const cockroachKinds = [
-  "request-first",
-  "request-delta",
-  "response-first",
-  "response-delta",
-  "response-ack",
-  "response-forward",
-] as const;
 
 const list = [
   metric("membership.time", "ns", "membership complete"),
@@ -90,7 +82,7 @@ const list = [
       ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
       ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin"),
       ...always([
-        ...cockroachKinds.flatMap((kind) => [
+        ...listedKinds.flatMap((kind) => [
           metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
           metric(`messages.${kind}`, "count", `messages of kind ${kind}`),
         ]),

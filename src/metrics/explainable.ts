@@ -7,6 +7,7 @@ export const explainable: readonly string[] = [
   "settled.time",
   "recovery.connections",
   "detection.connections.",
+  "detection.dead.",
   "detection.returned.",
   ...distributions.filter((name) => /^dissemination\.t\d/.test(name)).map((name) => `${name}.`),
 ];

@@ -1,4 +1,5 @@
-import { cockroachKinds, metrics } from "./catalog.ts";
+import { listedKinds, listedOwnMetrics } from "../protocols/metrics.ts";
+import { metrics } from "./catalog.ts";
 
 /** What decides which metrics the runs of a scenario have. */
 export interface MetricContext {
@@ -7,9 +8,9 @@ export interface MetricContext {
   readonly protocol: object;
 }
 
-const ofCockroach = new RegExp(
-  `^(?:(?:bytes|messages)\\.(?:stamps|identity|${cockroachKinds.join("|")})$|infos\\.refused|callback|connections\\.|overlay\\.|detection\\.(?:connections|liveness)|wire\\.(?:framing|tls|heartbeat))`,
-);
+const listedOwn = [...listedOwnMetrics, ...listedKinds.flatMap((kind) => [`bytes.${kind}`, `messages.${kind}`])];
+const isListedOwn = (name: string) => listedOwn.some((own) => name === own || name.startsWith(`${own}.`));
+const ofOverlay = /^(?:connections\.|overlay\.|detection\.connections)/;
 const ofOthers = /^(?:protocol\.|membership\.(?:suspicions|false)|detection\.dead)/;
 const ofMembership = /^(?:membership|coldStart)\./;
 /** Without lasting connections, views are what settles, and what detects a failure. */
@@ -23,7 +24,7 @@ export function whyNotMeant(name: string, { cluster, protocol }: MetricContext):
       ? null
       : "has no meaning where nodes publish no descriptors (cluster.descriptors: false)";
   }
-  if (ofCockroach.test(name)) return "has a meaning for CockroachDB's protocol only";
+  if (isListedOwn(name) || ofOverlay.test(name)) return "has a meaning for CockroachDB's protocol only";
   return cluster.descriptors || !(ofMembership.test(name) || ofViews.test(name))
     ? null
     : "has no meaning where membership is not measured (protocol.membership, cluster.descriptors)";

@@ -12,7 +12,7 @@ const separateCode = new Map<string, (scenario: Scenario) => ProtocolCode>([["co
 
 /** A run has one protocol, so that each call site on a message's path meets one class. */
 export function driverOf(scenario: Scenario): Driver {
-  return createDriver(codeOf(scenario));
+  return createDriver(scenario, codeOf(scenario));
 }
 
 function codeOf(scenario: Scenario): ProtocolCode {

@@ -3,6 +3,7 @@ import { type EventMarks, marksProbe } from "../measure/event-marks.ts";
 import { type DecidingCase, decidingCaseProbe } from "../measure/explain/cases.ts";
 import { type ConnectionHistory, connectionProbe } from "../measure/explain/connection-history.ts";
 import { type FollowedKey, type FollowedVersion, spreadProbe } from "../measure/explain/spread.ts";
+import { type ViewHistory, viewHistoryProbe } from "../measure/explain/view-history.ts";
 import { measure } from "../measure/measure.ts";
 import { recorder } from "../measure/recording/recorder.ts";
 import type { MetricName } from "../metrics/catalog.ts";
@@ -14,6 +15,7 @@ import { withinHeapLimit } from "./out-of-memory.ts";
 export type Question =
   | ({ readonly about: "key" } & FollowedVersion)
   | { readonly about: "connection"; readonly nodes: readonly [number, number] }
+  | { readonly about: "views"; readonly subject: number }
   | { readonly about: "metric"; readonly metric: MetricName }
   | TrialQuestion
   | EventsQuestion;
@@ -35,6 +37,7 @@ export interface EventsQuestion {
 export type Answer<Asked extends Question = Question> = {
   readonly key: FollowedKey;
   readonly connection: ConnectionHistory;
+  readonly views: ViewHistory;
   readonly metric: DecidingCase | null;
   readonly events: EventMarks;
   readonly trial: Trial;
@@ -60,6 +63,11 @@ export function explain({ scenario, seed, question }: ExplainJob, onProgress: On
     }
     case "connection": {
       const probe = connectionProbe(question.nodes);
+      run(scenario, { ...options, probes: [probe] });
+      return probe.history();
+    }
+    case "views": {
+      const probe = viewHistoryProbe(question.subject);
       run(scenario, { ...options, probes: [probe] });
       return probe.history();
     }

@@ -1,6 +1,7 @@
 import type { Duration } from "../kernel/time.ts";
 import { kindsOf } from "../protocol/declarations.ts";
 import type { Protocol } from "../protocol/protocol.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";
 
@@ -14,7 +15,7 @@ export interface Driver
   invariants(): InvariantWatch;
 }
 
-export function createDriver(code: ProtocolCode): Driver {
+export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
   const { protocol, options } = code;
   const period = protocol.period?.(options) ?? 0;
   return {
@@ -24,6 +25,6 @@ export function createDriver(code: ProtocolCode): Driver {
     metrics: protocol.metrics ?? {},
     period: period > 0 ? period : Number.POSITIVE_INFINITY,
     hasOverlay: code.hasOverlay ?? false,
-    invariants: () => code.watch?.() ?? declaredInvariants(),
+    invariants: () => code.watch?.() ?? declaredInvariants(scenario),
   };
 }

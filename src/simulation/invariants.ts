@@ -1,5 +1,7 @@
 import { formatDuration } from "../kernel/units.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch } from "./code.ts";
+import { ConvergenceCheck } from "./convergence.ts";
 import type { BrokenInvariant } from "./traced.ts";
 import type { World } from "./world.ts";
 
@@ -30,11 +32,12 @@ function checkInvariants({ scheduler, protocol, machines, trace }: World): void 
   }
 }
 
-/** Hears what those checks find. */
-export function declaredInvariants(): InvariantWatch {
+/** Hears what those checks find, and tests convergence if the scenario expects it. */
+export function declaredInvariants(scenario: Scenario): InvariantWatch {
   let first: BrokenInvariant | null = null;
   const broke = (broken: BrokenInvariant) => {
     first ??= broken;
   };
-  return { probes: [{ broke }], broken: () => first };
+  const convergence = scenario.invariants === "converge" ? [new ConvergenceCheck(scenario, broke)] : [];
+  return { probes: [{ broke }, ...convergence], broken: () => first };
 }

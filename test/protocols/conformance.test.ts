@@ -1,5 +1,7 @@
 // What the simulator promises of every protocol, and asks of it. A new preset is tested here without further ado.
+
 import { describe, expect, test } from "vitest";
+import { releaseNames, releases } from "../../src/gossip/releases/versions.ts";
 import { second } from "../../src/kernel/time.ts";
 import { measure } from "../../src/measure/measure.ts";
 import { runMetrics } from "../../src/measure/metric-values.ts";
@@ -8,11 +10,15 @@ import { isMeant } from "../../src/metrics/meaning.ts";
 import { driverOf } from "../../src/protocols/drivers.ts";
 import { shippedProtocols } from "../../src/protocols/registry.ts";
 import { runnable } from "../../src/runner/code/app-code.ts";
+import { defaults } from "../../src/scenario/defaults.ts";
 import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { scenarioOf } from "./support.ts";
 
-const presets = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
+// CockroachDB's many releases are one implementation: the default and the newest stand for all.
+const presets = shippedProtocols
+  .flatMap(({ presets }) => Object.keys(presets))
+  .filter((name) => !(name in releases) || name === defaults.preset || name === releaseNames[0]);
 const protocols = [
   ...presets.map((preset) => `{ preset: ${preset} }`),
   "{ module: push.mjs }",

@@ -5,6 +5,7 @@ import { checkReportFile, writeReportFile } from "../../files/report-file.ts";
 import { UserError } from "../../files/user-error.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Spread } from "../../measure/explain/spread.ts";
+import { whyNotMeant } from "../../metrics/meaning.ts";
 import { connectionText } from "../../report/explain/connection-text.ts";
 import { spreadPicture } from "../../report/explain/spread-picture.ts";
 import { arrivalText, exactTime, spreadText } from "../../report/explain/spread-text.ts";
@@ -19,6 +20,7 @@ import { createProgress } from "../../runner/progress.ts";
 import type { Simulator } from "../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../scenario/cluster/node-words.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
@@ -50,11 +52,8 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
-  refuseCockroachOnly(scenario, {
-    "--connection": question.about === "connection",
-    "--metric of anything but dissemination":
-      question.about === "metric" && !question.metric.startsWith("dissemination."),
-  });
+  refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
+  if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
   for (const node of nodes) if (node !== null) checkNode(node, scenario);
   if (question.about === "key" && question.at !== null && question.at > scenario.duration) {
     throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);
@@ -98,9 +97,9 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     if (json && !request.quiet) io.err(visibleText(text));
     return exitCode.ok;
   }
-  const { text, decided, spread, arrived, history } = explained;
+  const { text, decided, spread, arrived, history, views } = explained;
   const { what } = decided.case;
-  print(text, { ...decided, ...(spread === null ? { history } : { spread }) });
+  print(text, { ...decided, ...(views !== undefined ? { views } : spread === null ? { history } : { spread }) });
   if (picture !== null && arrived !== null && what.type === "arrival") {
     const isOnWay = arrived.arrivals.some(({ node }) => node === what.node);
     await draw(spreadPicture(arrived, isOnWay ? what.node : null), picture, io);
@@ -110,6 +109,15 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
 
 function wordsOf({ cluster, network }: Scenario) {
   return nodeWords(nodeSitesOf(cluster.nodes, network.sites));
+}
+
+function checkMetric(metric: string, { cluster, protocol }: Scenario, isDrawn: boolean): void {
+  const hasViews = isHosted(protocol);
+  // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
+  const lack = whyNotMeant(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
+  if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);
+  if (isDrawn && hasViews && !metric.startsWith("dissemination."))
+    throw new UserError("--picture shows how an info spread: it does not go with views");
 }
 
 function checkNode(node: number, { cluster }: Scenario): void {

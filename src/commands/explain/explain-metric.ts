@@ -2,22 +2,25 @@ import type { Time } from "../../kernel/time.ts";
 import type { DecidingCase } from "../../measure/explain/cases.ts";
 import type { ConnectionHistory } from "../../measure/explain/connection-history.ts";
 import type { Spread } from "../../measure/explain/spread.ts";
+import type { ViewHistory } from "../../measure/explain/view-history.ts";
 import type { MetricName } from "../../metrics/catalog.ts";
 import { connectionText } from "../../report/explain/connection-text.ts";
 import { decidingCaseText } from "../../report/explain/deciding-case-text.ts";
 import { arrivalText, spreadText } from "../../report/explain/spread-text.ts";
+import { viewText } from "../../report/explain/view-text.ts";
 import { visibleLine } from "../../report/safe-text.ts";
 import type { Answer, Question } from "../../runner/explain.ts";
 import { nodeSitesOf, nodeWords } from "../../scenario/cluster/node-words.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
-/** What decided a metric, and how that came about: how an info spread, or what happened between two nodes. */
+/** What decided a metric, and how that came about: how an info spread, what happened between two nodes, or how views of one changed. */
 export interface ExplainedMetric {
   readonly decided: DecidingCase;
   readonly spread: Spread | null;
   /** The value that came to the node that was last: that of `spread`, or a newer one. */
   readonly arrived: Spread | null;
   readonly history: ConnectionHistory | null;
+  readonly views?: ViewHistory;
   readonly text: string;
 }
 
@@ -34,6 +37,11 @@ export async function explainMetric(
   if (what.type === "connection") {
     const history = await ask({ about: "connection", nodes: what.nodes });
     return { decided, spread: null, arrived: null, history, text: `${head}\n\n${connectionText(what.nodes, history)}` };
+  }
+  if (what.type === "view") {
+    const views = await ask({ about: "views", subject: what.peer });
+    const text = `${head}\n\n${viewText(what.peer, what.node, views)}`;
+    return { decided, spread: null, arrived: null, history: null, views, text };
   }
   const { key, node, publishedAt, newerFrom } = what;
   const follow = async (at: Time): Promise<Spread> => {

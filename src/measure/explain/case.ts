@@ -1,6 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { PeerState } from "../../protocol/protocol.ts";
 
-/** What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection. Plain data. */
+/** What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection or a view. Plain data. */
 export interface Case {
   readonly time: Time;
   /** How long it took; null where only the moment counts. */
@@ -18,5 +19,6 @@ export interface Case {
         /** The node that the info is about; null where that does not matter. */
         readonly subject: number | null;
       }
-    | { readonly type: "connection"; readonly nodes: readonly [number, number] };
+    | { readonly type: "connection"; readonly nodes: readonly [number, number] }
+    | { readonly type: "view"; readonly node: number; readonly peer: number; readonly state: PeerState };
 }

@@ -1,8 +1,9 @@
 import type { Time } from "../../kernel/time.ts";
 import type { MetricName } from "../../metrics/catalog.ts";
 import { explainable } from "../../metrics/explainable.ts";
+import { driverOf } from "../../protocols/drivers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { Membership } from "../../simulation/membership.ts";
+import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedVersion } from "../../simulation/traced.ts";
 import { pathBound } from "../bound.ts";
@@ -10,10 +11,11 @@ import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
 import { isCensored, runMetrics } from "../metric-values.ts";
-import { measuredPart } from "../part.ts";
+import { everything, measuredPart } from "../part.ts";
 import { reachProbe } from "../reach.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
 import { type Threshold, thresholds } from "../spread/version.ts";
+import { ViewsProbe } from "../views.ts";
 import type { Case } from "./case.ts";
 
 /** The case that gave a metric its value. */
@@ -27,10 +29,11 @@ export interface DecidingCase {
 type CaseProbe = (scenario: Scenario, add: (found: Case) => void) => Probe | readonly Probe[];
 
 /** `metric`: a beginning of `explainable`. Of a mean it is the case nearest to it. */
-function caseProbe(metric: string): CaseProbe {
+function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
   const threshold = thresholds.find((one) => metric === `dissemination.t${one / 10}.`);
   if (threshold !== undefined) return disseminationCases(threshold);
   if (metric.endsWith(".membership") || metric === "membership.time") return membershipCases;
+  if (!hasOverlay) return metric.startsWith("detection.") ? noticedCases(metric === "detection.returned.") : viewCases;
   if (metric === "detection.connections.") return (_, add) => detectionProbe({ onMissed: add });
   if (metric === "detection.returned.") return (_, add) => detectionProbe({ onReturned: add });
   return connectionCases;
@@ -47,7 +50,10 @@ export function decidingCaseProbe(
   if (beginning === undefined) throw new RangeError(`${metric} has no cases`);
   const measured = measure(scenario);
   return {
-    probes: [...measured.probes, caseProbe(beginning)(scenario, (found) => cases.push(found))].flat(),
+    probes: [
+      ...measured.probes,
+      caseProbe(beginning, driverOf(scenario).hasOverlay)(scenario, (found) => cases.push(found)),
+    ].flat(),
     decidingCase() {
       const measurements = measured.measurements();
       const run = runMetrics(measurements);
@@ -117,7 +123,10 @@ function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Pro
       }
       membership.stored(time, node, info);
     },
-    viewChanged: (time, ...change) => membership.viewChanged(time, ...change),
+    viewChanged(time, node, peer, state) {
+      latest = peer === node ? null : { time, took: null, what: { type: "view", node, peer, state } };
+      membership.viewChanged(time, node, peer, state);
+    },
     ended: (time) => membership.ended(time),
   };
 }
@@ -129,5 +138,40 @@ function connectionCases(_: Scenario, add: (found: Case) => void): Probe {
       const peer = event.type === "dialled" ? 0 : event.peerId;
       if (peer > 0) add({ time, took: null, what: { type: "connection", nodes: [node, peer] } });
     },
+  };
+}
+
+/** The changes of views that a quiet span followed: only these can be the last before the cluster has settled. */
+function viewCases({ measure }: Scenario, add: (found: Case) => void): Probe {
+  let latest: Case | null = null;
+  const look = (time: Time) => {
+    if (latest !== null && time - latest.time >= measure.settle) add(latest);
+  };
+  return {
+    viewChanged(time, node, peer, state) {
+      look(time);
+      latest = peer === node ? null : { time, took: null, what: { type: "view", node, peer, state } };
+    },
+    ended: look,
+  };
+}
+
+/** The changes by which the last node noticed a return, or else a death. */
+function noticedCases(ofReturns: boolean): CaseProbe {
+  return ({ cluster }, add) => {
+    let change: Case | null = null;
+    const views = new ViewsProbe(cluster.nodes.length, everything, (_, took) => {
+      if (change?.what.type === "view" && isMemberState(change.what.state) === ofReturns) add({ ...change, took });
+    });
+    return {
+      nodeUp: (time, node) => views.nodeUp(time, node),
+      nodeDown: (time, node) => views.nodeDown(time, node),
+      fault: (time, effect, isActive) => views.fault(time, effect, isActive),
+      viewChanged(time, node, peer, state) {
+        change = { time, took: null, what: { type: "view", node, peer, state } };
+        views.viewChanged(time, node, peer, state);
+        change = null;
+      },
+    };
   };
 }

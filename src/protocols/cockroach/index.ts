@@ -1,7 +1,7 @@
 import { releaseNames, releases, steps } from "../../gossip/releases/versions.ts";
-import { cockroachKinds } from "../../metrics/catalog.ts";
 import type { ProtocolDeclarations } from "../../protocol/protocol.ts";
 import type { RegisteredProtocol } from "../../scenario/protocol/rules.ts";
+import { cockroachKinds } from "./metrics.ts";
 import { cockroachRules } from "./scenario/rules.ts";
 
 /** `protocol.ts` adds the code, which only threads that simulate load. */

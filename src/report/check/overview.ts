@@ -75,8 +75,7 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
   const change = changeOf(comparison, name);
   const figure = ({ runs }: Recorded) => meanValueOf(runs, metricNamed(name));
   // Nodes without descriptors have no membership, which is not the same as never completing it.
-  const isMeant =
-    name !== "membership.time" || current.runs.some(({ metrics }) => metrics["membership.share"] !== null);
+  const isMeant = name !== "membership.time" || current.runs.some(({ metrics }) => metrics["membership.share"] != null);
   return {
     before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
     after: isMeant ? figure(current) : null,

@@ -9,6 +9,8 @@ export interface Attribution {
   readonly parts: readonly Change[];
   /** What the infos' part is of, by prefix of keys. */
   readonly keys: readonly Change[];
+  /** What the envelope is of, by the protocol's own parts. */
+  readonly ownParts?: readonly Change[];
 }
 
 /** `bytes`: protobuf by component. `wire`: what the transport adds. `time`: how fast. `overlay`: connections and hops. */
@@ -26,6 +28,7 @@ export function attribute({ changes }: Comparison): Attribution[] {
       total: total("bytes.total"),
       parts: named(["bytes.infos", "bytes.stamps", "bytes.identity", "bytes.envelope"]).sort(byAmount),
       keys: changes.filter(({ metric }) => keysOf(metric.name) !== null).sort(byAmount),
+      ownParts: under("protocol.parts.").sort(byAmount),
     },
     {
       area: "wire",

@@ -99,7 +99,7 @@ function ratePanel(sides: readonly Side[]): Panel {
   };
 }
 
-const parts: readonly { readonly name: string; readonly of: (bytes: Measurements["bytes"]) => number }[] = [
+const allParts: readonly { readonly name: string; readonly of: (bytes: Measurements["bytes"]) => number }[] = [
   { name: "infos", of: ({ byComponent }) => byComponent.infos },
   { name: "stamps", of: ({ byComponent }) => byComponent.stamps },
   { name: "identity", of: ({ byComponent }) => byComponent.identity },
@@ -108,6 +108,9 @@ const parts: readonly { readonly name: string; readonly of: (bytes: Measurements
 ];
 
 function componentPanel(sides: readonly Side[]): Panel {
+  // Protocols with parts of their own have neither stamps nor identity.
+  const hasOwnParts = sides.every(({ runs }) => runs.every(({ protocol }) => protocol !== undefined));
+  const parts = allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
   const bars = sides.map(({ label, runs, look }): Curve => {
     const mean = (of: (typeof parts)[number]["of"]) =>
       runs.reduce((sum, { bytes }) => sum + of(bytes), 0) / runs.length;

@@ -59,10 +59,10 @@ export function comparisonLines(
 const mainMetrics = ["bytes.total", "membership.time", "dissemination.t99.p50"];
 
 /** `stamps -543 MiB, infos +1.2 KiB (node +1 KiB)`: in which parts, the one that moved most first. */
-export function attributionInWords({ area, parts, keys }: Attribution): string {
+export function attributionInWords({ area, parts, keys, ownParts = [] }: Attribution): string {
   const most = parts.slice(0, maxParts).map((part) => {
     const name = area === "bytes" || area === "wire" ? part.metric.name.replace(/^\w+\./, "") : part.metric.name;
-    const of = part.metric.name === "bytes.infos" ? keysInWords(keys) : "";
+    const of = detailsInWords({ "bytes.infos": keys, "bytes.envelope": ownParts }[part.metric.name] ?? []);
     return `${name} ${differenceInWords(part)}${area === "bytes" || area === "wire" ? "" : relativeIn(part)}${of}`;
   });
   const more = parts.length > maxParts ? `, and ${parts.length - maxParts} more` : "";
@@ -83,10 +83,11 @@ function relativeIn(change: Change): string {
   return relative === "" ? "" : ` (${relative})`;
 }
 
-function keysInWords(keys: readonly Change[]): string {
-  if (keys.length === 0) return "";
-  const most = keys.slice(0, 3).map((change) => `${keysOf(change.metric.name)} ${differenceInWords(change)}`);
-  return ` (${most.join(", ")}${keys.length > 3 ? ", …" : ""})`;
+function detailsInWords(details: readonly Change[]): string {
+  if (details.length === 0) return "";
+  const nameOf = ({ metric: { name } }: Change) => keysOf(name) ?? name.replace("protocol.parts.", "");
+  const most = details.slice(0, 3).map((change) => `${nameOf(change)} ${differenceInWords(change)}`);
+  return ` (${most.join(", ")}${details.length > 3 ? ", …" : ""})`;
 }
 
 /** The key metrics that changed noticeably, or else the other metrics that changed most; the largest change first. */

@@ -1,5 +1,5 @@
 import type { ConnectionHistory, ConnectionSlots, PairEvent } from "../../measure/explain/connection-history.ts";
-import { columns } from "../text-layout.ts";
+import { leftAligned } from "./left-aligned.ts";
 import { exactTime } from "./spread-text.ts";
 
 /** Why two nodes are connected, or are not. Names the rules of docs/protocol.md. */
@@ -101,17 +101,4 @@ function placesInWords(node: number, places: ConnectionSlots | null): string {
 function shortPlaces(places: ConnectionSlots | null): string {
   if (places === null) return "";
   return `${places.incoming}/${places.maxIncoming}, ${places.outgoing}/${places.maxOutgoing}`;
-}
-
-/** `columns` aligns all but the first column right, which suits numbers alone. */
-function leftAligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return columns(
-    rows.map((row) => [
-      row
-        .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-        .join("  ")
-        .trimEnd(),
-    ]),
-  );
 }

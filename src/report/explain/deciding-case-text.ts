@@ -13,6 +13,12 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
       ? `${head}: node ${node} was the last to close its connection to the dead node ${peer}, at ${at}.`
       : `${head}: the last change was between the nodes ${node} and ${peer}, at ${at}.`;
   }
+  if (what.type === "view") {
+    const { node, peer, state } = what;
+    return metric === "settled.time" || metric === "recovery.connections"
+      ? `${head}: the last change of a view was that node ${node} saw node ${peer} ${state}, at ${at}.`
+      : `${head}: node ${node} was the last to know, and saw node ${peer} ${state} at ${at}.`;
+  }
   const { key, node, subject, publishedAt, newerFrom } = what;
   if (what.isLacking) {
     return `${metric} is ${formatMetric(value, "ns", true)}: ${key}, published at ${exactTime(publishedAt)}, had not reached node ${node} when the run ended.`;

@@ -1,6 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../metrics/catalog.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
 import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
 import { faultLines, sentenceOf } from "../run/fault-lines.ts";
 import { typicalInWords } from "../run/key-metrics.ts";
@@ -15,7 +16,9 @@ export function undecidedText(report: Report, metric: MetricName, width: number)
     ? [`${metric} is ${value}: it had not happened when the run ended.`, ...causesFor(report, metric)]
     : run.metrics[metric] === null
       ? [`${metric} has no value in this run.`, ...causesFor(report, metric)]
-      : [`${metric} is ${value}, and no single arrival or connection decided it.`];
+      : [
+          `${metric} is ${value}, and no single arrival or ${isHosted(report.scenario.protocol) ? "view" : "connection"} decided it.`,
+        ];
   return `${sentences.flatMap((sentence) => wrap(sentence, width)).join("\n")}\n`;
 }
 

@@ -1,5 +1,6 @@
 import { present } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
+import { isMeant } from "../../metrics/meaning.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
 import { typicalInWords } from "./key-metrics.ts";
@@ -61,5 +62,6 @@ function traffic(report: Report): string {
   if (report.scenario.measure.to !== undefined) return `${all} at the window's end, ${each} per node; ${whole}`;
   const isSettled = runs.every(({ settled }) => settled.time !== null);
   const steady = runs.some(({ faults }) => faults.length > 0) ? "steady after the faults" : "steady";
-  return `${all} ${isSettled ? steady : "at the end, unsettled"}, ${each} per node; ${whole}`;
+  const late = isMeant("settled.time", report.scenario) ? "at the end, unsettled" : "at the end";
+  return `${all} ${isSettled ? steady : late}, ${each} per node; ${whole}`;
 }

@@ -50,8 +50,8 @@ function loaderOf({ module, isStrict }: HostedSettings): () => Protocol {
 function checkFit(protocol: Protocol, { cluster, expect, invariants }: Scenario): void {
   if (cluster.descriptors && !protocol.membership)
     throw new Error("the scenario has `protocol.membership`, and the protocol does not declare `membership: true`");
-  if (invariants !== null && Object.keys(protocol.invariants ?? {}).length === 0)
-    throw new Error("the scenario has `expect.invariants`, and the protocol declares no `invariants`");
+  if (invariants === "hold" && Object.keys(protocol.invariants ?? {}).length === 0)
+    throw new Error("the scenario has `expect.invariants: hold`, and the protocol declares no `invariants`");
   const known = ownMetricsOf(protocol);
   const unknown = expect.find(({ metric }) => metric.startsWith("protocol.") && !known.includes(metric))?.metric;
   if (unknown !== undefined)

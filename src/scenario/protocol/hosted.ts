@@ -31,9 +31,8 @@ export const usualRules: Omit<ScenarioRules, "choose"> = {
     ...lateNodes(scenario),
     ...lostInfos(scenario),
   ],
-  convergenceProblems: () => [
-    "only CockroachDB's protocol has a known deadline; expect `hold`, and a bound on `recovery.membership`",
-  ],
+  convergenceProblems: (scenario) =>
+    idleness(scenario).length > 0 ? ["nothing is published, and membership is not measured"] : [],
 };
 
 function idleness({ workload, cluster }: Scenario): string[] {

@@ -1,0 +1,52 @@
+import { present } from "../../kernel/assert.ts";
+import type { ViewEvent, ViewHistory } from "../../measure/explain/view-history.ts";
+import { countOf } from "../format.ts";
+import { leftAligned } from "./left-aligned.ts";
+import { exactTime } from "./spread-text.ts";
+
+type Sighting = Extract<ViewEvent, { observer: number }>;
+
+/** How the others' views of `subject` changed, and that of `observer` in particular. */
+export function viewText(subject: number, observer: number, history: ViewHistory): string {
+  const rows = waves(history).map((wave) => rowOf(subject, wave));
+  const own = history.filter((event) => "observer" in event && event.observer === observer);
+  const seen = own.slice(-maxOwn).map(({ event, time }) => `${event} at ${exactTime(time)}`);
+  const earlier = own.length > maxOwn ? `, after ${countOf(own.length - maxOwn, "earlier change")}` : "";
+  const table = leftAligned([["from", "to", ""], ...rows]);
+  return `${[`Views of node ${subject}`, "", ...table, "", `Node ${observer} saw it ${seen.join(", ")}${earlier}.`].join("\n")}\n`;
+}
+
+const maxOwn = 6;
+
+/** The changes to one state form a wave, until the subject's own state changes, or an observer in the wave takes that state again. */
+function waves(history: ViewHistory): ViewEvent[][] {
+  const all: ViewEvent[][] = [];
+  const open = new Map<string, { readonly events: ViewEvent[]; readonly observers: Set<number> }>();
+  for (const event of history) {
+    if (!("observer" in event)) {
+      open.clear();
+      all.push([event]);
+      continue;
+    }
+    let wave = open.get(event.event);
+    if (wave === undefined || wave.observers.has(event.observer)) {
+      wave = { events: [], observers: new Set() };
+      open.set(event.event, wave);
+      all.push(wave.events);
+    }
+    wave.events.push(event);
+    wave.observers.add(event.observer);
+  }
+  return all;
+}
+
+function rowOf(subject: number, wave: readonly ViewEvent[]): string[] {
+  const first = present(wave[0]);
+  const from = exactTime(first.time);
+  if (!("observer" in first))
+    return [from, "", `node ${subject} ${first.event === "resumed" ? "resumes" : `is ${first.event}`}`];
+  if (wave.length === 1) return [from, "", `node ${first.observer} sees it ${first.event}`];
+  const last = wave.at(-1) as Sighting;
+  const who = `first node ${first.observer}, last node ${last.observer}`;
+  return [from, exactTime(last.time), `${countOf(wave.length, "node")} see it ${first.event}: ${who}`];
+}

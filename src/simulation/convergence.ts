@@ -1,0 +1,110 @@
+import { present } from "../kernel/assert.ts";
+import type { Time } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/units.ts";
+import type { PeerState } from "../protocol/protocol.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { isMemberState } from "./membership.ts";
+import type { Probe } from "./trace.ts";
+import type { BrokenInvariant, TracedInfo } from "./traced.ts";
+
+/** What one process holds. */
+interface Holdings {
+  readonly id: number;
+  readonly since: Time;
+  /** By key: the time of its version. */
+  readonly versions: Map<string, number>;
+  readonly members: Set<number>;
+  isPaused: boolean;
+}
+
+interface Published {
+  readonly time: number;
+  readonly expires: number;
+  readonly origin: Holdings;
+}
+
+/**
+ * `invariants: converge` for a protocol without a known deadline: at the end, every running node takes every other for a member, and holds what was published
+ * `measure.settle` before. A value need not outlive its expiry or the process that published it.
+ */
+export class ConvergenceCheck implements Probe {
+  readonly #scenario: Scenario;
+  readonly #broke: (broken: BrokenInvariant) => void;
+  readonly #processes = new Map<number, Holdings>();
+  /** By key, oldest first. */
+  readonly #published = new Map<string, Published[]>();
+
+  constructor(scenario: Scenario, broke: (broken: BrokenInvariant) => void) {
+    this.#scenario = scenario;
+    this.#broke = broke;
+  }
+
+  nodeUp(since: Time, id: number): void {
+    this.#processes.set(id, { id, since, versions: new Map(), members: new Set([id]), isPaused: false });
+  }
+
+  nodeDown(_: Time, id: number): void {
+    this.#processes.delete(id);
+  }
+
+  paused(_: Time, id: number): void {
+    this.#holdingsOf(id).isPaused = true;
+  }
+
+  resumed(_: Time, id: number): void {
+    this.#holdingsOf(id).isPaused = false;
+  }
+
+  viewChanged(_: Time, id: number, peer: number, state: PeerState): void {
+    const { members } = this.#holdingsOf(id);
+    if (isMemberState(state)) members.add(peer);
+    else members.delete(peer);
+  }
+
+  stored(_: Time, id: number, { key, peerId, record, ttlStamp }: TracedInfo): void {
+    const [origin, time] = [this.#holdingsOf(id), Number(record.time)];
+    origin.versions.set(key, time);
+    if (peerId !== 0) return;
+    const versions = this.#published.get(key) ?? [];
+    versions.push({ time, expires: Number(ttlStamp), origin });
+    this.#published.set(key, versions);
+  }
+
+  ended(time: Time): void {
+    const missing = this.#missing(time);
+    if (missing !== null) this.#broke({ invariant: "convergence", time, text: `convergence: ${missing}` });
+  }
+
+  #holdingsOf(id: number): Holdings {
+    return present(this.#processes.get(id));
+  }
+
+  #missing(end: Time): string | null {
+    const { cluster, measure } = this.#scenario;
+    const running = [...this.#processes.values()].filter(({ isPaused }) => !isPaused).sort((a, b) => a.id - b.id);
+    const due = [...this.#published].flatMap(([key, versions]) => {
+      const latest = dueOf(versions, end - measure.settle);
+      const isOwed = ({ expires, origin }: Published) =>
+        expires > end && !origin.isPaused && this.#processes.get(origin.id) === origin;
+      return latest.length > 0 && latest.every(isOwed) ? [{ key, ...present(latest[0]) }] : [];
+    });
+    if (running.length === 0) return "no node runs at the end";
+    if (due.length === 0 && !cluster.descriptors)
+      return `nothing shows it: no running node published a lasting value ${formatDuration(measure.settle)} or more before the end`;
+    for (const { id, since, members, versions } of running) {
+      const stranger = cluster.descriptors ? running.find((other) => !members.has(other.id)) : undefined;
+      if (stranger !== undefined) return `node ${id} does not know node ${stranger.id} at the end`;
+      const lacked = due.find(({ key, time }) => (versions.get(key) ?? -1) < time);
+      if (lacked === undefined) continue;
+      const late = since > lacked.time ? `, before node ${id} started at ${formatDuration(since)}` : "";
+      return `node ${id} lacks ${lacked.key} as node ${lacked.origin.id} published it at ${formatDuration(lacked.time)}${late}`;
+    }
+    return null;
+  }
+}
+
+/** The newest version by `until`, and those after it: nodes that hold one of these no longer spread the first. */
+function dueOf(versions: readonly Published[], until: Time): readonly Published[] {
+  const place = versions.findLastIndex(({ time }) => time <= until);
+  return place < 0 ? [] : versions.slice(place);
+}
