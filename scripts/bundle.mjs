@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "rolldown";
+import { withPlainFields } from "./plain-fields.mjs";
 import { digestOf, root, sourceFiles } from "./sources.mjs";
 
 /** What is loaded in one go by nearly everybody. */
@@ -26,26 +27,31 @@ let modulesOf;
  */
 export async function bundle(digest) {
   modulesOf = undefined;
-  const common = { cwd: root, platform: /** @type {const} */ ("node"), write: false, onLog: refuseMissingPackages };
   // The engine is a digest of the code alone, so that it is the same wherever the package is built.
   const engine = digestOf(sourceFiles().filter((file) => file.endsWith(".ts")));
-  const program = await build({
+  const common = {
+    cwd: root,
+    platform: /** @type {const} */ ("node"),
+    write: false,
+    onLog: refuseMissingPackages,
+    // Native code, packages that look for files of their own, and what is optional.
+    external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
+    transform: { define: { bundledEngine: JSON.stringify(engine), bundledSources: JSON.stringify(digest) } },
+  };
+  const workers = {
+    name: "workers",
+    renderChunk: (/** @type {string} */ code) => code.replace(/(?<="\.\/\w+-worker)\.js"/g, `.${digest}.js"`),
+  };
+  const program = build({
     ...common,
     input: {
       gossipsim: "src/cli/main.ts",
       index: "src/index.ts",
-      "simulation-worker": "src/runner/simulation-worker.ts",
       "format-worker": "src/runner/format-worker.ts",
       "grpc-worker": "src/runner/real/grpc-worker.ts",
     },
     preserveEntrySignatures: "allow-extension",
-    // Native code, packages that look for files of their own, and what is optional.
-    external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
-    plugins: [
-      { name: "canvas", transform: withPrebuiltCanvas },
-      { name: "workers", renderChunk: (code) => code.replace(/(?<="\.\/\w+-worker)\.js"/g, `.${digest}.js"`) },
-    ],
-    transform: { define: { bundledEngine: JSON.stringify(engine), bundledSources: JSON.stringify(digest) } },
+    plugins: [{ name: "canvas", transform: withPrebuiltCanvas }, workers],
     output: {
       entryFileNames: ({ name }) => (name.endsWith("-worker") ? `[name].${digest}.js` : "[name].js"),
       chunkFileNames: `[name].${digest}.js`,
@@ -53,14 +59,27 @@ export async function bundle(digest) {
       codeSplitting: { groups: [{ name: chunkOf, debugName: "stages", includeDependenciesRecursively: false }] },
     },
   });
+  // A bundle of its own, so that a thread loads one file with only what a simulation uses.
+  const simulation = build({
+    ...common,
+    input: { "simulation-worker": "src/runner/simulation-worker.ts" },
+    preserveEntrySignatures: "allow-extension",
+    treeshake: { moduleSideEffects: false },
+    plugins: [{ name: "plain fields", transform: withPlainFields }, workers],
+    output: {
+      entryFileNames: `[name].${digest}.js`,
+      chunkFileNames: `simulation-[name].${digest}.js`,
+      comments: false,
+    },
+  });
   // A bundle of its own, or the node would load the files that it shares with the simulation.
-  const node = await build({
+  const node = build({
     ...common,
     input: { gossip: "src/real-node/index.ts" },
-    external: ["snappy"],
     output: { chunkFileNames: `gossip-[name].${digest}.js`, comments: false },
   });
-  const chunks = [...program.output, ...node.output].filter((file) => file.type === "chunk");
+  const built = await Promise.all([program, simulation, node]);
+  const chunks = built.flatMap(({ output }) => output.filter((file) => file.type === "chunk"));
   const files = new Map(chunks.map(({ fileName, code }) => [fileName, code]));
   return files.set("LICENSES.txt", licences(chunks.flatMap(({ moduleIds }) => moduleIds)));
 }

@@ -9,7 +9,7 @@ export const root = fileURLToPath(new URL("../", import.meta.url));
 
 const buildFiles = [
   ...["package.json", "package-lock.json", "tsconfig.json"],
-  ...["build.mjs", "build-web.mjs", "bundle.mjs"].map((name) => `scripts/${name}`),
+  ...["build.mjs", "build-web.mjs", "bundle.mjs", "plain-fields.mjs"].map((name) => `scripts/${name}`),
 ];
 
 /**
