@@ -1,8 +1,9 @@
 import { fileURLToPath } from "node:url";
+import type { Canvas } from "@napi-rs/canvas";
 import type { Chart, ChartConfiguration, ChartItem } from "chart.js";
 import { present } from "../kernel/assert.ts";
 import { pageConfig } from "./page.ts";
-import type { Picture } from "./picture.ts";
+import type { ChartAxis, Picture } from "./picture.ts";
 import { fontFamily, pictureSize } from "./style.ts";
 
 /**
@@ -19,7 +20,7 @@ export class ChartsUnavailable extends Error {
 }
 
 /**
- * Draws a picture and encodes it as PNG. The packages are loaded by the first call.
+ * Draws a picture and encodes it as PNG on another thread. The packages are loaded by the first call.
  *
  * @throws ChartsUnavailable when they cannot be loaded.
  */
@@ -34,10 +35,22 @@ export async function renderSvg(picture: Picture): Promise<Uint8Array> {
   return svg(pageConfig(picture));
 }
 
-/** Loads the packages ahead of the first chart. What is wrong with them is reported when one is drawn. */
+/**
+ * Loads the packages and draws an empty chart, since the first one takes several times as long as the others. What is wrong with them is reported
+ * when one is wanted.
+ */
 export async function loadCharts(): Promise<void> {
-  await load().catch(() => {});
+  await renderSvg(rehearsal).catch(() => {});
 }
+
+const axis: ChartAxis = { title: "count", quantity: "count", from: 0, to: 10 };
+const rehearsal: Picture = {
+  file: "",
+  title: "",
+  heading: "none",
+  notes: [],
+  panels: [{ x: axis, y: axis, curves: [] }],
+};
 
 /** The library numbers clip paths through the whole process: the same chart must not depend on those drawn before it. */
 function numberClips(svg: string): string {
@@ -49,11 +62,9 @@ function numberClips(svg: string): string {
   });
 }
 
-type Render = (config: ChartConfiguration) => Uint8Array;
-
 interface Renderer {
-  readonly png: Render;
-  readonly svg: Render;
+  readonly png: (config: ChartConfiguration) => Promise<Uint8Array>;
+  readonly svg: (config: ChartConfiguration) => Uint8Array;
 }
 
 let renderer: Promise<Renderer> | null = null;
@@ -89,7 +100,12 @@ async function loadRenderer(): Promise<Renderer> {
     const draw = (canvas: unknown, config: ChartConfiguration) =>
       new (present(chartClass))(canvas as ChartItem, config);
     return {
-      png: (config) => new Uint8Array(service.renderToBufferSync(config, "image/png")),
+      png: async (config) => {
+        // biome-ignore lint/complexity/useLiteralKeys: it is private, but the public methods can encode this canvas only on this thread.
+        const chart: Chart = service["renderChart"](config);
+        const png = await (chart.canvas as unknown as Canvas).encode("png").finally(() => chart.destroy());
+        return new Uint8Array(png);
+      },
       svg: (config) => {
         const canvas = createCanvas(width, height, SvgExportFlag.NoPrettyXML);
         // Its content is complete once the chart is gone.

@@ -24,22 +24,28 @@ export async function drawCharts(
 ): Promise<{ file: string; title: string }[]> {
   if (charts === "none") return [];
   const { ChartsUnavailable, renderPng, renderSvg } = await import("../charts/render.ts");
-  const drawn: { file: string; title: string }[] = [];
+  let turn = Promise.resolve();
+  const draw = async (picture: Picture) => {
+    // Drawing blocks the thread: let an interrupt in between. One picture is encoded while the next is drawn.
+    turn = turn.then(() => setImmediate());
+    await turn;
+    interrupted.throwIfAborted();
+    const hasSvg = charts === "svg" || picture.hasSvg;
+    const [png, svg] = await Promise.all([renderPng(picture), hasSvg ? renderSvg(picture) : null]);
+    return { ...picture, png, svg };
+  };
   try {
-    for (const picture of await makePictures()) {
-      // Drawing blocks the thread: let an interrupt in between.
-      await setImmediate();
-      interrupted.throwIfAborted();
-      const file = `${picture.file}.png`;
-      files.set(file, await renderPng(picture));
-      if (charts === "svg" || picture.hasSvg) files.set(`${picture.file}.svg`, await renderSvg(picture));
-      drawn.push({ file, title: picture.title });
+    const drawn = await Promise.all((await makePictures()).map(draw));
+    for (const { file, png, svg } of drawn) {
+      files.set(`${file}.png`, png);
+      if (svg !== null) files.set(`${file}.svg`, svg);
     }
+    return drawn.map(({ file, title }) => ({ file: `${file}.png`, title }));
   } catch (error) {
     if (!(error instanceof ChartsUnavailable)) throw error;
     warnOnce(error.message, warn);
+    return [];
   }
-  return drawn;
 }
 
 const warned = new Set<string>();

@@ -137,10 +137,11 @@ function cockroachOptions({ isReal, statusInterval, wire, exports }: RunRequest)
 }
 
 /** Loads the report and chart code while the first runs are under way. */
-async function prepareReports({ out, charts }: RunRequest): Promise<void> {
+async function prepareReports({ out, charts, html }: RunRequest): Promise<void> {
   await import("./report-scenario.ts");
-  if (out === null || charts === "none") return;
-  await Promise.all([import("../../report/run/charts.ts"), prepareCharts()]);
+  if (out === null) return;
+  if (html) await Promise.all([import("../../report/html/page.ts"), import("../../report/html/run-page.ts")]);
+  if (charts !== "none") await Promise.all([import("../../report/run/charts.ts"), prepareCharts()]);
 }
 
 /** A long run has a moment to spare at its end, but not the memory that the chart code takes. */
