@@ -39,7 +39,10 @@ export interface CounterSpec {
   readonly label: string;
 }
 
-/** One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. */
+/**
+ * One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. `Published` is `Item` for every
+ * module.
+ */
 export interface Node<Message = unknown, Published = Item> {
   /** The workload publishes an item here. The node holds it from now on, without a call of `deliver`. */
   publish(item: Published): void;

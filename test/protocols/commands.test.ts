@@ -121,6 +121,14 @@ describe("check", { tags: "slow" }, () => {
   });
 });
 
+test("a sweep tells a metric that a protocol lacks from one that was never reached", { tags: "slow" }, async () => {
+  const sweep = `sweep: { protocol: [${memberlist}, { module: ./push.mjs, preset: null }] }`;
+  const quickly = ["--allow-code", "--no-charts", "--no-html"];
+  const { out } = await gossipsim(folderOf(text(memberlist, sweep)), ["sweep", "five.yaml", ...quickly]);
+  expect(out).toMatch(/push\.mjs.* not measured /);
+  expect(out).not.toContain("never");
+});
+
 test("OpenMetrics has changes of views and the protocol's counters", { tags: "slow" }, async () => {
   const folder = folderOf(text(memberlist, crash));
   await gossipsim(folder, ["run", "five.yaml", "--no-charts", "--no-html", "--export", "five.om"]);

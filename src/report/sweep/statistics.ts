@@ -37,6 +37,8 @@ export interface MetricStatistics extends Replication {
   /** What 95 % of the values are no worse than; nearest rank, so a value that occurred. Null when no run has a value. */
   readonly p95: number | null;
   readonly values: readonly SeedValue[];
+  /** False where the point's protocol lacks the metric. */
+  readonly isMeasured: boolean;
 }
 
 export interface SeedValue {
@@ -117,5 +119,6 @@ function metricStatistics(runs: readonly SweepRun[], metric: Metric): MetricStat
     }))
     .filter(({ value }) => Number.isFinite(value));
   const bestFirst = values.map(({ value }) => value).sort((a, b) => (metric.worse === "lower" ? b - a : a - b));
-  return { ...replication, p95: quantile(bestFirst, 95), values };
+  const isMeasured = runs.some(({ metrics }) => metrics[metric.name] !== undefined);
+  return { ...replication, p95: quantile(bestFirst, 95), values, isMeasured };
 }

@@ -66,8 +66,8 @@ export function incompleteInWords({
 
 /** `3.21 MiB ± 120 KiB`: the mean with half its interval, and how many seeds have no value. */
 export function meanInWords(statistics: MetricStatistics): string {
-  const { name, unit, over, missing } = statistics;
-  if (over === null) return missing.length === 0 ? "no run" : absentMetric(name);
+  const { name, unit, over, missing, isMeasured } = statistics;
+  if (over === null) return missing.length === 0 ? "no run" : isMeasured ? absentMetric(name) : "not measured";
   const half = over.interval === null ? 0 : over.interval[1] - over.mean;
   const mean = unit === "share" ? shareInWords(over.mean) : formatMetric(over.mean, unit, isCensoredAt(statistics));
   const absent = missing.length === 0 ? "" : ` (${missing.length} × ${absentMetric(name)})`;
