@@ -74,8 +74,10 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
   if (current === null || failed.length > 0) return { before: null, after: null, change: "", direction: "neither" };
   const change = changeOf(comparison, name);
   const figure = ({ runs }: Recorded) => meanValueOf(runs, metricNamed(name));
-  // Nodes without descriptors have no membership, which is not the same as never completing it.
-  const isMeant = name !== "membership.time" || current.runs.some(({ metrics }) => metrics["membership.share"] != null);
+  // Nodes without descriptors or views have no membership, which is not the same as never completing it.
+  const isMeant =
+    name !== "membership.time" ||
+    current.runs.some(({ metrics }) => metrics[name] !== undefined && metrics["membership.share"] !== null);
   return {
     before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
     after: isMeant ? figure(current) : null,
