@@ -13,7 +13,7 @@ const maxSources = 32;
  */
 export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): number | null {
   const graph = new Graph(nodes, edges);
-  if (graph.search([1]).flatMap((level) => level.nodes).length < nodes) return null;
+  if (graph.search([1]).reduce((count, level) => count + level.nodes.length, 0) < nodes) return null;
   return nodes > exactUpTo ? longestFound(graph) : longest(graph, nodes);
 }
 
@@ -48,23 +48,29 @@ function longest(graph: Graph, nodes: number): number {
 
 /** No node is farther from anything than its distance from a source plus the eccentricity of that source. */
 function lowerBounds(atMost: Int32Array, levels: readonly Level[]): void {
-  const active = levels.map(({ sources }) => sources.reduce((all, some) => all | some, 0));
-  for (const [eccentricity, reaching] of active.entries()) {
-    const ending = reaching & ~(active[eccentricity + 1] ?? 0);
+  let farther = 0;
+  for (let eccentricity = levels.length - 1; eccentricity >= 0; eccentricity--) {
+    const ending = levels[eccentricity]!.reaching & ~farther;
+    farther |= ending;
     if (ending === 0) continue;
-    for (const [distance, { nodes, sources }] of levels.entries()) {
-      for (let at = 0; at < nodes.length; at++) {
-        if ((sources[at]! & ending) !== 0) atMost[nodes[at]!] = Math.min(atMost[nodes[at]!]!, eccentricity + distance);
-      }
-    }
+    for (const [distance, level] of levels.entries()) lowerTo(eccentricity + distance, atMost, level, ending);
+  }
+}
+
+/** For the nodes of the level that any of the sources in `mask` has reached there. */
+function lowerTo(bound: number, atMost: Int32Array, { nodes, sources }: Level, mask: number): void {
+  for (let at = 0; at < nodes.length; at++) {
+    if ((sources[at]! & mask) !== 0) atMost[nodes[at]!] = Math.min(atMost[nodes[at]!]!, bound);
   }
 }
 
 /** The nodes at one distance from any of the sources. */
 interface Level {
-  readonly nodes: readonly number[];
+  readonly nodes: Int32Array;
   /** For each of them, a bit for each source that is so far from it. */
-  readonly sources: readonly number[];
+  readonly sources: Int32Array;
+  /** The sources that are so far from any node. */
+  readonly reaching: number;
 }
 
 /** Both ways of all edges in one array, ordered by the node that they leave, so that a search reads on instead of jumping about. */
@@ -75,12 +81,15 @@ class Graph {
   // By node: the sources that have reached it, and those that do so in the next level.
   readonly #reached: Int32Array;
   readonly #arriving: Int32Array;
+  /** The nodes of the next level. */
+  readonly #found: Int32Array;
 
   constructor(nodes: number, edges: readonly (readonly [number, number])[]) {
     this.#begin = new Int32Array(nodes + 2);
     this.#neighbours = new Int32Array(2 * edges.length);
     this.#reached = new Int32Array(nodes + 1);
     this.#arriving = new Int32Array(nodes + 1);
+    this.#found = new Int32Array(nodes + 1);
     for (const [a, b] of edges) {
       this.#begin[a + 1]!++;
       this.#begin[b + 1]!++;
@@ -95,30 +104,47 @@ class Graph {
 
   /** Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the levels by their distance. */
   search(from: readonly number[]): Level[] {
-    let level: Level = { nodes: from, sources: from.map((_, bit) => 1 << bit) };
     this.#reached.fill(0);
-    for (const [bit, node] of from.entries()) this.#reached[node] = 1 << bit;
+    for (const [bit, node] of from.entries()) {
+      this.#found[bit] = node;
+      this.#arriving[node] = 1 << bit;
+    }
     const levels = [];
-    for (; level.nodes.length > 0; level = this.#after(level)) levels.push(level);
+    for (let count = from.length; count > 0; count = this.#spread(levels.at(-1)!)) levels.push(this.#take(count));
     return levels;
   }
 
-  #after(level: Level): Level {
+  /** Makes a level of the nodes that were found. */
+  #take(count: number): Level {
+    const nodes = this.#found.slice(0, count);
+    const sources = new Int32Array(count);
+    let reaching = 0;
+    for (let at = 0; at < count; at++) {
+      const node = nodes[at]!;
+      const arriving = this.#arriving[node]!;
+      this.#arriving[node] = 0;
+      this.#reached[node]! |= arriving;
+      sources[at] = arriving;
+      reaching |= arriving;
+    }
+    return { nodes, sources, reaching };
+  }
+
+  /** Finds the nodes of the next level, and returns how many they are. */
+  #spread({ nodes, sources }: Level): number {
     const [begin, neighbours, reached, arriving] = [this.#begin, this.#neighbours, this.#reached, this.#arriving];
-    const nodes: number[] = [];
-    for (let at = 0; at < level.nodes.length; at++) {
-      const node = level.nodes[at]!;
+    let count = 0;
+    for (let at = 0; at < nodes.length; at++) {
+      const node = nodes[at]!;
       for (let edge = begin[node]!; edge < begin[node + 1]!; edge++) {
         const neighbour = neighbours[edge]!;
-        const fresh = level.sources[at]! & ~reached[neighbour]!;
-        if (fresh === 0) continue;
-        if (arriving[neighbour] === 0) nodes.push(neighbour);
+        const fresh = sources[at]! & ~reached[neighbour]!;
+        // Without a branch, which the processor could not predict.
+        this.#found[count] = neighbour;
+        count += Number(fresh !== 0) & Number(arriving[neighbour] === 0);
         arriving[neighbour]! |= fresh;
-        reached[neighbour]! |= fresh;
       }
     }
-    const sources = nodes.map((node) => arriving[node]!);
-    for (const node of nodes) arriving[node] = 0;
-    return { nodes, sources };
+    return count;
   }
 }

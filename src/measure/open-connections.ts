@@ -46,8 +46,10 @@ export function openConnections({ opened, released }: ConnectionHooks = {}): Ope
   const streams = new Map<number, Map<string, number>>();
 
   const of = (node: number): Iterable<Tracked> => ofNode.get(node) ?? [];
-  const find = (client: number, server: number) =>
-    [...of(client)].find((one) => one.client === client && one.server === server && one.heldBy.server);
+  const find = (client: number, server: number) => {
+    for (const one of of(client)) if (one.client === client && one.server === server && one.heldBy.server) return one;
+    return undefined;
+  };
   const countStreams = (client: number, address: string, change: number) => {
     const counts = streams.get(client) ?? new Map<string, number>();
     const count = (counts.get(address) ?? 0) + change;

@@ -21,6 +21,7 @@ function write(value: unknown, indent: string, place: string): string {
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   const deeper = `${indent}  `;
   if (Array.isArray(value)) {
+    if (value.every(Number.isFinite)) return `[${value.join(", ")}]`;
     const items = value.map((item, index) => write(item, deeper, `${place}[${index}]`));
     const flat = value.every((item) => typeof item === "number");
     return layOut(items, "[", "]", "", indent, flat);
