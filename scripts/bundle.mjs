@@ -9,6 +9,7 @@ import { digestOf, root, sourceFiles } from "./sources.mjs";
 /** What is loaded in one go by nearly everybody. */
 const stages = {
   cli: ["cli/process-io", "cli/cli"],
+  threads: ["runner/worker-simulator"],
   scenario: ["files/load-scenario"],
   run: ["commands/run/run-scenarios", "commands/run/report-scenario"],
   simulation: ["runner/simulate-job"],
