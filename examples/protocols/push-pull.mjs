@@ -9,6 +9,7 @@ export default {
   name: "push-pull",
   kinds: ["push", "reply"],
   options: { interval: { type: "duration", default: "200 ms", min: 1 } },
+  tunable: { interval: { from: "25 ms", to: "1 s", scale: "log" } },
   start(host, { interval }) {
     /** @type {Map<string, Item>} */
     const held = new Map();

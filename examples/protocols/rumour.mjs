@@ -14,6 +14,7 @@ export default {
     interval: { type: "duration", default: "200 ms", min: 1 },
     k: { type: "integer", default: 2, min: 1 },
   },
+  tunable: { interval: { from: "25 ms", to: "1 s", scale: "log" }, k: { from: 1, to: 12 } },
   start(host, { interval, k }) {
     /** @type {Map<string, { item: Item, heardIn: number, useless: number }>} */
     const rumours = new Map();

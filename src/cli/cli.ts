@@ -21,13 +21,14 @@ import { run } from "./run.ts";
 import { schema } from "./schema.ts";
 import { sweep } from "./sweep.ts";
 import { tap } from "./tap.ts";
+import { tune } from "./tune.ts";
 import { validate } from "./validate.ts";
 import { verify } from "./verify.ts";
 import { view } from "./view.ts";
 import { worker } from "./worker.ts";
 
 const others: readonly Command[] = [
-  ...[run, sweep, check, compare, explain, explore, verify].map(withAllowCode),
+  ...[run, sweep, tune, check, compare, explain, explore, verify].map(withAllowCode),
   view,
   validate,
   list,

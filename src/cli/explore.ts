@@ -3,6 +3,7 @@ import { UserError } from "../files/user-error.ts";
 import { withSimulator } from "../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
+import { readCount } from "./count.ts";
 import { readJobs } from "./jobs.ts";
 import { setOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
@@ -63,9 +64,9 @@ function readRequest(given: Arguments): Omit<ExploreRequest, "jobs"> & { readonl
   const minutes = given.text("minutes");
   return {
     overrides: [...given.list("set"), ...(metric === undefined ? [] : [`explore.metric=${metric}`])],
-    runs: count(given, "runs", 200, 1),
+    runs: readCount(given, "runs", "runs", 1) ?? 200,
     patience: minutes === undefined ? null : readMinutes(minutes),
-    shrinkRuns: count(given, "shrink", 100, 0),
+    shrinkRuns: readCount(given, "shrink", "runs", 0) ?? 100,
     seed: readSeeds(given.text("seed"), undefined)?.[0] ?? 1,
     jobs: readJobs(given.text("jobs")),
     out: given.text("out") ?? "reports",
@@ -73,16 +74,6 @@ function readRequest(given: Arguments): Omit<ExploreRequest, "jobs"> & { readonl
     json: given.flag("json"),
     quiet: given.flag("quiet"),
   };
-}
-
-const maxRuns = 1_000_000;
-
-function count(given: Arguments, option: string, usual: number, least: number): number {
-  const text = given.text(option);
-  if (text === undefined) return usual;
-  const value = /^\d{1,7}$/.test(text) ? Number(text) : -1;
-  if (value >= least && value <= maxRuns) return value;
-  throw new UserError(`--${option}: expected a number of runs (${least} to ${maxRuns}), found ${JSON.stringify(text)}`);
 }
 
 function readMinutes(text: string): number {

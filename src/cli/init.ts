@@ -8,8 +8,8 @@ import { suggestion } from "../scenario/nearest-name.ts";
 import type { Command } from "./command.ts";
 import { schemaFile } from "./schema.ts";
 import {
+  commandOfTemplate,
   fromTemplate,
-  isStudy,
   moduleOfTemplate,
   templateNames,
   templateQuestion,
@@ -55,7 +55,7 @@ export const init: Command = {
       // Before the scenario: a scenario without it would be in the way of another attempt.
       if (schema === null) writeReportFile(join(dirname(path), schemaCopy), schemaCopy, readFileSync(schemaFile));
       writeReportFile(path, file, fromTemplate(template, nameFor(file, template), schema ?? schemaCopy));
-      const command = isStudy(template) ? "sweep" : "run";
+      const command = commandOfTemplate(template);
       const line = shellCommand(["npx", "gossipsim", command, file, ...(module === null ? [] : ["--allow-code"])]);
       io.out(`wrote ${files.join(" and ")}; run it with: ${line}\n`);
       return exitCode.ok;

@@ -8,6 +8,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     compare: "Chart the convergence of several scenarios",
     check: "Gate bandwidth and time in CI",
     sweep: "Run a grid of settings or topologies",
+    tune: "Find the best settings that meet expect",
   },
   "Write scenarios": {
     init: "Write a scenario to start from",

@@ -2,12 +2,10 @@ import type { SweepOutput } from "../commands/sweep/finish-sweep.ts";
 import { parseShard } from "../commands/sweep/shard.ts";
 import { UserError } from "../files/user-error.ts";
 import type { Io } from "../runner/io.ts";
-import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
-import type { ExecutorChoice } from "../runner/sweep/executor.ts";
 import type { SeededStudy } from "../runner/sweep/plan.ts";
 import { readReportFormats, reportOptions } from "./charts.ts";
 import type { Arguments, Command } from "./command.ts";
-import { readJobs } from "./jobs.ts";
+import { executorOptions, readExecutor } from "./executor.ts";
 import { setOption } from "./scenario-arguments.ts";
 import { readSeeds } from "./seeds.ts";
 
@@ -27,11 +25,7 @@ export const sweep: Command = {
       type: "string",
       describe: "Run each point once for each seed: how many (1, 2, 3 …), or a list such as 1,7,9",
     },
-    jobs: {
-      type: "string",
-      alias: "j",
-      describe: "Runs at a time (default: as many as there are cores); same results",
-    },
+    jobs: executorOptions.jobs,
     set: setOption,
     out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
     json: { type: "boolean", describe: "Print sweep.json instead of the summary" },
@@ -45,10 +39,7 @@ export const sweep: Command = {
       type: "string",
       describe: "Do only this part of the runs, such as 3/16, and write no report; merge combines the parts",
     },
-    queue: {
-      type: "string",
-      describe: `Have workers do the runs: Redis or Valkey server (redis://host:6379; no value: what ${queueVariable} says)`,
-    },
+    queue: executorOptions.queue,
     yes: { type: "boolean", describe: "Start even a very large sweep" },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
@@ -70,25 +61,21 @@ function prepareRun(given: Arguments): (io: Io) => Promise<number> {
   if (extra !== undefined) throw new UserError(`sweep: expected one scenario file, found ${file} and ${extra}`);
   const shard = given.text("shard");
   const queue = given.text("queue");
-  const jobs = given.text("jobs");
   if (shard !== undefined && queue !== undefined) {
     throw new UserError("sweep: expected either --shard or --queue, found both; a queue distributes the runs itself");
   }
-  if (jobs !== undefined && queue !== undefined) {
-    throw new UserError("sweep: --jobs does not go with --queue; each worker has its own --jobs");
-  }
+  const executorIn = readExecutor("sweep", given);
   const options = {
     shard: shard === undefined ? null : parseShard(shard),
     dryRun: given.flag("dry-run"),
     yes: given.flag("yes"),
   };
-  const threads = { kind: "threads", jobs: readJobs(jobs) } as const;
   const source = readSource(given);
   return async (io) => {
     const { loadSweep } = await import("../runner/sweep/plan.ts");
     const { runSweep } = await import("../commands/sweep/run-sweep.ts");
     const sweep = loadSweep(file, source, io);
-    const executor = queue === undefined ? threads : await queueOf(queue, io);
+    const executor = await executorIn(io);
     return runSweep(sweep, { ...options, executor, output: outputOf(sweep, given) }, io);
   };
 }
@@ -133,14 +120,4 @@ function readPages(given: Arguments): number {
   const pages = /^\d{1,3}$/.test(text) ? Number(text) : maxPages + 1;
   if (pages <= maxPages) return pages;
   throw new UserError(`--pages: expected a number of points (0 to ${maxPages}), found ${JSON.stringify(text)}`);
-}
-
-/** `--queue` without a value takes the address from the environment. */
-async function queueOf(queue: string, { env }: Io): Promise<ExecutorChoice> {
-  const address = readQueueAddress(queue === "" ? undefined : queue, env);
-  if (address === null) {
-    throw new UserError(`sweep: expected --queue redis://host:6379, or the same in ${queueVariable}`);
-  }
-  const { readSigner } = await import("../runner/queue/signature.ts");
-  return { kind: "queue", address, signer: readSigner(env) };
 }

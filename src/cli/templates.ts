@@ -18,9 +18,9 @@ export function templateQuestion(template: string): string {
   return /^description: (.*)$/m.exec(readTemplate(template))?.[1] ?? "";
 }
 
-/** Whether it is for `gossipsim sweep`. */
-export function isStudy(template: string): boolean {
-  return /^sweep:/m.test(readTemplate(template));
+/** The command that answers its question. */
+export function commandOfTemplate(template: string): string {
+  return /^(sweep|tune):/m.exec(readTemplate(template))?.[1] ?? "run";
 }
 
 /** The scenario of a template under a name of its own; `schema` is where an editor finds the JSON Schema, as seen from the file. */

@@ -4,6 +4,7 @@ import { present } from "../kernel/assert.ts";
 import { visibleText } from "../report/safe-text.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
+import type { ScenarioSource } from "../scenario/layers.ts";
 import { protocolModuleOf } from "../scenario/protocol/settings.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import type { Command } from "./command.ts";
@@ -36,8 +37,12 @@ export const validate: Command = {
       const { loadScenarios } = await import("../files/load-scenarios.ts");
       const { scenarioFiles } = await import("../files/scenario-files.ts");
       const { loaded, problems } = loadScenarios(scenarioFiles(files, io.cwd), overrides, io);
+      const { readSource } = await import("../files/load-scenario.ts");
+      const trialTime = Math.max(minPatience, patience / loaded.length);
       const checked = await Promise.all(
-        loaded.map((each) => check(each, Math.max(minPatience, patience / loaded.length), given.flag("allow-code"))),
+        loaded.map((each) =>
+          check(each, () => readSource(each.file, overrides, io), trialTime, given.flag("allow-code")),
+        ),
       );
       const errors = [...problems, ...checked.flatMap(({ error }) => error ?? [])];
       if (given.flag("json")) {
@@ -62,7 +67,7 @@ const minPatience = 20;
 interface CheckedFile {
   readonly file: string;
   readonly name: string;
-  /** The first invalid point of its sweep, or the error of its module; null when there is none. */
+  /** The first invalid point of its sweep or value of its `tune`, or the error of its module; null when there is none. */
   readonly error: string | null;
   /** In words: nodes, sites, seeds, duration. */
   readonly size: string;
@@ -72,7 +77,8 @@ interface CheckedFile {
 
 /** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: a protocol's module may be loaded and tried. */
 async function check(
-  { file, scenario, study, readings }: LoadedScenario,
+  { file, scenario, study, tuning, readings }: LoadedScenario,
+  source: () => ScenarioSource,
   trialTime: number,
   runsCode: boolean,
 ): Promise<CheckedFile> {
@@ -82,6 +88,7 @@ async function check(
   const { triedCost } = await import("../runner/trial.ts");
   const { reportedReplay } = await import("../report/run/reported-scenario.ts");
   const { withRunnableProtocol } = await import("../runner/code/protocol-code.ts");
+  const checkTuning = tuning.fields.length === 0 ? null : (await import("../runner/tune/plan.ts")).checkTuning;
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
     countOf(cluster.nodes.length, "node"),
@@ -94,7 +101,10 @@ async function check(
   const load = runsCode ? withRunnableProtocol : () => {};
   let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
   const error = errorOf(file, () => {
-    if (runsCode || protocolModuleOf(scenario) === null) cost = costInWords(scenario, triedCost(scenario, trialTime));
+    if (runsCode || protocolModuleOf(scenario) === null) {
+      cost = costInWords(scenario, triedCost(scenario, trialTime));
+      checkTuning?.(source());
+    }
     if (study !== null) for (const point of study.sweep.points.keys()) load(study.scenarioAt(point));
   });
   return {

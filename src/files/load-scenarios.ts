@@ -1,6 +1,7 @@
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import { readWithSweep, type Study } from "../scenario/sweep/study.ts";
+import type { Tuning } from "../scenario/tune/tuning.ts";
 import { readSource } from "./load-scenario.ts";
 import type { Source } from "./piped.ts";
 
@@ -10,6 +11,7 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   /** Null when it has no sweep. */
   readonly study: Study | null;
+  readonly tuning: Tuning;
   /** How each of its tables and graphs was read. */
   readonly readings: readonly string[];
 }

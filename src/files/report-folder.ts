@@ -115,14 +115,14 @@ async function moveAside(target: string, shown: string): Promise<string | null> 
   }
 }
 
-/** Files of a report, a comparison, a sweep or an exploration. A folder with any other file is never replaced. */
+/** Files of a report, a comparison, a sweep, an exploration or a tuning. A folder with any other file is never replaced. */
 const reportFile =
-  /^(?:(?:report|comparison|sweep|exploration)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg)|\.DS_Store)$/;
+  /^(?:(?:report|comparison|sweep|exploration|tuning)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg)|\.DS_Store)$/;
 
 function checkReplaceable(folder: string, shown: string): void {
   const names = namesIn(folder, shown);
   if (names === null || names.length === 0) return;
-  const main = names.find((name) => /^(?:report|comparison|sweep|exploration)\.json$/.test(name));
+  const main = names.find((name) => /^(?:report|comparison|sweep|exploration|tuning)\.json$/.test(name));
   if (main === undefined || !isReport(join(folder, main))) {
     throw new UserError(
       `cannot write to ${shown}: the folder holds something other than a report; choose another --out`,
@@ -160,7 +160,7 @@ function isReport(path: string): boolean {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT";
   }
-  return /^\{\s*"format": "gossipsim-(?:report|comparisons?|sweep|exploration)\//.test(head.toString("utf8"));
+  return /^\{\s*"format": "gossipsim-(?:report|comparisons?|sweep|exploration|tuning)\//.test(head.toString("utf8"));
 }
 
 function existingAncestor(folder: string, shown: string): string {

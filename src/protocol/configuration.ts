@@ -47,4 +47,20 @@ export interface ConfigurationReader {
   recognises(text: string): boolean;
   /** Later files override earlier ones. Rejects with `ConfigurationError`. */
   read(files: readonly ConfigurationText[]): Promise<ReadConfiguration>;
+  /** The other way, for what `tune` has found. */
+  write?(settings: ConfigurationToWrite): WrittenConfiguration;
+}
+
+export interface ConfigurationToWrite {
+  readonly preset: string;
+  /** All of them, in base units. */
+  readonly options: Readonly<Record<string, unknown>>;
+  /** Options to write even where they are the preset's. */
+  readonly chosen: readonly string[];
+}
+
+/** Lines for the configuration of a real program. */
+export interface WrittenConfiguration {
+  readonly program: string;
+  readonly lines: readonly string[];
 }

@@ -26,6 +26,13 @@ export function checkedProtocol(value: unknown): Protocol {
     throw new TypeError('expected a protocol: { name: "…", start(host, options) { … } }');
   if (!Array.isArray(kinds) || kinds.length === 0) throw new TypeError("kinds: expected a list of at least one name");
   if (!Array.isArray(parts)) throw new TypeError("parts: expected a list of names");
+  const { tunable = {}, options } = Object(value);
+  if (typeof tunable !== "object" || tunable === null || Array.isArray(tunable))
+    throw new TypeError("tunable: expected values by option, such as { fanout: [1, 2, 4] }");
+  const unknown = Object.keys(tunable).find(
+    (option) => options !== undefined && !Object.hasOwn(Object(options), option),
+  );
+  if (unknown !== undefined) throw new TypeError(`tunable: there is no option ${JSON.stringify(unknown)}`);
   checkNames("kinds", kinds);
   checkNames("parts", parts);
   checkNames("metrics", Object.keys(Object(metrics)));

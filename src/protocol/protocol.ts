@@ -6,6 +6,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { ConfigurationReader } from "./configuration.ts";
 import type { OptionSpecs } from "./options.ts";
+import type { Tunable, TuningContext } from "./tunable.ts";
 
 /** @experimental */
 export interface Protocol<
@@ -16,6 +17,8 @@ export interface Protocol<
   readonly name: string;
   /** What a scenario may set. `start` gets every option, in base units. */
   readonly options?: OptionSpecs<Options>;
+  /** Which of them `gossipsim tune` varies, and over which values: `{ fanout: [1, 2, 4] }`. */
+  readonly tunable?: Tunable;
   /** Kinds of message. Each has the metrics `protocol.messages.KIND` and `protocol.bytes.KIND`. Default: the one kind `message`. */
   readonly kinds?: readonly string[];
   /** Parts of a message besides its items. Each has the metric `protocol.parts.PART`. */
@@ -142,6 +145,8 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly presets: Readonly<Record<string, Preset<Options>>>;
   /** How `import` reads the configuration files of programs that run it. */
   readonly configuration?: ConfigurationReader;
+  /** As `Protocol.tunable`, for one scenario. */
+  tunable?(context: TuningContext): Tunable;
   /** Options that contradict each other. */
   problems?(options: Options): readonly { readonly option: string; readonly message: string }[];
 }

@@ -13,3 +13,12 @@ export type TunableValues =
       readonly step?: string | number;
       readonly scale?: "linear" | "log";
     };
+
+/** What the ranges of a shipped protocol may depend on. */
+export interface TuningContext {
+  readonly preset: string;
+  /** In base units. */
+  readonly options: Readonly<Record<string, unknown>>;
+  /** Those that the scenario optimizes or limits. */
+  readonly metrics: readonly string[];
+}

@@ -204,6 +204,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       "starter",
       "bandwidth-gate",
       "large",
+      "least-bandwidth",
       "multi-region",
       "partition",
       "protocol",
@@ -211,7 +212,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       "study",
       "topologies",
     ]);
-    expect(out).toContain("multi-region    How long does a cluster over three regions take to form");
+    expect(out).toContain("multi-region     How long does a cluster over three regions take to form");
   });
 
   test("names the scenario after the template if the file has no name of its own", async () => {

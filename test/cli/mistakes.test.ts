@@ -8,7 +8,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["rnu tiny.yaml", 'unknown command "rnu"; did you mean "run"?'],
   [
     "frobnicate",
-    'unknown command "frobnicate"; known: run, sweep, check, compare, explain, explore, verify, view, validate, list, init, import, schema, worker, node, tap, completion',
+    'unknown command "frobnicate"; known: run, sweep, tune, check, compare, explain, explore, verify, view, validate, list, init, import, schema, worker, node, tap, completion',
   ],
   ["--json run tiny.yaml", "--json goes after the command: gossipsim run … --json"],
   ["--frob", 'unknown option --frob; "gossipsim --help" lists them'],
@@ -83,7 +83,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["init --template multi-regoin", 'init: no template is called "multi-regoin"; did you mean "multi-region"?'],
   [
     "init --template x",
-    'init: no template is called "x"; known: starter, bandwidth-gate, large, multi-region, partition, protocol, restarts, study, topologies',
+    'init: no template is called "x"; known: starter, bandwidth-gate, large, least-bandwidth, multi-region, partition, protocol, restarts, study, topologies',
   ],
   ["init tiny.yaml/x.yaml", "cannot write to tiny.yaml/x.yaml: a part of the path is a file, not a folder"],
   ["init folder --force", "cannot write to folder: it is a folder, expected a file"],

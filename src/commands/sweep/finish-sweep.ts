@@ -14,12 +14,12 @@ import type { FailedSweepRun, SweepResult, SweepRun } from "../../report/sweep/s
 import { sweepTerminal } from "../../report/sweep/terminal.ts";
 import type { Io } from "../../runner/io.ts";
 import { shellCommand } from "../../runner/shell-command.ts";
+import { judgePoint } from "../../runner/sweep/judge-point.ts";
 import type { Plan, PlannedRun } from "../../runner/sweep/plan.ts";
 import { hasUsualScope } from "../../runner/sweep/run-expectations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import { tableFiles } from "../table-files.ts";
-import { judgePoint } from "./judge-point.ts";
 
 export interface SweepOutput {
   /** Folder of the report, as the user would name it. */

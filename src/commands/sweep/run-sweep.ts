@@ -41,7 +41,8 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
   const { journal, older } = journalOf(output.folder, shard, io.cwd);
   if (shard === null) checkReportFolder(resolve(io.cwd, output.folder), output.folder);
   const total = study.sweep.points.length * seeds.length;
-  return withExecutor(options.executor, { sweep, quiet: output.quiet }, io, async (executor) => {
+  const work = { study, seed: seeds[0] ?? 0, runs: total, quiet: output.quiet };
+  return withExecutor(options.executor, work, io, async (executor) => {
     if (total > maxRuns && !options.yes) {
       const points = [...study.sweep.points.keys()];
       const estimate = await executor.estimate(points);

@@ -1,10 +1,12 @@
 import type { Protocol, ShippedProtocol } from "../../protocol/protocol.ts";
 import { memberlistCounters } from "./context.ts";
 import { consulBlock, dskitBlock } from "./import/recognise.ts";
+import { writeMemberlistConfiguration } from "./import/write.ts";
 import { memberlistInvariants } from "./invariants.ts";
 import { MemberlistNode } from "./node.ts";
 import { type MemberlistOptions, memberlistOptions } from "./options.ts";
 import { memberlistPresets } from "./presets.ts";
+import { memberlistTunable } from "./tunable.ts";
 import { memberlistKinds, memberlistParts } from "./wire/envelopes.ts";
 import type { MemberlistMessage } from "./wire/messages.ts";
 
@@ -31,7 +33,9 @@ export const memberlist: ShippedProtocol<MemberlistOptions> = {
     recognises: (text) => dskitBlock.test(text) || consulBlock.test(text),
     // Loaded on demand, since a thread that simulates needs no YAML parser.
     read: async (files) => (await import("./import/read.ts")).readMemberlistConfiguration(files),
+    write: writeMemberlistConfiguration,
   },
+  tunable: memberlistTunable,
   problems: ({ packetTransport, udpBufferSize }) =>
     packetTransport === "udp" && udpBufferSize > maxUdpRoom
       ? [{ option: "udpBufferSize", message: `a UDP packet has room for at most ${maxUdpRoom} B` }]

@@ -41,7 +41,7 @@ export interface BoundVerdict extends MetricReading {
   readonly worstSeed: number;
 }
 
-interface MeasuredRun {
+export interface MeasuredRun {
   readonly seed: number;
   readonly measurements: Pick<Measurements, "expected" | "endTime">;
 }

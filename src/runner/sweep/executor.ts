@@ -1,11 +1,11 @@
 import { countOf } from "../../report/format.ts";
+import type { Study } from "../../scenario/sweep/study.ts";
 import type { Io } from "../io.ts";
 import type { QueueAddress } from "../queue/queue-address.ts";
 import type { Signer } from "../queue/signature.ts";
 import { withSimulator } from "../with-simulator.ts";
 import { estimateRuns, type SweepEstimate } from "./estimate.ts";
 import { localRunner } from "./local-runner.ts";
-import type { SeededStudy } from "./plan.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 
 /** Executes the runs of a sweep, and estimates how long they take. */
@@ -22,14 +22,22 @@ export type ExecutorChoice =
   | { readonly kind: "threads"; readonly jobs: number | null }
   | { readonly kind: "queue"; readonly address: QueueAddress; readonly signer: Signer };
 
+interface Work {
+  /** Whose points `estimate` tries, with this seed. */
+  readonly study: Study;
+  readonly seed: number;
+  /** How many there may be. */
+  readonly runs: number;
+  readonly quiet: boolean;
+}
+
 /** Provides an executor for as long as `action` lasts. */
 export async function withExecutor<Result>(
   choice: ExecutorChoice,
-  { sweep, quiet }: { readonly sweep: SeededStudy; readonly quiet: boolean },
+  { study, seed, runs, quiet }: Work,
   io: Io,
   action: (executor: Executor) => Promise<Result>,
 ): Promise<Result> {
-  const { study, seeds } = sweep;
   if (choice.kind === "queue") {
     const { queueRunner } = await import("../queue/queue-runner.ts");
     const warn = (text: string): void => {
@@ -42,8 +50,7 @@ export async function withExecutor<Result>(
       await runner.close();
     }
   }
-  const width = Math.min(choice.jobs ?? io.cores, study.sweep.points.length * seeds.length);
-  const seed = seeds[0] ?? 0;
+  const width = Math.min(choice.jobs ?? io.cores, runs);
   return withSimulator(io, { min: width, max: width }, (simulator) =>
     action({
       runner: localRunner(simulator, width),

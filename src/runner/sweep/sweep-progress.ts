@@ -17,11 +17,16 @@ export interface SweepProgress {
 /** Milliseconds. */
 const redrawInterval = 100;
 
-/** `total` counts the runs to do. */
-export function createSweepProgress(
-  io: Io,
-  { total, timeLeft, quiet }: { readonly total: number; readonly timeLeft: TimeLeft; readonly quiet: boolean },
-): SweepProgress {
+export interface ProgressOptions {
+  /** The runs to do. */
+  readonly total: number;
+  readonly timeLeft: TimeLeft;
+  readonly quiet: boolean;
+  /** In place of "3 of 20 runs done". */
+  readonly inWords?: () => string;
+}
+
+export function createSweepProgress(io: Io, { total, timeLeft, quiet, inWords }: ProgressOptions): SweepProgress {
   if (quiet) return { begin: () => ({ end: () => {} }), tick: () => {}, clear: () => {} };
   const interval = io.terminalWidth() === null ? logInterval : redrawInterval;
   let done = 0;
@@ -31,7 +36,7 @@ export function createSweepProgress(
     const now = io.now();
     if (now - drawnAt < interval) return;
     drawnAt = now;
-    const line = `${done} of ${countOf(total, "run")} done${leftInWords(timeLeft.now())}`;
+    const line = (inWords?.() ?? `${done} of ${countOf(total, "run")} done`) + leftInWords(timeLeft.now());
     const width = io.terminalWidth();
     if (width === null) {
       io.err(`${line}\n`);

@@ -32,11 +32,11 @@ export function readStudy(source: ScenarioSource): Study {
 /** Reads a scenario, and its sweep if it has one. Throws `ScenarioError`. */
 export function readWithSweep(
   source: ScenarioSource,
-): Pick<Resolved, "scenario" | "readings"> & { readonly study: Study | null } {
+): Pick<Resolved, "scenario" | "readings" | "tuning"> & { readonly study: Study | null } {
   const read = remembering(source.read);
   const tree = readLayers({ ...source, read });
-  const { scenario, sweep, readings } = completeStudy(tree, read);
-  return { scenario, readings, study: sweep === null ? null : studyOf(scenario, sweep, tree, read) };
+  const { scenario, sweep, readings, tuning } = completeStudy(tree, read);
+  return { scenario, readings, tuning, study: sweep === null ? null : studyOf(scenario, sweep, tree, read) };
 }
 
 function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (path: string) => string): Study {
@@ -68,13 +68,13 @@ function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (
     scenario,
     sweep,
     settingsAt,
-    scenarioAt: pointsOf(without(tree, ["sweep", "expect", "baseline"])),
-    expectingAt: pointsOf(without(tree, ["sweep", "baseline"])),
+    scenarioAt: pointsOf(withoutSections(tree, ["sweep", "expect", "baseline"])),
+    expectingAt: pointsOf(withoutSections(tree, ["sweep", "baseline"])),
   };
 }
 
 /** Points name the same files over and over again. */
-function remembering(read: (path: string) => string): (path: string) => string {
+export function remembering(read: (path: string) => string): (path: string) => string {
   const texts = new Map<string, string>();
   return (path) => {
     const text = texts.get(path) ?? read(path);
@@ -83,7 +83,7 @@ function remembering(read: (path: string) => string): (path: string) => string {
   };
 }
 
-function without(tree: WrittenMapping, keys: readonly string[]): WrittenMapping {
+export function withoutSections(tree: WrittenMapping, keys: readonly string[]): WrittenMapping {
   const entries = new Map(tree.entries);
   for (const key of keys) entries.delete(key);
   return { ...tree, entries };

@@ -65,3 +65,8 @@ export const consulProgram: ConfiguredProgram = {
     [/node_name/, "names differ by node; set their length as `protocol.nameSize`"],
   ],
 };
+
+/** Undefined for the library's own presets. */
+export function programWith(preset: string): ConfiguredProgram | undefined {
+  return [dskitProgram, consulProgram].find((program) => program.preset === preset);
+}

@@ -1,0 +1,37 @@
+import { UserError } from "../files/user-error.ts";
+import type { Io } from "../runner/io.ts";
+import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
+import type { ExecutorChoice } from "../runner/sweep/executor.ts";
+import type { Arguments, Command } from "./command.ts";
+import { readJobs } from "./jobs.ts";
+
+/** The options that say where runs are done. */
+export const executorOptions = {
+  jobs: {
+    type: "string",
+    alias: "j",
+    describe: "Runs at a time (default: as many as there are cores); same results",
+  },
+  queue: {
+    type: "string",
+    describe: `Have workers do the runs: Redis or Valkey server (redis://host:6379; no value: what ${queueVariable} says)`,
+  },
+} as const satisfies Command["options"];
+
+/** Checks them at once. The result needs the environment, from which `--queue` without a value takes the address. */
+export function readExecutor(command: string, given: Arguments): (io: Io) => Promise<ExecutorChoice> {
+  const queue = given.text("queue");
+  if (given.text("jobs") !== undefined && queue !== undefined) {
+    throw new UserError(`${command}: --jobs does not go with --queue; each worker has its own --jobs`);
+  }
+  const jobs = readJobs(given.text("jobs"));
+  return async ({ env }) => {
+    if (queue === undefined) return { kind: "threads", jobs };
+    const address = readQueueAddress(queue === "" ? undefined : queue, env);
+    if (address === null) {
+      throw new UserError(`${command}: expected --queue redis://host:6379, or the same in ${queueVariable}`);
+    }
+    const { readSigner } = await import("../runner/queue/signature.ts");
+    return { kind: "queue", address, signer: readSigner(env) };
+  };
+}

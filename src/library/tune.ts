@@ -1,0 +1,66 @@
+import { availableParallelism } from "node:os";
+import { fileURLToPath } from "node:url";
+import { withOneLineErrors } from "../compat/definitions.ts";
+import { maxSeed } from "../kernel/max-seed.ts";
+import type { TuningResult } from "../report/tune/result.ts";
+import { createSimulator } from "../runner/create-simulator.ts";
+import { localRunner } from "../runner/sweep/local-runner.ts";
+import { planTuning } from "../runner/tune/plan.ts";
+import { tuneScenario } from "../runner/tune/tune.ts";
+import type { LoadOptions } from "./scenarios.ts";
+
+/** As the options of `gossipsim tune`; what is left out is as in the scenario's `tune`. */
+export interface TuneOptions extends LoadOptions {
+  /** Two metrics in all give a Pareto front. */
+  readonly minimize?: string | readonly string[];
+  readonly maximize?: string | readonly string[];
+  /** The most runs. */
+  readonly runs?: number;
+  /** On how many new seeds the result is confirmed. */
+  readonly confirm?: number;
+  /** The seed of the search itself; by default 1. */
+  readonly seed?: number;
+  /** Parallel runs, by default one per core. Does not affect the result. */
+  readonly jobs?: number;
+  /** Runs the module that the scenario names, with all the rights of this process. */
+  readonly allowCode?: boolean;
+  /** Aborting it ends the search. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Searches in worker threads for the best settings of a scenario file that meet its `expect`, and writes no file. That nothing does is an `outcome`, not an
+ * error.
+ *
+ * Rejects with `ScenarioError` as `loadScenario` throws it, with `RangeError` for a number out of range, with an `Error` for an unknown metric or a failed run
+ * of the present settings, or with the reason of `signal`.
+ */
+export async function tune(file: string | URL, options: TuneOptions = {}): Promise<TuningResult> {
+  const { minimize = [], maximize = [], set = [], signal = new AbortController().signal } = options;
+  const jobs = wholeOption("jobs", options.jobs, 1) ?? availableParallelism();
+  const request = {
+    minimize: [minimize].flat(),
+    maximize: [maximize].flat(),
+    overrides: set,
+    runs: wholeOption("runs", options.runs, 1),
+    confirm: wholeOption("confirm", options.confirm, 2),
+    seeds: null,
+    seed: wholeOption("seed", options.seed, 0) ?? 1,
+  };
+  const source = { cwd: process.cwd(), code: options.allowCode === true ? "allowed" : "refused" } as const;
+  const plan = withOneLineErrors(() =>
+    planTuning(typeof file === "string" ? file : fileURLToPath(file), request, source),
+  );
+  const simulator = await createSimulator({ min: 1, max: jobs });
+  try {
+    return await tuneScenario(plan, { runner: localRunner(simulator, jobs), interrupted: signal });
+  } finally {
+    await simulator.close();
+  }
+}
+
+function wholeOption(name: string, value: number | undefined, least: number): number | null {
+  if (value === undefined) return null;
+  if (Number.isInteger(value) && value >= least && value <= maxSeed) return value;
+  throw new RangeError(`tune: ${name}: expected a whole number from ${least} to ${maxSeed}, found ${value}`);
+}

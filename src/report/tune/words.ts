@@ -1,0 +1,41 @@
+import { formatPercent } from "../../kernel/units.ts";
+import { formatMetric, metricInWords } from "../format.ts";
+import type { ComparedMetric, TuningResult } from "./result.ts";
+
+/** `least bytes.wire`, `the Pareto front of a and b`. */
+export function aimInWords(
+  objectives: readonly Pick<TuningResult["objectives"][number], "metric" | "direction">[],
+): string {
+  const aims = objectives.map(
+    ({ metric, direction }) => `${direction === "minimize" ? "least" : "greatest"} ${metric}`,
+  );
+  return aims.join(" against ");
+}
+
+export function comparedMeanInWords(metric: ComparedMetric | undefined): string {
+  return metric === undefined ? "–" : metricInWords(metric, metric.mean, metric.censored);
+}
+
+/** `−31.2 % (−33 % to −29.4 %)`; empty without a change. */
+export function intervalInWords({ change, unit }: ComparedMetric): string {
+  if (change === null) return "";
+  const { mean, interval, relative, relativeInterval } = change;
+  const write = (value: number) => {
+    const size =
+      relative === null ? formatMetric(Math.abs(value), unit) : formatPercent(Math.round(Math.abs(value) * 1e4) / 1e4);
+    return `${value < 0 ? "−" : "+"}${size}`;
+  };
+  if (mean === 0 && interval?.[0] === 0) return "the same";
+  const ends = relative === null ? interval : relativeInterval;
+  return `${write(relative ?? mean)}${ends === null ? "" : ` (${write(ends[0])} to ${write(ends[1])})`}`;
+}
+
+/** `gossipNodes` for `protocol.gossipNodes`. */
+export function shortPath(path: string): string {
+  return path.replace(/^protocol\.(?:options\.)?/, "");
+}
+
+/** `gossipNodes=2, retransmitMult=5`. */
+export function changesInWords(settings: readonly string[]): string {
+  return settings.length === 0 ? "the present settings" : settings.map(shortPath).join(", ");
+}

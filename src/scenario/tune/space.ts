@@ -1,0 +1,203 @@
+import { notNull, present } from "../../kernel/assert.ts";
+import { Random } from "../../kernel/random.ts";
+import type { OptionSpec } from "../../protocol/options.ts";
+import type { Tunable } from "../../protocol/tunable.ts";
+import { writtenValue } from "../definition.ts";
+import { assign, readLayers, type ScenarioSource } from "../layers.ts";
+import { isWhole, outlinesAt } from "../outline.ts";
+import { overridePath } from "../override-path.ts";
+import { completeScenario, completeStudy } from "../parse.ts";
+import { effectiveValue } from "../print.ts";
+import type { Scenario } from "../scenario.ts";
+import { ScenarioError } from "../scenario-error.ts";
+import { remembering, withoutSections } from "../sweep/study.ts";
+import { levelText } from "../sweep/sweep.ts";
+import { commonUnit, type LevelValue, quantityIn } from "../sweep/sweep-levels.ts";
+import type { Written, WrittenMapping } from "../written.ts";
+import type { TunedField, Tuning } from "./tuning.ts";
+
+/** A scenario with its `tune`, before its protocol has been asked. */
+export interface TunedScenario {
+  readonly file: string;
+  readonly scenario: Scenario;
+  readonly tuning: Tuning;
+  /** As it is written, without what only other commands read. */
+  readonly tree: WrittenMapping;
+  readonly read: (path: string) => string;
+}
+
+/** Throws `ScenarioError`. */
+export function readTuned(source: ScenarioSource): TunedScenario {
+  const read = remembering(source.read);
+  const tree = readLayers({ ...source, read });
+  const { scenario, tuning } = completeStudy(tree, read);
+  return {
+    file: source.file,
+    scenario,
+    tuning,
+    tree: withoutSections(tree, ["tune", "sweep", "explore", "baseline"]),
+    read,
+  };
+}
+
+/** What a protocol says of its options. */
+export interface TunableOptions {
+  /** Of their paths, such as `protocol.`. */
+  readonly prefix: string;
+  readonly tunable: Tunable;
+  /** Of a module, whose options the scenario's schema does not know. */
+  readonly specs: Readonly<Record<string, OptionSpec>>;
+  /** Throws `ScenarioError` if the protocol refuses the options of this scenario. */
+  readonly check: (scenario: Scenario) => void;
+}
+
+export interface TunedAxis {
+  readonly path: string;
+  /** As `--set` takes them; ascending where they are numbers. */
+  readonly values: readonly string[];
+  readonly isOrdered: boolean;
+  /** What the scenario has there; null if that is no single value. */
+  readonly presentValue: string | null;
+  /** Its index in `values`, or -1. */
+  readonly present: number;
+}
+
+/** The settings that a search can try. A point has the index of a value for each axis, or -1 to leave that field as it is. */
+export interface TuningSpace {
+  readonly axes: readonly TunedAxis[];
+  /** What a point changes, as `--set` takes it. */
+  readonly settingsAt: (point: readonly number[]) => string[];
+  /** Throws `ScenarioError` when its values do not go together, or with the expectations. */
+  readonly scenarioAt: (point: readonly number[]) => Scenario;
+}
+
+/** Throws `ScenarioError` if nothing varies, or a value can never be used. */
+export function tuningSpace(tuned: TunedScenario, options: TunableOptions): TuningSpace {
+  const axes = fieldsOf(tuned, options).map((field) => axisOf(field, tuned, options));
+  const changes = (point: readonly number[]) =>
+    axes.flatMap((axis, index) => {
+      const level = present(point[index]);
+      return level === axis.present ? [] : [{ ...present(axis.levels[level]), path: axis.path }];
+    });
+  const scenarioAt = (point: readonly number[]) => {
+    const change = (tree: WrittenMapping, { path, written }: { path: string; written: Written }) =>
+      assign(tree, overridePath(path), written);
+    const scenario = completeScenario(changes(point).reduce(change, tuned.tree), tuned.read);
+    options.check(scenario);
+    return scenario;
+  };
+  return {
+    axes: axes.flatMap((axis, index) => {
+      const { levels, isDeclared, ...rest } = axis;
+      if (!isDeclared) checkLevels(axes, index, scenarioAt);
+      return { ...rest, values: levels.map(({ text }) => text) };
+    }),
+    settingsAt: (point) => changes(point).map(({ path, text }) => `${path}=${text}`),
+    scenarioAt,
+  };
+}
+
+interface Field extends TunedField {
+  readonly levels: NonNullable<TunedField["levels"]>;
+  /** Whether its values are the protocol's. */
+  readonly isDeclared: boolean;
+}
+
+function fieldsOf(tuned: TunedScenario, options: TunableOptions): Field[] {
+  const { fields } = tuned.tuning;
+  const declared = declaredFields(tuned, options);
+  if (fields.length === 0 && declared.length === 0) {
+    const example = `tune: { ${options.prefix}${Object.keys(options.specs)[0] ?? "fanout"}: [1, 2, 4] }`;
+    const problem = `nothing to vary: the protocol declares nothing \`tunable\`; add that, or a block such as \`${example}\``;
+    throw new ScenarioError({ file: tuned.file, line: 0, column: 0 }, problem);
+  }
+  if (fields.length === 0) return declared;
+  return fields.map(({ path, place, levels }) => {
+    if (levels !== null) return { path, place, levels, isDeclared: false };
+    const own = declared.find((field) => field.path === path);
+    if (own !== undefined) return own;
+    const known = declared.map((field) => field.path).join(", ") || "none";
+    throw new ScenarioError(place, `tune.${path}: the protocol declares no values for it here; it does for ${known}`);
+  });
+}
+
+/** Read as if they stood in the scenario's `tune`. */
+function declaredFields({ tree, read, scenario }: TunedScenario, { prefix, tunable }: TunableOptions): Field[] {
+  try {
+    const block = Object.fromEntries(Object.entries(tunable).map(([name, values]) => [prefix + name, values]));
+    const { fields } = completeStudy(assign(tree, ["tune"], writtenValue(block)), read).tuning;
+    return fields.flatMap(({ levels, ...field }) => (levels === null ? [] : [{ ...field, levels, isDeclared: true }]));
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const problem = error.problem.replace(`tune.${prefix}`, "tunable.");
+    throw new ScenarioError({ file: scenario.protocol.preset, line: 0, column: 0 }, problem);
+  }
+}
+
+interface Value extends LevelValue {
+  readonly text: string;
+}
+
+interface AxisInMaking extends Omit<TunedAxis, "values"> {
+  readonly levels: readonly Value[];
+  readonly isDeclared: boolean;
+}
+
+function axisOf({ path, levels, isDeclared }: Field, tuned: TunedScenario, options: TunableOptions): AxisInMaking {
+  const steps = overridePath(path);
+  const spec = path.startsWith(options.prefix) ? options.specs[path.slice(options.prefix.length)] : undefined;
+  const withText = (written: Written): Value => {
+    const text = levelText({ written }, path);
+    return { written, text, quantity: quantityIn(text) };
+  };
+  const listed = levels(spec?.type === "integer" || outlinesAt(steps).some(isWhole)).map(({ written }) =>
+    withText(written),
+  );
+  const value = effectiveValue(tuned, steps) ?? spec?.default;
+  const now = value === undefined ? null : withText(writtenValue(value));
+  const isNumbers = (values: readonly Value[]) => commonUnit(values.map(({ quantity }) => quantity)) !== null;
+  const isOrdered = isNumbers(listed);
+  // The protocol cannot know the scenario's own value, which may well be the best.
+  const all = isDeclared && now !== null && (!isOrdered || isNumbers([now, ...listed])) ? [now, ...listed] : listed;
+  const distinct = all.filter((one, index) => all.findIndex((other) => isSame(one, other)) === index);
+  if (isOrdered) distinct.sort((a, b) => notNull(a.quantity).number - notNull(b.quantity).number);
+  const index = now === null ? -1 : distinct.findIndex((one) => isSame(one, now));
+  return { path, levels: distinct, isDeclared, isOrdered, presentValue: now?.text ?? null, present: index };
+}
+
+/** `1 s` is `1000 ms`. */
+function isSame(a: Value, b: Value): boolean {
+  if (a.quantity === null || b.quantity === null) return a.text === b.text;
+  return a.quantity.number === b.quantity.number && commonUnit([a.quantity, b.quantity]) !== null;
+}
+
+/** Other settings with which a value is tried before it counts as a mistake. */
+const companions = 20;
+
+/** A value that is invalid only with certain others is skipped by the search. */
+function checkLevels(axes: readonly AxisInMaking[], axis: number, scenarioAt: TuningSpace["scenarioAt"]): void {
+  const { path, levels } = present(axes[axis]);
+  const random = new Random("companions");
+  const others = [
+    axes.map(({ present }) => present),
+    ...Array.from({ length: axes.length > 1 ? companions : 0 }, () =>
+      axes.map(({ levels, present }) => (random.uniform() < 0.25 ? present : random.below(levels.length))),
+    ),
+  ];
+  for (const [level, { text, written }] of levels.entries()) {
+    if (others.some((point) => mistakeAt(point.with(axis, level), scenarioAt) === null)) continue;
+    const problem = mistakeAt(present(others[0]).with(axis, level), scenarioAt);
+    throw new ScenarioError(written.place, `tune.${path}: ${text} cannot be used: ${problem}`);
+  }
+}
+
+/** What is wrong with a point; null for nothing. */
+export function mistakeAt(point: readonly number[], scenarioAt: TuningSpace["scenarioAt"]): string | null {
+  try {
+    scenarioAt(point);
+    return null;
+  } catch (error) {
+    if (error instanceof ScenarioError) return error.problem;
+    throw error;
+  }
+}
