@@ -74,6 +74,7 @@ const allowed: Record<string, readonly string[]> = {
     "scenario",
     "measure",
     "charts",
+    "type:protocol",
     "protocols/registry.ts",
     "type:protocols/settings.ts",
     "yaml",
