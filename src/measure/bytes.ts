@@ -5,7 +5,8 @@ import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
 import { LinkBytes } from "./link-bytes.ts";
 import type { BytesMeasurement } from "./measurements.ts";
-import { summarize } from "./statistics.ts";
+import { NodeSums } from "./node-sums.ts";
+import { summarize, summarizeInPlace } from "./statistics.ts";
 
 /** The traffic up to a moment. */
 export interface BytesSoFar {
@@ -48,10 +49,10 @@ export function bytesProbe(options: {
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
   const wire = noWireBytes();
   const moments: { time: Time; total: number; wire: number }[] = [];
-  const sentPerNode = new Float64Array(nodes);
-  const receivedPerNode = new Float64Array(nodes);
+  const received = new NodeSums(nodes);
   const links = new LinkBytes(nodes);
   const sites = Int32Array.from(places, ({ site }) => site);
+  const hasSites = sites.some((site) => site !== sites[0]);
   let crossSite = 0;
   let wholeBins = 0;
   const series = new BinnedSums<keyof Sums>(bin, {
@@ -78,11 +79,10 @@ export function bytesProbe(options: {
       addTo(component, lengths);
       addTo(sums, lengths);
       sums.messages++;
-      if (sites[node - 1] !== sites[to - 1]) {
+      if (hasSites && sites[node - 1] !== sites[to - 1]) {
         crossSite += length;
         sums.crossSite += length;
       }
-      sentPerNode[node - 1] = (sentPerNode[node - 1] ?? 0) + length;
       links.add(node, to, length);
       for (let place = 0; place < infoCount; place++) {
         const group = groups.inMessage(message, place);
@@ -91,7 +91,7 @@ export function bytesProbe(options: {
       }
     },
     messageReceived(_, node, { length }) {
-      receivedPerNode[node - 1] = (receivedPerNode[node - 1] ?? 0) + length;
+      received.add(node, length);
     },
     wireMessage(time, _, { messageBytes, compression, framing, tls, headers }) {
       wire.protobuf += messageBytes;
@@ -125,7 +125,8 @@ export function bytesProbe(options: {
     },
     measurement() {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
-      const byLink = links.sums();
+      const { byLink, bySitePair, sentPerNode } = sumsOf(links, sites);
+      const receivedPerNode = received.sums();
       const rates = (...names: (keyof Sums)[]) =>
         summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
       return {
@@ -143,8 +144,8 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
-        perLink: summarize(byLink.bytes),
-        perSitePair: summarize(bySites(byLink, sites)),
+        perLink: summarizeInPlace(byLink),
+        perSitePair: summarize(bySitePair),
         rate: rates(...components),
         wireRate: rates("wire"),
         perSecond: {
@@ -230,17 +231,18 @@ class BinnedSums<Name extends string> {
   }
 }
 
-/** From each site to each other, or itself, that anything was sent to. */
-function bySites({ from, to, bytes }: ReturnType<LinkBytes["sums"]>, sites: Int32Array): Iterable<number> {
-  const siteOf = (node = 0) => present(sites[node - 1]);
-  const sums = new Map<number, { bytes: number }>();
-  for (let pair = 0; pair < bytes.length; pair++) {
-    const key = siteOf(from[pair]) * sites.length + siteOf(to[pair]);
-    const sum = sums.get(key);
-    if (sum === undefined) sums.set(key, { bytes: present(bytes[pair]) });
-    else sum.bytes += present(bytes[pair]);
-  }
-  return Array.from(sums.values(), (sum) => sum.bytes);
+/** By pair of nodes and of sites that anything was sent between, and by sender. */
+function sumsOf(links: LinkBytes, sites: Int32Array) {
+  const sentPerNode = new Float64Array(sites.length);
+  const ofSites = new Map<number, { bytes: number }>();
+  const byLink = links.sums((from, to, bytes) => {
+    sentPerNode[from - 1] = present(sentPerNode[from - 1]) + bytes;
+    const key = present(sites[from - 1]) * sites.length + present(sites[to - 1]);
+    const sum = ofSites.get(key);
+    if (sum === undefined) ofSites.set(key, { bytes });
+    else sum.bytes += bytes;
+  });
+  return { byLink, bySitePair: Array.from(ofSites.values(), (sum) => sum.bytes), sentPerNode };
 }
 
 /** Nothing yet, component by component. */

@@ -25,9 +25,14 @@ export function namesOf(
 export function faultWords(
   scenario: Pick<Scenario, "cluster" | "network" | "faultTargets">,
 ): (effect: FaultEffect) => string {
-  const places = nodeSitesOf(scenario.cluster.nodes, scenario.network.sites);
-  const names = namesOf({ ...scenario, cluster: { places } });
-  return (effect) => effectInWords(effect, names).replace(/\s+/g, " ");
+  let names: Names | undefined;
+  return (effect) => {
+    names ??= namesOf({
+      ...scenario,
+      cluster: { places: nodeSitesOf(scenario.cluster.nodes, scenario.network.sites) },
+    });
+    return effectInWords(effect, names).replace(/\s+/g, " ");
+  };
 }
 
 export function effectInWords(effect: FaultEffect, names: Names): string {

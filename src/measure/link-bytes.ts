@@ -1,17 +1,18 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every message.
 
 const leastCapacity = 8192;
+/** The ids of senders that share a log differ in so many bits: their log then fits into the cache while it is merged. */
+const senderBits = 10;
+const senders = 1 << senderBits;
 
-/** Entries in parallel arrays. */
-class LinkEntries {
+/** Entries in parallel arrays. A link is the receiver's id, followed by the low bits of the sender's. */
+class LinkLog {
   length = 0;
-  readonly from: Int32Array;
-  readonly to: Int32Array;
+  readonly links: Int32Array;
   readonly bytes: Float64Array;
 
   constructor(capacity: number) {
-    this.from = new Int32Array(capacity);
-    this.to = new Int32Array(capacity);
+    this.links = new Int32Array(capacity);
     this.bytes = new Float64Array(capacity);
   }
 }
@@ -21,72 +22,81 @@ class LinkEntries {
  * message is of a new pair, and a hash table of millions of pairs takes three times the memory and misses the cache each time.
  */
 export class LinkBytes {
-  readonly #nodes: number;
-  #log: LinkEntries;
+  readonly #logs: LinkLog[];
+  /** While a log is merged: by receiver, its first entry from the current sender. What is left from other senders and logs does no harm. */
+  readonly #firstTo: Int32Array;
 
   constructor(nodes: number) {
-    this.#nodes = nodes;
-    this.#log = new LinkEntries(Math.max(leastCapacity, 4 * nodes));
+    this.#logs = Array.from({ length: 1 + (nodes >> senderBits) }, () => new LinkLog(leastCapacity));
+    this.#firstTo = new Int32Array(nodes + 1);
   }
 
   add(from: number, to: number, bytes: number): void {
-    if (this.#log.length === this.#log.from.length) this.#makeRoom();
-    const log = this.#log;
-    log.from[log.length] = from;
-    log.to[log.length] = to;
+    let log = this.#logs[from >> senderBits]!;
+    if (log.length === log.links.length) log = this.#makeRoom(from >> senderBits);
+    log.links[log.length] = (to << senderBits) | (from & (senders - 1));
     log.bytes[log.length++] = bytes;
   }
 
-  /** One entry for each pair; valid until the next call of any method. */
-  sums(): { readonly from: Int32Array; readonly to: Int32Array; readonly bytes: Float64Array } {
-    this.#merge();
-    const { from, to, bytes, length } = this.#log;
-    return { from: from.subarray(0, length), to: to.subarray(0, length), bytes: bytes.subarray(0, length) };
+  /** The sum of each pair. `visit` is told whose each is. */
+  sums(visit: (from: number, to: number, bytes: number) => void): Float64Array {
+    for (const log of this.#logs) this.#merge(log);
+    const sums = new Float64Array(this.#logs.reduce((pairs, { length }) => pairs + length, 0));
+    let pair = 0;
+    for (const [index, { links, bytes, length }] of this.#logs.entries()) {
+      for (let entry = 0; entry < length; entry++)
+        visit(index * senders + (links[entry]! & (senders - 1)), links[entry]! >>> senderBits, bytes[entry]!);
+      sums.set(bytes.subarray(0, length), pair);
+      pair += length;
+    }
+    return sums;
   }
 
   /** At least three quarters are free afterwards, so that merging costs little for each message. Pages that are never written take no memory. */
-  #makeRoom(): void {
-    const { from, to, bytes } = this.sums();
-    if (4 * from.length <= this.#log.from.length) return;
-    this.#log = new LinkEntries(8 * from.length);
-    this.#log.from.set(from);
-    this.#log.to.set(to);
-    this.#log.bytes.set(bytes);
-    this.#log.length = from.length;
+  #makeRoom(index: number): LinkLog {
+    const log = this.#logs[index]!;
+    this.#merge(log);
+    const { links, bytes, length } = log;
+    if (4 * length <= links.length) return log;
+    const larger = new LinkLog(8 * length);
+    larger.links.set(links.subarray(0, length));
+    larger.bytes.set(bytes.subarray(0, length));
+    larger.length = length;
+    this.#logs[index] = larger;
+    return larger;
   }
 
   /** Adds each entry to the first of its pair, sender by sender, and closes the gaps. */
-  #merge(): void {
-    const log = this.#log;
-    const { from, to, bytes } = log;
-    const firstTo = new Int32Array(this.#nodes + 1).fill(-1);
-    for (const entry of this.#bySender()) {
-      const first = firstTo[to[entry]!]!;
-      if (first < 0 || from[first] !== from[entry]) {
-        firstTo[to[entry]!] = entry;
-      } else {
+  #merge(log: LinkLog): void {
+    const { links, bytes, length } = log;
+    const firstTo = this.#firstTo;
+    const order = bySender(log);
+    for (let at = 0; at < length; at++) {
+      const entry = order[at]!;
+      const link = links[entry]!;
+      const first = firstTo[link >>> senderBits]!;
+      if (first < entry && links[first] === link) {
         bytes[first]! += bytes[entry]!;
-        from[entry] = 0;
+        links[entry] = 0;
+      } else {
+        firstTo[link >>> senderBits] = entry;
       }
     }
-    let kept = 0;
-    for (let entry = 0; entry < log.length; entry++) {
-      if (from[entry] === 0) continue;
-      from[kept] = from[entry]!;
-      to[kept] = to[entry]!;
-      bytes[kept++] = bytes[entry]!;
+    log.length = 0;
+    for (let entry = 0; entry < length; entry++) {
+      if (links[entry] === 0) continue;
+      links[log.length] = links[entry]!;
+      bytes[log.length++] = bytes[entry]!;
     }
-    log.length = kept;
   }
+}
 
-  /** The numbers of the entries, by a counting sort. */
-  #bySender(): Int32Array {
-    const { from, length } = this.#log;
-    const starts = new Int32Array(this.#nodes + 2);
-    for (let entry = 0; entry < length; entry++) starts[from[entry]! + 1]!++;
-    for (let node = 1; node < starts.length; node++) starts[node]! += starts[node - 1]!;
-    const order = new Int32Array(length);
-    for (let entry = 0; entry < length; entry++) order[starts[from[entry]!]!++] = entry;
-    return order;
-  }
+/** The numbers of the entries, by a stable counting sort. */
+function bySender({ links, length }: LinkLog): Int32Array {
+  const starts = new Int32Array(senders + 1);
+  for (let entry = 0; entry < length; entry++) starts[(links[entry]! & (senders - 1)) + 1]!++;
+  for (let sender = 1; sender < senders; sender++) starts[sender]! += starts[sender - 1]!;
+  const order = new Int32Array(length);
+  for (let entry = 0; entry < length; entry++) order[starts[links[entry]! & (senders - 1)]!++] = entry;
+  return order;
 }

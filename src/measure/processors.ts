@@ -6,14 +6,15 @@ import { summarize } from "./statistics.ts";
 
 /** How busy each node's processor was while the node was up. A processor that nodes share counts for each of them. */
 export function processorsProbe(options: { nodes: number }): Probe & { measurement(): ProcessorsMeasurement } {
-  const lives = Array.from({ length: options.nodes }, (): Life[] => []);
+  const lives = new Array<readonly Life[]>(options.nodes).fill([]);
   const end = (time: Time, node: number) => {
     const life = lives[node - 1]?.at(-1);
     if (life !== undefined) life.to ??= time;
   };
   return {
     nodeUp(time, node, _, load) {
-      lives[node - 1]?.push({ load, before: load.busy, from: time, to: null });
+      // An array that grows in place reserves 17 elements at once.
+      lives[node - 1] = (lives[node - 1] ?? []).concat({ load, before: load.busy, from: time, to: null });
     },
     nodeDown: end,
     ended(time) {

@@ -60,13 +60,17 @@ function unconnectedComponents(
   classOf: (node: number) => string,
 ): Map<number, number> {
   const firsts = new Map<string, number>();
-  const peers = new Map<number, Pick<TracedNode, "clientPeers">>();
+  const components = new Map<number, number>();
   for (const node of live.keys()) {
-    const first = firsts.get(classOf(node));
-    if (first === undefined) firsts.set(classOf(node), node);
-    peers.set(node, { clientPeers: () => (first === undefined ? [...firsts.values()] : [first]) });
+    const kind = classOf(node);
+    if (!firsts.has(kind)) firsts.set(kind, node);
+    const first = firsts.get(kind) ?? node;
+    components.set(node, first === node || works(node, first) ? first : node);
   }
-  return componentsOf(peers, works);
+  const all = { clientPeers: () => [...firsts.values()] };
+  const ofFirsts = componentsOf(new Map(all.clientPeers().map((first) => [first, all])), works);
+  for (const [node, first] of components) components.set(node, ofFirsts.get(first) ?? node);
+  return components;
 }
 
 /** For each live node, a node that stands for its connected component (union–find). */

@@ -55,11 +55,16 @@ export function median(values: Iterable<number>): number | null {
 }
 
 export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
-  const sorted = Float64Array.from(sample).sort();
+  return summarizeInPlace(Float64Array.from(sample));
+}
+
+/** Sorts the sample itself. */
+export function summarizeInPlace<T extends number>(sample: Float64Array): Summary<T> {
+  const sorted = sample.sort();
   const count = sorted.length;
   if (count === 0) return { count, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
   let sum = 0;
-  for (const value of sorted) sum += value;
+  for (let at = 0; at < count; at++) sum += sorted[at] ?? 0;
   const at = (percent: number) => quantile(sorted, percent) as T;
   return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
 }

@@ -77,7 +77,7 @@ export class ViewsProbe implements Probe {
     if (!this.#gone.has(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
     this.#review(time, peer);
     const { from, to, hasNode } = this.#part;
-    if (time < from || time >= to || !hasNode(node)) return;
+    if (state === "alive" || time < from || time >= to || !hasNode(node)) return;
     const isFalse = this.#isLive(peer);
     if (state === "suspect") this.#counts.suspicions++;
     if (state === "suspect" && isFalse) this.#counts.falseSuspicions++;
@@ -136,7 +136,7 @@ export class ViewsProbe implements Probe {
   }
 
   #review(time: Time, subject: number): void {
-    const change = this.#pending.get(subject);
+    const change = this.#pending.size === 0 ? undefined : this.#pending.get(subject);
     if (change === undefined) return;
     const due = this.#isLive(subject) ? this.#views.size - this.#gone.size - 1 : 0;
     if (this.#believers[subject] !== due) return;

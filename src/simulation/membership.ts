@@ -12,10 +12,14 @@ import type { TracedInfo } from "./traced.ts";
 export class Membership {
   readonly #listeners: ((time: Time) => void)[] = [];
   readonly #nodeCount: number;
-  readonly #live = new Set<number>();
+  /** By node id. */
+  readonly #isUp: Uint8Array;
+  #live = 0;
   /** Nodes that have been up, until all have had their start. */
   #started: Set<number> | null = new Set();
-  readonly #held = new Map<number, Holders>();
+  readonly #pairs: Pairs;
+  /** By subject: the expiry that was last set, if it is watched for, or else NaN. Nothing for one that nobody ever held. */
+  readonly #watched: (Time | undefined)[];
   /** By expiry: the subjects of which a version ends then. */
   readonly #expiries = new Map<Time, Set<number>>();
   #nextExpiry = Number.POSITIVE_INFINITY;
@@ -23,6 +27,9 @@ export class Membership {
 
   constructor(nodeCount: number) {
     this.#nodeCount = nodeCount;
+    this.#isUp = new Uint8Array(nodeCount + 1);
+    this.#watched = new Array(nodeCount + 1).fill(undefined);
+    this.#pairs = new Pairs(nodeCount);
   }
 
   /** Calls back after each change. */
@@ -38,17 +45,17 @@ export class Membership {
   /** Share of the pairs that should be known. */
   get share(): number {
     const missing = this.#started === null ? 0 : this.#nodeCount - this.#started.size;
-    const expected = this.#live.size + missing;
+    const expected = this.#live + missing;
     return expected === 0 ? 0 : this.#known / (expected * expected);
   }
 
   get isComplete(): boolean {
-    return this.#started === null && this.#live.size > 0 && this.#known === this.#live.size * this.#live.size;
+    return this.#started === null && this.#live > 0 && this.#known === this.#live * this.#live;
   }
 
   /** Nodes that are up. */
   get live(): number {
-    return this.#live.size;
+    return this.#live;
   }
 
   startsOver(time: Time): void {
@@ -59,20 +66,20 @@ export class Membership {
 
   nodeUp(time: Time, node: number): void {
     this.advance(time);
-    this.#live.add(node);
+    if (!this.#isLive(node)) this.#live++;
+    this.#isUp[node] = 1;
     this.#started?.add(node);
     // Descriptors from an earlier life that others still hold count again.
-    this.#known += this.#held.get(node)?.count((holder) => this.#live.has(holder)) ?? 0;
+    this.#known += this.#liveHolders(node);
     this.#changed(time);
   }
 
   nodeDown(time: Time, node: number): void {
     this.advance(time);
-    this.#known -= this.#held.get(node)?.count((holder) => this.#live.has(holder)) ?? 0;
-    this.#live.delete(node);
-    for (const [subject, holders] of this.#held) {
-      if (holders.remove(node) && this.#live.has(subject)) this.#known--;
-    }
+    this.#known -= this.#liveHolders(node);
+    if (this.#isLive(node)) this.#live--;
+    this.#isUp[node] = 0;
+    this.#known -= this.#pairs.removeHolder(node, (subject) => this.#isLive(subject));
     this.#changed(time);
   }
 
@@ -89,15 +96,14 @@ export class Membership {
 
   #knowsUntil(time: Time, node: number, subject: number, expiry: Time): void {
     this.advance(time);
-    const holders = this.#holders(subject);
-    const knew = holders.has(node);
+    const knew = this.#pairs.has(node, subject);
     const knows = expiry > time;
-    if (knows !== knew && this.#live.has(subject)) this.#known += knows ? 1 : -1;
+    if (knows !== knew && this.#isLive(subject)) this.#known += knows ? 1 : -1;
     if (knows) {
-      holders.set(node, expiry);
-      if (holders.watched !== expiry) this.#watch(expiry, subject, holders);
+      this.#pairs.set(node, subject, expiry);
+      if (this.#watched[subject] !== expiry) this.#watch(expiry, subject);
     } else {
-      holders.remove(node);
+      this.#pairs.remove(node, subject);
     }
     this.#changed(time);
   }
@@ -119,14 +125,13 @@ export class Membership {
   }
 
   #expire(subject: number, expiry: Time): void {
-    const holders = this.#holders(subject);
-    const lost = holders.removeUntil(expiry);
-    if (this.#live.has(subject)) this.#known -= lost;
-    holders.watched = Number.NaN;
+    const lost = this.#pairs.removeUntil(subject, expiry);
+    if (this.#isLive(subject)) this.#known -= lost;
+    this.#watched[subject] = Number.NaN;
   }
 
-  #watch(expiry: Time, subject: number, holders: Holders): void {
-    holders.watched = expiry;
+  #watch(expiry: Time, subject: number): void {
+    this.#watched[subject] = expiry;
     let subjects = this.#expiries.get(expiry);
     if (subjects === undefined) {
       subjects = new Set();
@@ -136,13 +141,15 @@ export class Membership {
     subjects.add(subject);
   }
 
-  #holders(subject: number): Holders {
-    let holders = this.#held.get(subject);
-    if (holders === undefined) {
-      holders = new Holders();
-      this.#held.set(subject, holders);
-    }
-    return holders;
+  /** The live nodes that hold a subject's info. */
+  #liveHolders(subject: number): number {
+    return this.#watched[subject] === undefined
+      ? 0
+      : this.#pairs.countHolders(subject, (holder) => this.#isLive(holder));
+  }
+
+  #isLive(node: number): boolean {
+    return this.#isUp[node] === 1;
   }
 
   #changed(time: Time): void {
@@ -156,56 +163,69 @@ export function isMemberState(state: PeerState): boolean {
 }
 
 /**
- * Who holds one subject's info, and until when. The pairs are as many as the square of the nodes, so each is a number in an array; ids of
- * nodes are small.
+ * Who holds whose info, and until when. The pairs are as many as the square of the nodes, so each is a number in an array; ids of nodes are small.
+ * A node learns of many subjects at once, so those of one holder lie together.
  */
-class Holders {
-  /** The expiry that was last set, if it is watched for. */
-  watched: Time = Number.NaN;
-  /** By holder; NaN where it does not hold it. */
-  #expiries = new Float64Array(16).fill(Number.NaN);
+class Pairs {
+  /** By holder and subject; NaN where it does not hold it. */
+  readonly #expiries: Float64Array[] = [];
+  readonly #nodes: number;
 
-  has(holder: number): boolean {
-    const expiry = this.#expiries[holder];
-    return expiry !== undefined && !Number.isNaN(expiry);
+  constructor(nodes: number) {
+    this.#nodes = nodes;
   }
 
-  set(holder: number, expiry: Time): void {
-    if (holder >= this.#expiries.length) this.#grow(holder);
-    this.#expiries[holder] = expiry;
+  has(holder: number, subject: number): boolean {
+    return !Number.isNaN(this.#expiry(holder, subject));
   }
 
-  /** False when it did not hold it. */
-  remove(holder: number): boolean {
-    const held = this.has(holder);
-    if (held) this.#expiries[holder] = Number.NaN;
-    return held;
+  set(holder: number, subject: number, expiry: Time): void {
+    while (this.#expiries.length <= holder) this.#expiries.push(noPairs);
+    if (subject >= present(this.#expiries[holder]).length) this.#grow(holder, subject);
+    present(this.#expiries[holder])[subject] = expiry;
   }
 
-  /** Takes out what ends by then; returns how many did. */
-  removeUntil(time: Time): number {
+  remove(holder: number, subject: number): void {
+    if (this.has(holder, subject)) this.set(holder, subject, Number.NaN);
+  }
+
+  /** Takes out a subject's pairs that end by then; returns how many did. */
+  removeUntil(subject: number, time: Time): number {
     let removed = 0;
     for (let holder = 0; holder < this.#expiries.length; holder++) {
-      const expiry = this.#expiries[holder];
-      if (expiry === undefined || !(expiry <= time)) continue;
-      this.#expiries[holder] = Number.NaN;
+      if (!(this.#expiry(holder, subject) <= time)) continue;
+      this.remove(holder, subject);
       removed++;
     }
     return removed;
   }
 
-  /** How many of the holders are such. */
-  count(is: (holder: number) => boolean): number {
-    let count = 0;
-    for (let holder = 0; holder < this.#expiries.length; holder++) {
-      if (this.has(holder) && is(holder)) count++;
-    }
+  /** Takes out all that a node holds; returns how many of its subjects are such. */
+  removeHolder(holder: number, is: (subject: number) => boolean): number {
+    const row = this.#expiries[holder] ?? noPairs;
+    const count = row.reduce((sum, expiry, subject) => sum + Number(!Number.isNaN(expiry) && is(subject)), 0);
+    row.fill(Number.NaN);
     return count;
   }
 
-  #grow(holder: number): void {
-    const expiries = new Float64Array(Math.max(holder + 1, 2 * this.#expiries.length)).fill(Number.NaN);
-    expiries.set(this.#expiries);
-    this.#expiries = expiries;
+  /** How many of a subject's holders are such. */
+  countHolders(subject: number, is: (holder: number) => boolean): number {
+    let count = 0;
+    for (let holder = 0; holder < this.#expiries.length; holder++) if (this.has(holder, subject) && is(holder)) count++;
+    return count;
+  }
+
+  #expiry(holder: number, subject: number): Time {
+    const row = holder < this.#expiries.length ? present(this.#expiries[holder]) : noPairs;
+    return subject < row.length ? (row[subject] ?? Number.NaN) : Number.NaN;
+  }
+
+  #grow(holder: number, subject: number): void {
+    const row = present(this.#expiries[holder]);
+    const larger = new Float64Array(Math.max(subject + 1, Math.min(2 * row.length, this.#nodes + 1))).fill(Number.NaN);
+    larger.set(row);
+    this.#expiries[holder] = larger;
   }
 }
+
+const noPairs = new Float64Array(0);

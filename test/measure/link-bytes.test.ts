@@ -2,15 +2,17 @@ import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
 import { LinkBytes } from "../../src/measure/link-bytes.ts";
 
-test.each([3, 200])("the sums by pair are exact among %i nodes, through merges and growth", (nodes) => {
+test.each([3, 200, 1024, 2500])("the sums by pair are exact among %i nodes, through merges and growth", (nodes) => {
   const random = new Random("links");
   const links = new LinkBytes(nodes);
   const expected = new Map<string, number>();
   for (let message = 0; message < 30_000; message++) {
-    const [from, to, bytes] = [1 + random.below(nodes), 1 + random.below(nodes), random.below(50)];
+    const [from, to, bytes] = [1 + random.below(nodes), nodes - random.below(Math.min(nodes, 200)), random.below(50)];
     links.add(from, to, bytes);
     expected.set(`${from} ${to}`, (expected.get(`${from} ${to}`) ?? 0) + bytes);
   }
-  const { from, to, bytes } = links.sums();
-  expect(Array.from(bytes, (sum, at) => `${from[at]} ${to[at]},${sum}`).join()).toBe([...expected].join());
+  const visited: [string, number][] = [];
+  const sums = links.sums((from, to, bytes) => visited.push([`${from} ${to}`, bytes]));
+  expect(sums.join()).toBe(visited.map(([, bytes]) => bytes).join());
+  expect(visited.sort().join()).toBe([...expected].sort().join());
 });

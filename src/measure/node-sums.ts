@@ -1,0 +1,28 @@
+// biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every message.
+
+const batchSize = 512;
+
+/** A sum for each node. Amounts are added in batches: in a large cluster each addition misses the cache, and the misses of a batch overlap. */
+export class NodeSums {
+  readonly #sums: Float64Array;
+  readonly #nodes = new Int32Array(batchSize);
+  readonly #amounts = new Float64Array(batchSize);
+  #waiting = 0;
+
+  constructor(nodes: number) {
+    this.#sums = new Float64Array(nodes);
+  }
+
+  add(node: number, amount: number): void {
+    this.#nodes[this.#waiting] = node;
+    this.#amounts[this.#waiting] = amount;
+    if (++this.#waiting === batchSize) this.sums();
+  }
+
+  /** By node id - 1. */
+  sums(): Float64Array {
+    for (let at = 0; at < this.#waiting; at++) this.#sums[this.#nodes[at]! - 1]! += this.#amounts[at]!;
+    this.#waiting = 0;
+    return this.#sums;
+  }
+}
