@@ -226,6 +226,7 @@ export class EventQueue {
   /** Has the processor fetch events from memory in parallel; when they fire, it would wait for each. Unlike a field, `typeof` does not branch on the class. */
   #touch(first: number, end: number): void {
     for (let at = first; at < end; at++) assert(typeof this.#events[at] === "object", "an event is an object");
+    for (let at = first; at < end; at++) assert(this.#events[at]!.prefetch(), "an event finds what it needs");
   }
 
   /** Puts an entry into its list, in order of time and node. `lead` decides ties: 0 puts it before equal entries, 1 after them. */

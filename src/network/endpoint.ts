@@ -6,6 +6,8 @@ import type { Side, StreamEnd, StreamHandler } from "./tcp/stream.ts";
 export interface DatagramReceiver {
   /** `from` is the id of the sender's host. */
   receiveDatagram(from: number, message: unknown): void;
+  /** Like `Event.prefetch`, for a datagram that is about to arrive. */
+  prefetchNode?(): boolean;
 }
 
 /** A connection as the hosts at its ends see it. */
@@ -48,7 +50,7 @@ export class Endpoint implements AttachedHost {
   /** One for each live connection: mostly so few that an index would be slower. */
   #sockets: Socket[] = [];
   /** What waits for the process to resume, in order. */
-  #waiting: (() => void)[] = [];
+  #waiting: (() => void)[] | null = null;
 
   /** `connect` makes a new connection between two hosts. */
   constructor(host: AttachedHost, connect: (from: Endpoint, to: Endpoint) => HostedConnection) {
@@ -118,13 +120,14 @@ export class Endpoint implements AttachedHost {
   /** The process continues, beginning with what has waited for it. */
   resume(): void {
     this.isPaused = false;
-    const waiting = this.#waiting;
-    this.#waiting = [];
+    const waiting = this.#waiting ?? [];
+    this.#waiting = null;
     for (const action of waiting) action();
   }
 
   /** Defers what the process of a paused host would do now. */
   whenResumed(action: () => void): void {
+    this.#waiting ??= [];
     this.#waiting.push(action);
   }
 

@@ -35,7 +35,7 @@ export function plainSockets(counted: Counted): Partial<NetworkOptions> {
  *     b.listen((stream) => handler);
  *     a.dial(b, { opened: () => …, received: (message) => …, closed: (reason) => … });
  *     b.receiver = { receiveDatagram: (from, message) => … };
- *     network.udp.send(a, b, message, 100);
+ *     network.udp.send(a.id, b.id, message, 100);
  */
 export class Network extends Fabric implements Transport {
   readonly overhead: Overhead;
@@ -66,6 +66,7 @@ export class Network extends Fabric implements Transport {
   attach(id: number, site: number, rates: { readonly up?: number; readonly down?: number } = {}): Endpoint {
     const endpoint = new Endpoint(this.place(id, site, rates), this.#connect);
     this.#endpoints.push(endpoint);
+    this.udp.attach(endpoint);
     return endpoint;
   }
 

@@ -18,11 +18,14 @@ export type ProcessState = "running" | "paused" | "suspended" | "down";
 export interface MachineOwner {
   readonly scheduler: Scheduler;
   readonly trace: Trace;
+  readonly random: Random;
   /** Makes a process for the machine's current life. */
   launch(machine: Machine): HostedProcess;
   /** The node has started as a member of its cluster. */
   nodeStarted(id: number): void;
 }
+
+const noSlowdowns = [] as const;
 
 /**
  * The place where one node runs, life after life: its network endpoint, clock and speed outlive each process.
@@ -34,7 +37,6 @@ export class Machine {
   readonly id: number;
   readonly place: NodePlace;
   readonly endpoint: Endpoint;
-  readonly random: Random;
   /** Null while the node is down. A process may listen before it has started to work. */
   host: HostedProcess | null = null;
   /** Counts the starts; 0 before the first. */
@@ -46,18 +48,22 @@ export class Machine {
   readonly #owner: MachineOwner;
   readonly #holds = { down: 1, suspended: 0, paused: 0 };
   #hasExited = false;
-  #slowdowns: readonly { readonly factor: number }[] = [];
+  #slowdowns: readonly { readonly factor: number }[] = noSlowdowns;
   #clock: WallClock | null = null;
   /** What a frozen process would have published: the last value of each key. */
   #unpublished: Map<string, Publication> | null = null;
 
-  constructor(owner: MachineOwner, own: Pick<Machine, "id" | "place" | "endpoint" | "random" | "isMember">) {
+  constructor(owner: MachineOwner, own: Pick<Machine, "id" | "place" | "endpoint" | "isMember">) {
     this.#owner = owner;
     this.id = own.id;
     this.place = own.place;
     this.endpoint = own.endpoint;
-    this.random = own.random;
     this.isMember = own.isMember;
+  }
+
+  /** To be forked by purpose. */
+  get random(): Random {
+    return this.#owner.random.fork(`node ${this.id}`);
   }
 
   /** False before the first start. */

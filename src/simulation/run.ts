@@ -80,7 +80,7 @@ export function begin(scenario: Scenario, options: RunOptions, code = driverOf(s
 
 function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scenario): void {
   const { within, order, listen } = cluster.start;
-  const draws = machines.map(({ random }) => Math.floor(random.fork("start").uniform() * within));
+  const draws = machines.map((machine) => within && Math.floor(machine.random.fork("start").uniform() * within));
   if (order === "ids") draws.sort((a, b) => a - b);
   let left = machines.length;
   for (const [index, machine] of machines.entries()) {

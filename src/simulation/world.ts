@@ -13,6 +13,7 @@ import type { WorkloadItem } from "../scenario/workload/settings.ts";
 import type { ProtocolCode, SystemRun, SystemRunOptions } from "./code.ts";
 import { ItemMaker } from "./hosted/items.ts";
 import { HostedProcess, type HostedRun } from "./hosted/process.ts";
+import { SizeReader } from "./hosted/size.ts";
 import { TimerPool } from "./hosted/timers.ts";
 import { joinList } from "./join.ts";
 import { Rerouting } from "./links.ts";
@@ -44,14 +45,12 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   readonly rerouting: Rerouting | null;
   readonly code: ProtocolCode;
   readonly protocol: SystemProtocol;
-  readonly kinds: readonly string[];
-  readonly parts: readonly string[];
+  readonly sizes: SizeReader;
   readonly items: ItemMaker;
   readonly timers = new TimerPool();
   isObserved = false;
   /** By node id - 1. */
   readonly machines: readonly Machine[];
-  /** Those of the machines, so that a datagram touches one object less. */
   readonly endpoints: readonly Endpoint[];
   readonly workloads: readonly Workload[];
   readonly #groupHosts: ReadonlyMap<string, GroupHost>;
@@ -71,11 +70,10 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     this.rerouting =
       links === null || network.reroute === undefined ? null : new Rerouting(network, links, this.scheduler);
     this.#groupHosts = new Map((scenario.groupHosts ?? []).map((own) => [own.group, own]));
-    this.#sharedProcessor = host.processor === "shared" ? this.#newProcessor() : null;
     this.code = code;
     this.protocol = code.load(this);
-    this.kinds = kindsOf(this.protocol);
-    this.parts = this.protocol.parts ?? [];
+    this.sizes = new SizeReader(kindsOf(this.protocol), this.protocol.parts ?? []);
+    this.#sharedProcessor = host.processor === "shared" || this.#takesNoTime() ? this.#newProcessor() : null;
     this.items = new ItemMaker(cluster.nodes.length);
     this.machines = cluster.nodes.map((place, index) => this.#newMachine(index + 1, place));
     this.endpoints = this.machines.map(({ endpoint }) => endpoint);
@@ -149,8 +147,7 @@ export class World implements SystemRun, HostedRun, MachineOwner {
 
   #newMachine(id: number, place: NodePlace): Machine {
     const endpoint = this.network.attach(id, place.site, this.#rates(place));
-    const random = this.random.fork(`node ${id}`);
-    return new Machine(this, { id, place, endpoint, random, isMember: this.protocol.hasId?.(id) ?? true });
+    return new Machine(this, { id, place, endpoint, isMember: this.protocol.hasId?.(id) ?? true });
   }
 
   #newWorkload(item: WorkloadItem, index: number): Workload {
@@ -172,6 +169,14 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     const { host } = this.scenario;
     const own = this.#groupHosts.get(group);
     return own === undefined ? host : { ...host, processing: own.processing };
+  }
+
+  /** Then a processor is idle between any two events, and one can stand for all, which spares a large cluster their memory and cache misses. */
+  #takesNoTime(): boolean {
+    const { host, groupHosts = [] } = this.scenario;
+    const isFree = ({ processing: { message, info, wakeUp } }: HostSettings | GroupHost) =>
+      message + info + wakeUp === 0;
+    return this.protocol.boot === undefined && host.order !== "go" && [host, ...groupHosts].every(isFree);
   }
 
   #newProcessor(): Processor {

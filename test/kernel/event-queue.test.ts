@@ -159,6 +159,25 @@ describe("many events", () => {
     pair.drain();
   });
 
+  test.each([
+    [100, 0],
+    [30_000, 1],
+  ])("among %i are asked to prefetch %i times shortly before they are due", (count, times) => {
+    class Counting extends Nothing {
+      prefetched = 0;
+      override prefetch(): boolean {
+        this.prefetched++;
+        return super.prefetch();
+      }
+    }
+    const queue = new EventQueue();
+    const events = Array.from({ length: count }, () => new Counting());
+    for (const [index, event] of events.entries()) queue.push(1000 * index, event);
+    for (let popped = 0; popped < 50; popped++) queue.pop(5e9);
+    const counts = new Set(events.slice(0, 50).map(({ prefetched }) => prefetched));
+    expect([[...counts], events.at(-1)!.prefetched]).toEqual([[times], 0]);
+  });
+
   test("at one moment come in insertion order, including those inserted meanwhile", () => {
     const queue = new EventQueue();
     const events = Array.from({ length: 20_000 }, () => new Nothing());

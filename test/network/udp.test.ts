@@ -12,7 +12,7 @@ function udpWorld(options: WorldOptions = {}) {
       receiveDatagram: (from, message) => heard.push({ time: world.scheduler.now, from, to: host.id, message }),
     };
   const send = (from: number, to: number, message: unknown, bytes = 100) =>
-    world.network.udp.send(world.hosts[from - 1]!, world.hosts[to - 1]!, message, bytes);
+    world.network.udp.send(from, to, message, bytes);
   const sendMany = (count: number, bytes = 100) => {
     for (let i = 0; i < count; i++) send(1, 2, i, bytes);
     world.pass(10 * second);
@@ -27,6 +27,18 @@ function udpWorld(options: WorldOptions = {}) {
 }
 
 describe("a datagram", () => {
+  test("among very many has its receiver prefetch, if there is one", () => {
+    const { world, heard, send } = udpWorld();
+    let prefetched = 0;
+    world.hosts[1]!.receiver!.prefetchNode = () => ++prefetched > 0;
+    for (let i = 0; i < 25_000; i++) world.scheduler.schedule(second + i, () => {});
+    world.hosts[0]!.receiver = null;
+    send(1, 2, "heard");
+    send(2, 1, "lost");
+    world.pass(20 * millisecond);
+    expect([prefetched, heard.length]).toEqual([1, 1]);
+  });
+
   test("takes the latency, without a handshake", () => {
     const { world, heard, send } = udpWorld();
     send(1, 2, "far");

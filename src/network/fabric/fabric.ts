@@ -72,10 +72,10 @@ export class Fabric {
   }
 
   latency(from: AttachedHost, to: AttachedHost): Duration {
-    return from === to ? this.topology.loopback : this.#mean(from.site, to.site);
+    return from === to ? this.topology.loopback : this.siteLatency(from.site, to.site);
   }
 
-  #mean(from: number, to: number): Duration {
+  siteLatency(from: number, to: number): Duration {
     const links = this.links;
     const mayDiffer = links !== null && (links.hasChangingLatencies || links.hasChangingRoutes);
     return (mayDiffer ? links.latency(from, to) : null) ?? this.topology.mean(from, to);
@@ -104,7 +104,7 @@ export class Fabric {
     const mayChange = links?.hasChangingRoutes ?? false;
     const isPlain = rules.length === 0 && way.hops.length === 0 && way.jitter === jitter && loss === 0;
     if (isPlain && !mayChange && !links?.hasChangingLatencies) return null;
-    const mean = () => this.#mean(from.site, to.site);
+    const mean = () => this.siteLatency(from.site, to.site);
     return new Path({
       mean: mean(),
       up: from.up,

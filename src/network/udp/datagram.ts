@@ -1,17 +1,18 @@
 import { Event } from "../../kernel/event.ts";
-import type { Endpoint } from "../endpoint.ts";
 import type { Path } from "../fabric/path.ts";
 
 export interface DatagramCarrier {
   /** A datagram has come to the next queue on its way, to the receiver's host, or through the queue there. */
   arrived(datagram: Datagram): void;
+  prefetch(datagram: Datagram): boolean;
 }
 
 /** A message under way over UDP. It is the event of its own arrival, and is used again once it has arrived. */
 export class Datagram extends Event {
   readonly #carrier: DatagramCarrier;
-  from: Endpoint;
-  to: Endpoint;
+  /** The ids of hosts: in a large cluster, each touch of a host's object is a cache miss. */
+  from = 0;
+  to = 0;
   message: unknown = null;
   /** On the wire, headers included. */
   bytes = 0;
@@ -23,14 +24,16 @@ export class Datagram extends Event {
   /** The queue of the receiver's host is taking it in. */
   isWaiting = false;
 
-  constructor(carrier: DatagramCarrier, from: Endpoint, to: Endpoint) {
+  constructor(carrier: DatagramCarrier) {
     super();
     this.#carrier = carrier;
-    this.from = from;
-    this.to = to;
   }
 
   override fire(): void {
     this.#carrier.arrived(this);
+  }
+
+  override prefetch(): boolean {
+    return this.#carrier.prefetch(this);
   }
 }

@@ -1,3 +1,4 @@
+import { present } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
@@ -20,8 +21,13 @@ export class Udp implements DatagramCarrier {
   readonly #countsHeaders: boolean;
   readonly #hasJitter: boolean;
   readonly #onWaypoint: NetworkObserver["messageReached"];
+  // By id - 1:
+  readonly #hosts: Endpoint[] = [];
+  readonly #sites: number[] = [];
   /** By sender, not by pair of hosts as for TCP: every host may send to every other. */
-  readonly #streams: (Random | undefined)[] = [];
+  readonly #streams: (Random | null)[] = [];
+  /** Whether any host's bandwidth is limited. */
+  #hasQueues = false;
   /** Bytes that wait for paused processes. */
   readonly #buffered = new Map<Endpoint, number>();
   readonly #spare: Datagram[] = [];
@@ -35,41 +41,56 @@ export class Udp implements DatagramCarrier {
     this.#onWaypoint = fabric.observer?.messageReached ?? null;
   }
 
+  /** Adds the host with the next id. */
+  attach(host: Endpoint): void {
+    this.#hosts.push(host);
+    this.#sites.push(host.site);
+    this.#streams.push(null);
+    this.#hasQueues ||= !host.up.isUnlimited || !host.down.isUnlimited;
+  }
+
   /**
    * Sends a message of `bytes` bytes, which is immutable from here on. Its bytes count whether it arrives or not.
    * @throws RangeError if it is longer than a datagram can be.
    */
-  send(from: Endpoint, to: Endpoint, message: unknown, bytes: number, compressedBytes = bytes): void {
+  send(from: number, to: number, message: unknown, bytes: number, compressedBytes = bytes): void {
     if (compressedBytes > maxDatagramBytes) throw tooLong(compressedBytes);
     const { scheduler, messages, rules } = this.#fabric;
     const wireBytes = this.#count(from, bytes, compressedBytes);
     const { now } = scheduler;
-    const departure = from === to || from.up.isUnlimited ? now : from.up.send(now, wireBytes);
+    const departure = this.#hasQueues && from !== to ? this.#leave(from, wireBytes) : now;
     if (this.#onWaypoint !== null) this.#reportDeparture(message, departure);
     messages.sent++;
-    if (!rules.passes(from.id, to.id)) {
+    if (!rules.passes(from, to)) {
       messages.dropped++;
       return;
     }
     const datagram = this.#load(from, to, message, wireBytes);
     datagram.fragments = fragmentsOf(compressedBytes);
     datagram.path = this.#pathOf(from, to);
-    if (datagram.path === null) scheduler.post(departure + this.#drawLatency(from, to), datagram, from.id);
+    if (datagram.path === null) scheduler.post(departure + this.#drawLatency(from, to), datagram, from);
     else this.#travel(datagram, datagram.path, departure);
   }
 
   /** Returns the length on the wire. */
-  #count(from: Endpoint, bytes: number, compressedBytes: number): number {
+  #count(from: number, bytes: number, compressedBytes: number): number {
     const parts = this.#parts;
     parts.messageBytes = bytes;
     parts.compression = compressedBytes - bytes;
     parts.headers = this.#countsHeaders ? udpHeadersOf(compressedBytes) : 0;
-    this.#fabric.observer?.messageSent(this.#fabric.scheduler.now, from.id, parts);
+    this.#fabric.observer?.messageSent(this.#fabric.scheduler.now, from, parts);
     return compressedBytes + parts.headers;
   }
 
-  #load(from: Endpoint, to: Endpoint, message: unknown, bytes: number): Datagram {
-    const datagram = this.#spare.pop() ?? new Datagram(this, from, to);
+  /** Returns when its last bit has left the host. */
+  #leave(from: number, wireBytes: number): Time {
+    const { now } = this.#fabric.scheduler;
+    const { up } = this.#host(from);
+    return up.isUnlimited ? now : up.send(now, wireBytes);
+  }
+
+  #load(from: number, to: number, message: unknown, bytes: number): Datagram {
+    const datagram = this.#spare.pop() ?? new Datagram(this);
     datagram.from = from;
     datagram.to = to;
     datagram.message = message;
@@ -79,22 +100,25 @@ export class Udp implements DatagramCarrier {
     return datagram;
   }
 
-  #pathOf(from: Endpoint, to: Endpoint): Path | null {
+  #pathOf(from: number, to: number): Path | null {
     const fabric = this.#fabric;
     if (from === to) return null;
-    return fabric.rules.mayChange(from.id, to.id) ? fabric.path(from, to) : fabric.sitePath(from.site, to.site);
+    if (fabric.rules.mayChange(from, to)) return fabric.path(this.#host(from), this.#host(to));
+    return fabric.sitePath(this.#site(from), this.#site(to));
   }
 
-  #drawLatency(from: Endpoint, to: Endpoint): number {
-    const mean = this.#fabric.latency(from, to);
-    return this.#hasJitter && from !== to ? this.#fabric.topology.vary(mean, this.#streamOf(from)) : mean;
+  #drawLatency(from: number, to: number): number {
+    const { topology } = this.#fabric;
+    if (from === to) return topology.loopback;
+    const mean = this.#fabric.siteLatency(this.#site(from), this.#site(to));
+    return this.#hasJitter ? topology.vary(mean, this.#streamOf(from)) : mean;
   }
 
   /** From the point that it leaves at `time` to the next queue, or to the receiver. */
   #travel(datagram: Datagram, path: Path, time: Time): void {
     const { from } = datagram;
     const latency = path.transit(datagram.hop, this.#hasJitter ? this.#streamOf(from) : null);
-    this.#fabric.scheduler.post(time + latency, datagram, from.id);
+    this.#fabric.scheduler.post(time + latency, datagram, from);
   }
 
   arrived(datagram: Datagram): void {
@@ -115,6 +139,10 @@ export class Udp implements DatagramCarrier {
     }
   }
 
+  prefetch({ to, message }: Datagram): boolean {
+    return typeof message !== "symbol" && (this.#host(to).receiver?.prefetchNode?.() ?? true);
+  }
+
   /** Draws for each fragment whether something happens to it that happens to this share of all packets. */
   #happens({ from, fragments }: Datagram, share: number, how: "to any fragment" | "to all fragments"): boolean {
     if (share === 0) return false;
@@ -127,7 +155,7 @@ export class Udp implements DatagramCarrier {
   #copy({ from, to, message, bytes, path }: Datagram): Datagram {
     const { messages, observer, scheduler } = this.#fabric;
     messages.sent++;
-    observer?.transportSent(scheduler.now, from.id, "retransmitted", bytes);
+    observer?.transportSent(scheduler.now, from, "retransmitted", bytes);
     const copy = this.#load(from, to, message, bytes);
     copy.path = path;
     return copy;
@@ -135,29 +163,31 @@ export class Udp implements DatagramCarrier {
 
   /** Its last bit has reached the receiver's host. */
   #takeIn(datagram: Datagram): void {
+    this.#reach("arrived", datagram);
+    if (this.#hasQueues && datagram.from !== datagram.to) this.#queue(datagram);
+    if (!datagram.isWaiting) this.#handOver(datagram);
+  }
+
+  /** It waits if the receiver's queue has not taken it in by now. */
+  #queue(datagram: Datagram): void {
     const { from, to, bytes, path } = datagram;
     const { scheduler } = this.#fabric;
-    this.#reach("arrived", datagram);
-    if (from !== to && !to.down.isUnlimited) {
-      const spread = Math.max(from.up.serialization(bytes), path?.spread(bytes) ?? 0);
-      const end = to.down.receive(scheduler.now, bytes, spread);
-      if (end > scheduler.now) {
-        datagram.isWaiting = true;
-        scheduler.post(end, datagram, to.id);
-        return;
-      }
-    }
-    this.#handOver(datagram);
+    const { down } = this.#host(to);
+    if (down.isUnlimited) return;
+    const spread = Math.max(this.#host(from).up.serialization(bytes), path?.spread(bytes) ?? 0);
+    const end = down.receive(scheduler.now, bytes, spread);
+    datagram.isWaiting = end > scheduler.now;
+    if (datagram.isWaiting) scheduler.post(end, datagram, to);
   }
 
   #handOver(datagram: Datagram): void {
     this.#reach("taken in", datagram);
-    if (datagram.to.isPaused) this.#buffer(datagram);
+    if (this.#host(datagram.to).isPaused) this.#buffer(datagram);
     else this.#deliver(datagram);
   }
 
   #buffer(datagram: Datagram): void {
-    const { to } = datagram;
+    const to = this.#host(datagram.to);
     const bytes = (this.#buffered.get(to) ?? 0) + datagram.bytes;
     if (bytes > receiveBuffer) {
       this.#drop(datagram);
@@ -172,7 +202,7 @@ export class Udp implements DatagramCarrier {
 
   #deliver(datagram: Datagram): void {
     const { from, message } = datagram;
-    const { receiver } = datagram.to;
+    const { receiver } = this.#host(datagram.to);
     if (receiver === null) {
       this.#drop(datagram);
       return;
@@ -180,7 +210,7 @@ export class Udp implements DatagramCarrier {
     this.#reach("delivered", datagram);
     this.#fabric.messages.delivered++;
     this.#release(datagram);
-    receiver.receiveDatagram(from.id, message);
+    receiver.receiveDatagram(from, message);
   }
 
   #drop(datagram: Datagram): void {
@@ -194,12 +224,18 @@ export class Udp implements DatagramCarrier {
     this.#spare.push(datagram);
   }
 
-  #streamOf({ id }: Endpoint): Random {
-    const streams = this.#streams;
-    // An array with a gap of thousands would turn into a dictionary.
-    while (streams.length <= id) streams.push(undefined);
-    streams[id] ??= this.#random.fork(`datagrams ${id}`);
-    return streams[id];
+  #host(id: number): Endpoint {
+    return present(this.#hosts[id - 1]);
+  }
+
+  #site(id: number): number {
+    return this.#fabric.topology.siteCount === 1 ? 0 : present(this.#sites[id - 1]);
+  }
+
+  #streamOf(id: number): Random {
+    const stream = this.#streams[id - 1] ?? this.#random.fork(`datagrams ${id}`);
+    this.#streams[id - 1] = stream;
+    return stream;
   }
 
   #reportDeparture(message: unknown, departure: Time): void {

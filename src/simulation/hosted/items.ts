@@ -3,6 +3,13 @@ import type { Item } from "../../protocol/protocol.ts";
 import type { TracedInfo, TracedKey, TracedVersion } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
 
+interface KeyState {
+  readonly key: TracedKey;
+  /** The time of its last version. */
+  latest: Time;
+  readonly held: Uint32Array;
+}
+
 /** What the simulator knows of an item. */
 export class ItemRecord implements TracedVersion {
   readonly key: TracedKey;
@@ -12,14 +19,17 @@ export class ItemRecord implements TracedVersion {
   /** By node id: over how many hops it came there, and whether that node has sent it. */
   readonly hops: Uint32Array;
   readonly wasSent: Uint8Array;
+  /** By node id: the version of this key that it holds. All versions of a key share it. */
+  readonly held: Uint32Array;
 
-  constructor(key: TracedKey, time: Time, fields: Item, nodes: number) {
+  constructor({ key, latest, held }: KeyState, fields: Item) {
     this.key = key;
-    this.time = time;
+    this.time = latest;
+    this.held = held;
     this.nodeId = fields.origin;
     this.item = new PublishedItem(fields, this);
-    this.hops = new Uint32Array(nodes + 1);
-    this.wasSent = new Uint8Array(nodes + 1);
+    this.hops = new Uint32Array(held.length);
+    this.wasSent = new Uint8Array(held.length);
   }
 }
 
@@ -93,7 +103,7 @@ export class HeldItem implements TracedInfo {
 /** Makes the items of one run. */
 export class ItemMaker {
   readonly #nodes: number;
-  readonly #keys = new Map<string, { readonly key: TracedKey; latest: Time }>();
+  readonly #keys = new Map<string, KeyState>();
   #versions = 0;
 
   constructor(nodes: number) {
@@ -101,12 +111,23 @@ export class ItemMaker {
   }
 
   make(now: Time, origin: number, { key: text, data, ttl }: Publication): ItemRecord {
-    const known = this.#keys.get(text) ?? { key: { text, index: this.#keys.size, nodeId: null }, latest: -1 };
-    this.#keys.set(text, known);
+    const known = this.#keys.get(text) ?? this.#newKey(text);
     // Probes tell the versions of a key apart by their times.
     known.latest = Math.max(now, known.latest + 1);
     const expires = ttl === 0 ? Number.POSITIVE_INFINITY : now + ttl;
     const fields = { key: text, version: ++this.#versions, origin, bytes: data.length, expires };
-    return new ItemRecord(known.key, known.latest, fields, this.#nodes);
+    return new ItemRecord(known, fields);
+  }
+
+  /** The node has lost its memory. */
+  forget(node: number): void {
+    for (const { held } of this.#keys.values()) held[node] = 0;
+  }
+
+  #newKey(text: string): KeyState {
+    const key = { text, index: this.#keys.size, nodeId: null };
+    const state = { key, latest: -1, held: new Uint32Array(this.#nodes + 1) };
+    this.#keys.set(text, state);
+    return state;
   }
 }

@@ -7,6 +7,8 @@ import type { HostedMessage } from "./message.ts";
 export interface CodeProcess extends Process {
   /** Calls the protocol. What it throws ends the run, with the node and the time. */
   call(code: () => void): void;
+  /** Like `Event.prefetch`, for a timer that is about to go off. */
+  prefetchTimer(): boolean;
 }
 
 /** A socket of a process. */

@@ -3,6 +3,7 @@ import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
+import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
 import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocol/protocol.ts";
 import { Process, type ProcessOptions } from "../process.ts";
@@ -12,15 +13,17 @@ import type { Publication } from "../workload/publishers.ts";
 import type { UserCode } from "./code.ts";
 import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
 import { type Channel, TransferJob } from "./jobs.ts";
-import { HostedMessage, type MessageNames, undeclared } from "./message.ts";
+import { HostedMessage } from "./message.ts";
+import { type SizeReader, undeclared } from "./size.ts";
 import { checkListener, HostedStream, type StreamProcess } from "./stream.ts";
 import type { TimerPool } from "./timers.ts";
 
 /** What the processes of a run share. */
-export interface HostedRun extends MessageNames {
+export interface HostedRun {
   readonly protocol: SystemProtocol;
   readonly code: Pick<UserCode, "options" | "failure">;
   readonly items: ItemMaker;
+  readonly sizes: SizeReader;
   readonly timers: TimerPool;
   readonly network: Network;
   /** By node id - 1. */
@@ -46,8 +49,6 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   #node: Node | null = null;
   #isLeaving = false;
   #seeds: readonly number[] | null = null;
-  /** By the index of the key: the version that it holds. */
-  readonly #held: number[] = [];
 
   constructor(
     options: ProcessOptions,
@@ -86,9 +87,11 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
   #openSockets(): void {
     this.endpoint.receiver = this;
-    this.endpoint.listen((end) =>
-      HostedStream.accepted(this, end, (stream) => (this.#node?.accept ? this.#node.accept(stream) : null)),
-    );
+    this.endpoint.listen(this.#accept.bind(this));
+  }
+
+  #accept(end: StreamEnd): HostedStream {
+    return HostedStream.accepted(this, end, (stream) => (this.#node?.accept ? this.#node.accept(stream) : null));
   }
 
   start(): void {
@@ -122,6 +125,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
   dispose(): void {
     this.system?.dispose();
+    this.#run.items.forget(this.id);
   }
 
   call(code: () => unknown): void {
@@ -150,12 +154,23 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   }
 
   transmit(message: HostedMessage, to: number): void {
-    const target = present(this.#run.endpoints[to - 1]);
-    this.#run.network.udp.send(this.endpoint, target, message, message.length, message.compressed);
+    this.#run.network.udp.send(this.id, to, message, message.length, message.compressed);
   }
 
   receiveDatagram(_from: number, message: unknown): void {
     TransferJob.receive(this, message as HostedMessage);
+  }
+
+  prefetchNode(): boolean {
+    return this.#prefetchProcessor() && typeof this.#node?.receive !== "symbol";
+  }
+
+  prefetchTimer(): boolean {
+    return this.#prefetchProcessor() && typeof this.randomStream === "object";
+  }
+
+  #prefetchProcessor(): boolean {
+    return this.slowness > 0 && this.processor.currentBacklog >= 0;
   }
 
   /** Like `call`, without a closure for each message. */
@@ -169,7 +184,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
   sendOver(channel: Channel, to: number, payload: unknown, size: Size | number): void {
     const run = this.#run;
-    const message = new HostedMessage(this.id, payload, size, run);
+    const message = new HostedMessage(this.id, payload, run.sizes.read(size));
     if (channel === this && message.compressed > maxDatagramBytes)
       throw new RangeError(
         `a datagram holds at most ${maxDatagramBytes} bytes, not ${message.compressed}; use connect`,
@@ -214,24 +229,24 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   }
 
   send(to: number, message: unknown, size: Size | number): void {
-    this.#endpointOf("send", to);
+    this.#checkNode("send", to);
     this.sendOver(this, to, message, size);
   }
 
   connect(to: number, listener: StreamListener): Stream {
-    const endpoint = this.#endpointOf("connect", to);
+    this.#checkNode("connect", to);
     const run = this.#run;
     checkListener("connect", listener);
     run.isObserved = true;
-    const stream = HostedStream.dialled(this, endpoint, listener);
+    const stream = HostedStream.dialled(this, present(run.endpoints[to - 1]), listener);
     run.isObserved = false;
     return stream;
   }
 
   deliver(item: Item, from: number): void {
     const record = PublishedItem.recordOf(item);
-    if (item.version <= (this.#held[record.key.index] ?? 0)) return;
-    this.#endpointOf("deliver", from);
+    if (item.version <= (record.held[this.id] ?? 0)) return;
+    this.#checkNode("deliver", from);
     if (record.wasSent[from] === 0)
       throw new RangeError(`deliver: node ${from} has sent no message with this item; list it in the size's \`items\``);
     const run = this.#run;
@@ -242,7 +257,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   }
 
   #hold(record: ItemRecord, hops: number, from: number): void {
-    this.#held[record.key.index] = record.item.version;
+    record.held[this.id] = record.item.version;
     record.hops[this.id] = hops;
     this.trace.stored(this.scheduler.now, this.id, new HeldItem(record, hops, from));
   }
@@ -250,7 +265,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   sees(peer: number, state: PeerState): void {
     const run = this.#run;
     if (!run.protocol.membership) throw new TypeError("sees: the protocol must declare `membership: true`");
-    this.#endpointOf("sees", peer);
+    this.#checkNode("sees", peer);
     if (!peerStates.includes(state))
       throw new RangeError(`sees: expected ${peerStates.join(", ")}; found ${shown(state)}`);
     if (peer === this.id) return;
@@ -272,9 +287,8 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     this.trace.counted(this.scheduler.now, this.id, metric, amount);
   }
 
-  #endpointOf(caller: string, id: number): Endpoint {
-    const endpoint = typeof id === "number" ? this.#run.endpoints[id - 1] : undefined;
-    if (endpoint !== undefined) return endpoint;
+  #checkNode(caller: string, id: number): void {
+    if (Number.isInteger(id) && id >= 1 && id <= this.nodes) return;
     throw new RangeError(`${caller}: expected a node from 1 to ${this.nodes}, found ${shown(id)}`);
   }
 }

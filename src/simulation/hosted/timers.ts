@@ -41,6 +41,10 @@ class TimerJob extends Event implements Job {
     else this.host.processor.submitTimed(this);
   }
 
+  override prefetch(): boolean {
+    return typeof this.action !== "undefined" && this.host.prefetchTimer();
+  }
+
   run(): void {
     const { host, action } = this;
     this.#release();
