@@ -7,6 +7,8 @@ import type { BootstrapStorage } from "./peers/bootstrap-addresses.ts";
 import { Metrics } from "./peers/metrics.ts";
 import type { NodeSet } from "./peers/node-set.ts";
 import type { Server } from "./peers/server.ts";
+import { withPolicyLabel } from "./policy/announcement.ts";
+import { longestWaitOf } from "./policy/policy.ts";
 import type { GossipOptions } from "./releases/options.ts";
 import type { GossipSettings } from "./settings.ts";
 import { later, never } from "./stamp.ts";
@@ -38,7 +40,7 @@ const patterns = {
  *    and once a minute drops the least useful connection of a full node (cull).
  * 5. A node that has lost its connections or the sentinel is stalled, and goes back to 1.
  *
- * Whom it dials, admits and drops in these steps is decided by its policy (policy/policy.ts); the steps describe the shipped one.
+ * Whom it dials, admits and drops in these steps, and when it sends, is decided by its policy (policy/policy.ts); the steps describe the shipped one.
  *
  * The node has no clock, timer, socket or random numbers of its own: its environment (environment.ts) provides them. What its parts ask of each
  * other is in node-services.ts.
@@ -66,6 +68,7 @@ export class Gossip {
     this.#node.checkStatus();
     bootstrap.start();
     manageLoop.start();
+    this.#node.links?.start();
     this.#node.redial();
   }
 
@@ -130,7 +133,8 @@ export class Gossip {
   /** Publishes the node's descriptor, by which the others know it. */
   setNodeDescriptor(descriptor: NodeDescriptor): void {
     const { descriptorFields, descriptorTtl } = this.#node.options;
-    this.addInfo(nodeKey(descriptor.nodeId), encodeNodeDescriptor(descriptor, descriptorFields), descriptorTtl);
+    const data = encodeNodeDescriptor(withPolicyLabel(descriptor, this.#node.policy.name), descriptorFields);
+    this.addInfo(nodeKey(descriptor.nodeId), data, descriptorTtl);
     this.#node.publishClients();
   }
 
@@ -193,6 +197,20 @@ export class Gossip {
 
   get options(): GossipOptions {
     return this.#node.options;
+  }
+
+  /** The name that the node announces; null under the shipped policy and in a fixed overlay. */
+  get policyName(): string | null {
+    return this.#node.policy.name ?? null;
+  }
+
+  get pacesLinks(): boolean {
+    return this.#node.policy.link !== undefined;
+  }
+
+  /** How long the policy may hold an info back, in nanoseconds. */
+  get longestWait(): number {
+    return longestWaitOf(this.#node.policy);
   }
 
   get store(): InfoStore {

@@ -5,6 +5,7 @@ import { Bootstrap, type BootstrapNode } from "./peers/bootstrap.ts";
 import { BootstrapAddresses } from "./peers/bootstrap-addresses.ts";
 import { Breakers } from "./peers/breaker.ts";
 import { Client, type ClientNode } from "./peers/client.ts";
+import { LinkReview } from "./peers/link-review.ts";
 import { type ManagedNode, ManageLoop } from "./peers/manage-loop.ts";
 import { Metrics } from "./peers/metrics.ts";
 import { NodeSet } from "./peers/node-set.ts";
@@ -49,6 +50,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   readonly environment: Environment;
   readonly observer: Observer | null;
   readonly policy: Policy;
+  readonly links: LinkReview | null;
   readonly records: Records;
   readonly store: InfoStore;
   readonly views: PeerViews;
@@ -100,8 +102,11 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       dice: environment,
       observer,
     });
-    this.views = new PeerViews(this);
     this.policy = (settings.policy ?? shippedPolicy)(new Facts(this));
+    // A link that holds infos back has to remember what it has sent.
+    if (this.policy.link !== undefined) this.options = { ...options, resend: "ratchet" };
+    this.links = this.policy.name === undefined ? null : new LinkReview(this);
+    this.views = new PeerViews(this);
     this.outgoing = new NodeSet(this.policy.limits(0).outgoing);
     this.probingBreakers = options.dialBreaker === "probe" ? new ProbingBreakers(environment) : null;
     this.server = new Server(this);
@@ -122,12 +127,14 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.manageLoop.stop();
     this.bootstrap.stop();
     this.#redialLoop.stop();
+    this.links?.stop();
     this.probingBreakers?.stop();
     this.server.stop();
     for (const client of this.clients) client.close("stopped");
   }
 
   dispose(): void {
+    this.links?.stop();
     for (const client of this.clients) client.dispose();
     this.server.dispose();
     this.store.dispose();
@@ -230,7 +237,8 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     return this.server.incoming.has(nodeId);
   }
 
-  disconnected(client: Client): void {
+  disconnected(client: Client, reason: string): void {
+    this.policy.hungUp?.(client.address, reason);
     this.manageLoop.disconnected(client);
   }
 
@@ -240,7 +248,8 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     return this.policy.bootstraps();
   }
 
-  mayResolve(address: string): boolean {
+  mayBootstrapAt(address: string): boolean {
+    if (this.policy.bootstrapsAt?.(address) === false) return false;
     return this.options.dialsUnresolved !== undefined || this.environment.resolves(address);
   }
 

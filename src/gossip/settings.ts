@@ -18,8 +18,8 @@ export interface GossipSettings {
   /** 16 bytes; all zero while unknown. */
   readonly clusterId: Uint8Array;
   readonly options: GossipOptions;
-  /** Whom the node connects to and admits. By default, CockroachDB's own policy. */
-  readonly policy?: PolicyFactory;
+  /** Whom the node connects to and admits, and when it sends. By default, CockroachDB's own policy. */
+  readonly policy?: PolicyFactory | undefined;
   readonly environment: Environment;
   /** Shared by the nodes of a simulation. By default the node has its own. */
   readonly records?: Records;

@@ -11,7 +11,7 @@ function makeBootstrap(addresses: readonly string[] = ["a", "b", "c"]) {
     environment,
     interval: second,
     node: {
-      mayResolve: (address) => environment.resolves(address),
+      mayBootstrapAt: (address) => environment.resolves(address),
       needsConnection: () => state.needed,
       startClient: (address) => state.started.push(address),
       checkStatus: () => state.checks++,

@@ -12,6 +12,7 @@ import {
 import { Gossip } from "../../src/gossip/gossip.ts";
 import { type Dialect, Info, type InfoFields } from "../../src/gossip/info.ts";
 import { Key } from "../../src/gossip/keys.ts";
+import type { PolicyFactory } from "../../src/gossip/policy/policy.ts";
 import type { GossipOptions } from "../../src/gossip/releases/options.ts";
 import { releases } from "../../src/gossip/releases/versions.ts";
 import { later, never } from "../../src/gossip/stamp.ts";
@@ -246,7 +247,13 @@ export class TestNode {
   connected = 0;
 
   constructor(
-    options: { nodeId?: number; options?: GossipOptions; clusterId?: Uint8Array; isObserved?: boolean } = {},
+    options: {
+      nodeId?: number;
+      options?: GossipOptions;
+      clusterId?: Uint8Array;
+      isObserved?: boolean;
+      policy?: PolicyFactory;
+    } = {},
   ) {
     const { nodeId = 1, options: protocol = quiet, clusterId = new Uint8Array(16), isObserved = true } = options;
     this.gossip = new Gossip({
@@ -254,6 +261,7 @@ export class TestNode {
       address: addressOf(nodeId),
       clusterId,
       options: protocol,
+      policy: options.policy,
       environment: this.environment,
       records: this.records,
       observer: isObserved

@@ -25,6 +25,8 @@ export interface AddressBookNode {
  * Rules: D1 to D6.
  */
 export class AddressBook {
+  /** Counts the descriptors that have arrived. */
+  version = 0;
   readonly #node: AddressBookNode;
   readonly #bootstrapAddresses: BootstrapAddresses;
   readonly #descriptors = new IdMap<NodeDescriptor>();
@@ -36,6 +38,10 @@ export class AddressBook {
 
   nodeIds(): number[] {
     return this.#descriptors.ids();
+  }
+
+  cached(nodeId: number): NodeDescriptor | undefined {
+    return this.#descriptors.get(nodeId);
   }
 
   /** D6. Throws when the node is unknown or removed, or its value is damaged. */
@@ -75,6 +81,7 @@ export class AddressBook {
   update(key: string, rawBytes: Uint8Array): void {
     const descriptor = parseNode(rawBytes);
     if (descriptor === null) return;
+    this.version++;
     if (isTombstone(descriptor)) {
       this.#forget(nodeIdOfKey(key) ?? 0);
       return;

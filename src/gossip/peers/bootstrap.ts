@@ -6,8 +6,8 @@ import type { AddressIndex } from "./address-index.ts";
 export interface BootstrapNode {
   /** As the node's policy says (T1). */
   needsConnection(): boolean;
-  /** False for an address that is skipped because its name does not resolve; later releases do not look (T2). */
-  mayResolve(address: string): boolean;
+  /** False for an address that the policy skips, or whose name does not resolve; later releases do not look (T2). */
+  mayBootstrapAt(address: string): boolean;
   startClient(address: string): void;
   checkStatus(): void;
 }
@@ -96,7 +96,7 @@ export class Bootstrap implements Loops {
     for (let tries = 0; tries < this.#resolvers.length; tries++) {
       this.#index = (this.#index + 1) % this.#resolvers.length;
       const address = this.#resolvers[this.#index] ?? "";
-      if (this.#attempted.includes(address) || !this.#node.mayResolve(address)) continue;
+      if (this.#attempted.includes(address) || !this.#node.mayBootstrapAt(address)) continue;
       this.#attempted = this.#attempted.concat(address);
       return address;
     }

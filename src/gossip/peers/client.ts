@@ -1,4 +1,5 @@
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "../environment.ts";
+import type { LinkFacts } from "../policy/link-policy.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import type { Alternate, Request, Response } from "../wire/messages.ts";
@@ -20,7 +21,7 @@ export interface ClientNode extends NodeView {
   /** Whether there is a connection with that node, in either direction. */
   isPeer(nodeId: number): boolean;
   isIncoming(nodeId: number): boolean;
-  disconnected(client: Client): void;
+  disconnected(client: Client, reason: string): void;
 }
 
 /** The client sends after this long even without a Response (L3: servers before v2.1 may stay silent). */
@@ -71,6 +72,11 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#link = new PeerLink(node, this.metrics);
   }
 
+  /** The stream as a policy with a name sees it; null under any other. */
+  get link(): LinkFacts | null {
+    return this.#link.facts;
+  }
+
   /** Dials, unless a breaker is open (L1). */
   start(): void {
     const { environment } = this.#node;
@@ -119,6 +125,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     if (this.peerId === 0 && link.senderOf(response) !== 0) {
       this.peerId = link.senderOf(response);
       this.#node.peerKnown(this);
+      if (this.#stream !== null) link.establish(this.#stream, this, "request-delta");
     }
     const alternate = link.alternateOf(response);
     if (alternate !== null) {
@@ -187,6 +194,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
 
   /** An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
   wake(): void {
+    if (this.#link.wake()) return;
     const { batchDelay, resend } = this.#node.options;
     this.#awaitsBatch = batchDelay > 0;
     if (batchDelay > 0) this.#sender?.signalAfter(batchDelay);
@@ -215,6 +223,6 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#sender?.stop();
     this.#unregister?.();
     observer?.connection({ type: "hung-up", address: this.address, peerId: this.peerId, reason });
-    this.#node.disconnected(this);
+    this.#node.disconnected(this, reason);
   }
 }

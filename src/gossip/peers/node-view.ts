@@ -1,7 +1,6 @@
-import type { Environment, Observer } from "../environment.ts";
-import type { Policy } from "../policy/policy.ts";
+import type { Observer } from "../environment.ts";
 import type { GossipOptions } from "../releases/options.ts";
-import type { LinkNode } from "../store/link.ts";
+import type { LinkNode } from "../store/policy-link.ts";
 
 /**
  * A node as its streams see it.
@@ -10,9 +9,7 @@ import type { LinkNode } from "../store/link.ts";
  */
 export interface NodeView extends LinkNode {
   readonly nodeId: number;
-  readonly environment: Environment;
   readonly options: GossipOptions;
-  readonly policy: Policy;
   readonly observer: Observer | null;
   clusterId(): Uint8Array;
   signalTighten(): void;

@@ -11,17 +11,23 @@ export interface RedialNode {
   dial(address: string, cause: DialCause): void;
 }
 
+const leastPause = 100_000_000;
+
 /**
  * Keeps a node connected to the peers that its policy names. It is paced like the bootstrap loop: a lost connection is redialled at once, but
- * rounds of dials are at least `bootstrapInterval` apart.
+ * rounds of dials are at least `bootstrapInterval` apart. A peer that the policy has only just named need not wait for the next round.
  *
- * Rules: T1 (its pace).
+ * Rules: T1 (its pace), P5.
  */
 export class RedialLoop implements Loops {
   readonly #node: RedialNode;
   /** Made at the first dial: under the shipped policy there never is one. */
   #pause: Activity | null = null;
   #isPausing = false;
+  /** What the policy named last time, less what had to wait. */
+  #named: readonly string[] = [];
+  /** When addresses were dialled since the round began. */
+  #dialledAt: Map<string, number> | null = null;
 
   constructor(node: RedialNode) {
     this.#node = node;
@@ -29,14 +35,31 @@ export class RedialLoop implements Loops {
 
   /** Dials the peers that are missing, now or when the pause is over. */
   check(): void {
-    if (this.#isPausing) return;
     const node = this.#node;
-    const missing = node.policy.peers().filter((address) => !node.isDialled(address));
-    if (missing.length === 0) return;
+    const named = node.policy.peers();
+    const before = this.#named;
+    const due: string[] = [];
+    this.#named = named.filter((address) => before.includes(address) || !this.#isTooSoon(address));
+    for (const address of this.#isPausing ? this.#named.filter((own) => !before.includes(own)) : named)
+      if (!node.isDialled(address) && !due.includes(address)) due.push(address);
+    if (due.length > 0 && !this.#isPausing) this.#beginRound();
+    for (const address of due) {
+      this.#dialledAt?.set(address, node.environment.elapsed());
+      node.dial(address, "policy");
+    }
+  }
+
+  #beginRound(): void {
     this.#isPausing = true;
-    this.#pause ??= node.environment.activity(this, null);
-    this.#pause.setTimer(node.options.bootstrapInterval);
-    for (const address of missing) node.dial(address, "policy");
+    this.#dialledAt = new Map();
+    this.#pause ??= this.#node.environment.activity(this, null);
+    this.#pause.setTimer(this.#node.options.bootstrapInterval);
+  }
+
+  /** A policy that changes its mind with every failure would otherwise dial without end. */
+  #isTooSoon(address: string): boolean {
+    const dialledAt = this.#dialledAt?.get(address);
+    return this.#isPausing && dialledAt !== undefined && this.#node.environment.elapsed() - dialledAt < leastPause;
   }
 
   pass(): void {

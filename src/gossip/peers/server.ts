@@ -137,8 +137,9 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
   }
 
   wakeSender(): void {
+    if (this.#link.wake()) this.#server.mayHaveSleeper = true;
     // There is nothing to wake before the first Request has started the loops.
-    if (this.#address !== null) this.#sender.signalAfter(this.#options.batchDelay);
+    else if (this.#address !== null) this.#sender.signalAfter(this.#options.batchDelay);
   }
 
   pass(loop: Activity): void {
@@ -213,6 +214,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
       this.#admitted = { peerId, address, since: node.environment.elapsed() };
       this.#server.admit(this.#admitted);
       observer?.connection({ type: "accepted", peerId });
+      this.#link.establish(this.#stream, this.#admitted, "response-delta");
       return true;
     }
     const alternate = admission.forwardTo;

@@ -1,11 +1,17 @@
 import type { Environment } from "../environment.ts";
-import { sentinelKey } from "../keys.ts";
+import { nodeKey, sentinelKey } from "../keys.ts";
+import type { AddressBook } from "../peers/address-book.ts";
 import type { NodeSet } from "../peers/node-set.ts";
 import type { GossipOptions } from "../releases/options.ts";
 import type { InfoStore } from "../store/infostore.ts";
-import type { NodeFacts, Peer } from "./policy.ts";
+import { policyOf } from "./announcement.ts";
+import type { LinkFacts } from "./link-policy.ts";
+import type { KnownNode, NodeFacts, Peer } from "./policy.ts";
 
 interface Source {
+  readonly nodeId: number;
+  readonly addressBook: AddressBook;
+  readonly links: { readonly facts: readonly LinkFacts[] } | null;
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly store: InfoStore;
@@ -28,6 +34,10 @@ export class Facts implements NodeFacts {
   constructor(node: Source) {
     this.options = node.options;
     this.#node = node;
+  }
+
+  nodeId(): number {
+    return this.#node.nodeId;
   }
 
   elapsed(): number {
@@ -60,6 +70,29 @@ export class Facts implements NodeFacts {
 
   addressOf(nodeId: number): string | null {
     return this.#node.addressOf(nodeId);
+  }
+
+  nodes(): KnownNode[] {
+    const ids = this.#node.addressBook.nodeIds().sort((a, b) => a - b);
+    return ids.flatMap((nodeId) => this.nodeOf(nodeId) ?? []);
+  }
+
+  nodeOf(nodeId: number): KnownNode | null {
+    const { addressBook, avoids, environment, store } = this.#node;
+    const descriptor = addressBook.cached(nodeId);
+    const isGone = nodeId !== this.#node.nodeId && avoids?.(nodeId);
+    if (descriptor === undefined || isGone || store.peek(nodeKey(nodeId), environment.wallTime()) === undefined)
+      return null;
+    const address = addressBook.addressOf(nodeId) ?? descriptor.address;
+    return { nodeId, address, locality: descriptor.locality, policy: policyOf(descriptor) };
+  }
+
+  nodesVersion(): number {
+    return this.#node.addressBook.version;
+  }
+
+  links(): readonly LinkFacts[] {
+    return this.#node.links?.facts ?? [];
   }
 
   hasSentinel(): boolean {

@@ -1,16 +1,27 @@
 import type { GossipOptions } from "../releases/options.ts";
+import type { Tier } from "../wire/descriptors.ts";
+import type { LinkFacts, LinkPolicy } from "./link-policy.ts";
 
 /**
- * Decides whom a node connects to and whom it admits. The core does the rest: it dials and redials, keeps the streams, and sends every info on
- * every connection, so a policy can make a cluster slow or split it, but cannot corrupt it. Each node has a policy object of its own.
+ * Decides whom a node connects to, whom it admits, and when an info is due on a link. The core does the rest: it dials and redials, keeps the
+ * streams, and sends what each peer lacks, so a policy can make a cluster slow or split it, but cannot corrupt it. Each node has a policy object
+ * of its own. Times and durations are nanoseconds.
  *
- * Rules: T1, M2 to M4, N4, V4.1 (the decisions that they leave to a policy).
+ * Rules: T1, M2 to M4, N4, V4.1 (the decisions that they leave to a policy), P1 to P5.
  */
 export interface Policy {
-  /** Addresses to stay connected to. The core dials them at the start, and again after each failure. */
+  /** What the node announces. Only a policy with a name has reviews and links. */
+  readonly name?: string;
+  /** How often `peers` and `keeps` are asked, besides when a link comes or goes; by default every second, and at most every 10 ms. */
+  readonly reviewInterval?: number;
+  /** No info waits longer on a link; at most and by default 10 s. */
+  readonly longestWait?: number;
+  /** Addresses to stay connected to. The core dials a new one at once, and again after each failure. */
   peers(): readonly string[];
   /** Whether the bootstrap loop should dial the next of the addresses that the node was given or has learned. */
   bootstraps(): boolean;
+  /** Whether that loop dials this address when its turn has come; by default it does. */
+  bootstrapsAt?(address: string): boolean;
   /** Whether to dial the address that a full server has named instead of itself. */
   followsForward(address: string): boolean;
   /** An address to dial once, or null. Asked after nearly every message. */
@@ -21,6 +32,19 @@ export interface Policy {
   admit(peer: Peer): Admission;
   /** The limits that the node reports and `NodeFacts` applies, when it knows of this many nodes. */
   limits(knownNodes: number): { readonly outgoing: number; readonly incoming: number };
+  /** Whether a link that this node has dialled stays; by default it does. */
+  keeps?(link: LinkFacts): boolean;
+  /** A dial has failed, or its link has ended. */
+  hungUp?(address: string, reason: string): void;
+  /** Called for each new link. Without it, infos leave after `batchDelay`, with the stamps of the release. */
+  link?(link: LinkFacts): LinkPolicy;
+}
+
+const longestWait = 10_000_000_000;
+
+/** How long an info may wait on a link of this policy, beyond `batchDelay`. */
+export function longestWaitOf(policy: Policy): number {
+  return policy.link === undefined ? 0 : Math.min(policy.longestWait ?? longestWait, longestWait);
 }
 
 /** Makes the policy of one node. It and `limits` are called while the node is being built, when only `options` can be read. */
@@ -31,12 +55,24 @@ export interface Peer {
   readonly address: string;
 }
 
+/** A node as its descriptor has it. */
+export interface KnownNode {
+  readonly nodeId: number;
+  readonly address: string;
+  /** From the widest tier to the narrowest. */
+  readonly locality: readonly Tier[];
+  /** The name of its policy; null for the shipped one. */
+  readonly policy: string | null;
+}
+
 /** `reject` ends the stream. `forwardTo` names an admitted peer for the caller to try instead. */
 export type Admission = "accept" | "reject" | { readonly forwardTo: Peer };
 
 /** What a policy may know: one node's own view, as a real node has it. Nothing here reveals the network or another node's state. */
 export interface NodeFacts {
   readonly options: GossipOptions;
+  /** 0 until the cluster has assigned one. */
+  nodeId(): number;
   /** Nanoseconds by the node's monotonic clock. */
   elapsed(): number;
   /** Uniform in [0, 1), from the node's own generator. */
@@ -50,6 +86,14 @@ export interface NodeFacts {
   isDialled(address: string): boolean;
   /** From the node's descriptor; null while that has not arrived. */
   addressOf(nodeId: number): string | null;
+  /** Ascending by id, this one included: the nodes with an unexpired descriptor, less those that the application knows to be dead. */
+  nodes(): KnownNode[];
+  /** One of these; null for any other id. */
+  nodeOf(nodeId: number): KnownNode | null;
+  /** Grows with each descriptor that arrives. */
+  nodesVersion(): number;
+  /** The streams whose peers are known, in both directions. */
+  links(): readonly LinkFacts[];
   hasSentinel(): boolean;
   /** An upper bound of the hops that `mostDistant` returns, in constant time. */
   mostHops(): number;

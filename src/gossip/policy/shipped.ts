@@ -9,6 +9,15 @@ import type { Admission, NodeFacts, Policy, PolicyFactory } from "./policy.ts";
  */
 export const shippedPolicy: PolicyFactory = (node) => new ShippedPolicy(node);
 
+/** A full server forwards the caller to a random one of its clients (V4.1). */
+export function forwardToAny(node: NodeFacts): Admission {
+  // The caller is not among them, or it would be a duplicate; nor are loopbacks (V7).
+  const admitted = node.admitted();
+  const forwardTo = admitted[Math.floor(node.uniform() * admitted.length)];
+  if (forwardTo === undefined) throw new Error("a full server without connected nodes (V7)");
+  return { forwardTo };
+}
+
 const nobody: readonly string[] = [];
 
 class ShippedPolicy implements Policy {
@@ -57,15 +66,8 @@ class ShippedPolicy implements Policy {
     return this.#node.hasOutgoingSpace() ? null : this.#node.leastUseful();
   }
 
-  /** A full server forwards the caller to a random one of its clients (V4.1). */
   admit(): Admission {
-    const node = this.#node;
-    if (node.hasIncomingSpace()) return "accept";
-    // The caller is not among them, or it would be a duplicate; nor are loopbacks (V7).
-    const admitted = node.admitted();
-    const forwardTo = admitted[Math.floor(node.uniform() * admitted.length)];
-    if (forwardTo === undefined) throw new Error("a full server without connected nodes (V7)");
-    return { forwardTo };
+    return this.#node.hasIncomingSpace() ? "accept" : forwardToAny(this.#node);
   }
 
   /** The limits grow with a root of the cluster's size (N4). */

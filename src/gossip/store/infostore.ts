@@ -282,6 +282,19 @@ export class InfoStore {
     return this.#lackedBy(remote, unconfirmed === undefined ? news : this.#joined(news, unconfirmed));
   }
 
+  /** The info under the key with this index, if the peer lacks it; or else `noInfo`. */
+  lackedUnder(key: number, remote: StampMapId): InfoId {
+    const info = this.#held.infoAt(key);
+    return info !== noInfo && this.#isNews(info, remote) ? info : noInfo;
+  }
+
+  /** The infos under the keys with these indices. */
+  deltaOf(keys: readonly number[]): Delta {
+    found.length = 0;
+    for (const key of keys) found.push(key);
+    return this.#collect(found, lacked);
+  }
+
   /** `delta` may be the table that this returns. */
   #lackedBy(remote: StampMapId, delta: Delta): Delta {
     let count = 0;

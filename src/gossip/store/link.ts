@@ -1,7 +1,11 @@
+import type { ClientStream, ServerStream } from "../environment.ts";
 import type { Metrics } from "../peers/metrics.ts";
+import type { LinkFacts } from "../policy/link-policy.ts";
+import type { Peer } from "../policy/policy.ts";
 import type { Alternate, Request, Response } from "../wire/messages.ts";
 import type { InfoStore } from "./infostore.ts";
 import type { PeerView, PeerViews } from "./peer-view.ts";
+import { type LinkNode, PolicyLink } from "./policy-link.ts";
 import { type Delta, emptyDelta } from "./records/info-table.ts";
 import type { MessageId } from "./records/message-records.ts";
 import type { Records } from "./records/records.ts";
@@ -11,13 +15,6 @@ export type Inbound = MessageId;
 
 export interface InboundHandler {
   handle(message: Inbound): void;
-}
-
-/** A node as its links see it. */
-export interface LinkNode {
-  readonly records: Records;
-  readonly store: InfoStore;
-  readonly views: PeerViews;
 }
 
 /** The transport's end of the stream. */
@@ -37,20 +34,42 @@ export class PeerLink<Outbound extends Request | Response> {
   readonly #views: PeerViews;
   readonly #metrics: Metrics;
   readonly #view: PeerView;
+  /** Null under a policy without a name, such as the shipped one. */
+  readonly #policyLink: PolicyLink | null;
   /** Messages that wait for `drain`. */
   #queued: Inbound[] | null = null;
 
   /** It has to be closed. */
-  constructor({ records, store, views }: LinkNode, metrics: Metrics) {
+  constructor(node: LinkNode, metrics: Metrics) {
+    const { records, store, views } = node;
     this.#records = records;
     this.#store = store;
     this.#views = views;
     this.#metrics = metrics;
     this.#view = views.open();
+    this.#policyLink = node.links === null ? null : new PolicyLink(node, this.#view);
+  }
+
+  get facts(): LinkFacts | null {
+    return this.#policyLink?.facts ?? null;
+  }
+
+  /** The peer is known: from now on the node's policy may decide when deltas of this kind leave. */
+  establish(stream: Sink<Outbound> & (ClientStream | ServerStream), peer: Peer, kind: Outbound["kind"]): void {
+    this.#policyLink?.establish(
+      { peerId: peer.peerId, address: peer.address, isOutgoing: kind === "request-delta", stream },
+      (delta) => this.#send(stream, kind, delta),
+    );
+  }
+
+  /** An info has entered the store. True if the policy sees to it, and the owner has nothing to send. */
+  wake(): boolean {
+    return this.#policyLink?.wake() === true;
   }
 
   /** Frees its records. */
   close(): void {
+    this.#policyLink?.close();
     this.#views.close(this.#view);
     for (const message of this.#queued ?? []) this.#records.messages.release(message);
     this.#queued = null;
@@ -63,12 +82,16 @@ export class PeerLink<Outbound extends Request | Response> {
 
   /** Sends the infos that the peer lacks, if there are any or `evenIfEmpty`. */
   sendDelta(sink: Sink<Outbound> | null, kind: Outbound["kind"], evenIfEmpty: boolean): void {
+    if (this.wake()) return;
     const delta = this.#views.nextDelta(this.#view);
+    // After the first delta the policy takes over, and sets its timers.
+    this.wake();
     if (delta.length > 0 || evenIfEmpty) this.#send(sink, kind, delta);
   }
 
   #send(sink: Sink<Outbound> | null, kind: Outbound["kind"], delta: Delta): void {
-    const record = this.#views.compose(this.#view, kind, delta);
+    const own = this.#policyLink;
+    const record = own === null ? this.#views.compose(this.#view, kind, delta) : own.compose(kind, delta);
     const message = this.#records.view<Outbound>(record, this.#views);
     this.#metrics.sent(message);
     sink?.send(message);
@@ -104,6 +127,7 @@ export class PeerLink<Outbound extends Request | Response> {
   /** Takes the message's stamps as what the peer has. */
   learn(message: Inbound): void {
     this.#views.learn(this.#view, message);
+    this.#policyLink?.heard(message);
   }
 
   /** Offers its infos to the store; false if it has none. */

@@ -1,5 +1,6 @@
 import type { GossipOptions } from "../releases/options.ts";
 import { stampEntryLength } from "../stamp.ts";
+import type { StampEntries } from "../wire/message-stamps.ts";
 import {
   envelopeLength,
   type Identity,
@@ -83,12 +84,33 @@ export class PeerViews implements MessageSender {
         ? store.delta(view, this.#options.startMarkers)
         : store.deltaSince(position, view, unconfirmed);
     stampMaps.setInfoPosition(view, store.arrivals.end);
-    if (unconfirmed === undefined) this.#countAsKnown(view, delta);
+    if (unconfirmed === undefined) this.countAsKnown(view, delta);
     else this.#awaitConfirmation(unconfirmed, delta);
     return delta;
   }
 
-  #countAsKnown(view: PeerView, delta: Delta): void {
+  /** Whether the stream's first delta has been made. */
+  hasBegun(view: PeerView): boolean {
+    return this.#records.stampMaps.infoPositionOf(view) !== beforeAll;
+  }
+
+  /** The infos that have arrived since the last call or delta, and that the peer lacks. The caller has to see that it gets them. */
+  news(view: PeerView): Delta {
+    const { stampMaps } = this.#records;
+    const news = this.#store.deltaSince(stampMaps.infoPositionOf(view), view, undefined);
+    stampMaps.setInfoPosition(view, this.#store.arrivals.end);
+    return news;
+  }
+
+  /** The node's stamps that have changed since the last call or message. */
+  untold(view: PeerView): StampEntries {
+    const { stampMaps } = this.#records;
+    const changed = this.highWater.changedSince(stampMaps.stampVersionOf(view));
+    stampMaps.setStampVersion(view, this.highWater.version);
+    return Array.from(changed.values(), (nodeId) => [nodeId, this.highWater.get(nodeId)]);
+  }
+
+  countAsKnown(view: PeerView, delta: Delta): void {
     const { infos, stampMaps } = this.#records;
     for (let row = 0; row < delta.length; row++) {
       const info = delta.infoAt(row);
@@ -111,6 +133,24 @@ export class PeerViews implements MessageSender {
     const infos = this.#writeInfos(message, delta);
     const stamps = this.#writeStamps(message, changed);
     messages.setLengths(message, infos + stamps + this.#identityIn(kind) + envelopeLength(nodeId, null), infos);
+    if (kind === "request-first") messages.setAddresses(message, { identity: this.identity, alternate: null });
+    return message;
+  }
+
+  /** The same with exactly these stamps, and the identity in the first Request alone. */
+  composeWith(stamps: StampEntries, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
+    const { messages } = this.#records;
+    const { nodeId } = this.#store;
+    const message = messages.create(kind, nodeId, delta.length, stamps.length);
+    const infos = this.#writeInfos(message, delta);
+    let ofStamps = 0;
+    for (const [place, [origin, stamp]] of stamps.entries()) {
+      messages.setChange(message, place, origin, stamp);
+      ofStamps += stampEntryLength(origin, stamp);
+    }
+    messages.setStampSizes(message, stamps.length, ofStamps);
+    const identity = kind === "request-delta" ? 0 : this.#identityIn(kind);
+    messages.setLengths(message, infos + ofStamps + identity + envelopeLength(nodeId, null), infos);
     if (kind === "request-first") messages.setAddresses(message, { identity: this.identity, alternate: null });
     return message;
   }
