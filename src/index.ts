@@ -4,6 +4,7 @@
  */
 
 export type { App, AppHost, GossipNode } from "./app/interface.ts";
+export type * from "./app/policy-types.ts";
 export type { PublicDefinition as ScenarioDefinition } from "./compat/definitions.ts";
 export {
   type Figure,

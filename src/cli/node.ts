@@ -2,6 +2,7 @@ import type { NodeRequest } from "../commands/node/node-request.ts";
 import { UserError } from "../files/user-error.ts";
 import { type Release, releaseNames } from "../gossip/releases/versions.ts";
 import type { Tier } from "../gossip/wire/descriptors.ts";
+import { parseLocality } from "../gossip/wire/locality.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback } from "../grpc/address.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { readAddress } from "./addresses.ts";
@@ -23,6 +24,7 @@ export const node: Command = {
       describe: "Id of the node (default: the first free one; among real nodes, one above a million)",
     },
     preset: { type: "string", describe: `Release whose protocol it speaks (default "${defaultRelease}")` },
+    policy: { type: "string", describe: 'Whom it dials, and when it sends: "shipped" (the default) or "regional"' },
     locality: { type: "string", describe: "Where the node is, such as region=eu,zone=a" },
     imitate: {
       type: "boolean",
@@ -65,6 +67,7 @@ function readRequest(given: Arguments): NodeRequest {
     join: given.list("join").map((text) => formatAddress(readAddress("--join", text))),
     nodeId: readId(given.text("id")),
     release: readRelease(given.text("preset") ?? defaultRelease),
+    policy: readPolicy(given.text("policy") ?? "shipped"),
     locality: readLocality(given.text("locality") ?? ""),
     imitates: given.flag("imitate"),
     http,
@@ -99,11 +102,13 @@ function readRelease(text: string): Release {
   throw new UserError(`--preset: no release is called ${JSON.stringify(text)}; ${hint}`);
 }
 
+function readPolicy(text: string): NodeRequest["policy"] {
+  if (text === "shipped" || text === "regional") return text;
+  throw new UserError(`--policy: expected shipped or regional, found ${JSON.stringify(text)}`);
+}
+
 function readLocality(text: string): Tier[] {
-  if (text === "") return [];
-  return text.split(",").map((tier) => {
-    const [, key, value] = /^([^=]+)=(.+)$/.exec(tier) ?? [];
-    if (key !== undefined && value !== undefined) return { key, value };
-    throw new UserError(`--locality: expected tiers such as region=eu,zone=a, found ${JSON.stringify(text)}`);
-  });
+  const tiers = parseLocality(text);
+  if (tiers !== null) return tiers;
+  throw new UserError(`--locality: expected tiers such as region=eu,zone=a, found ${JSON.stringify(text)}`);
 }

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ConnectionEvent, Observer } from "../gossip/environment.ts";
 import { Gossip } from "../gossip/gossip.ts";
+import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
 import type { Tier } from "../gossip/wire/descriptors.ts";
 import { Codec } from "../gossip/wire/wire.ts";
@@ -24,6 +25,8 @@ export interface NetworkNodeSettings {
   readonly clusterId: Uint8Array;
   readonly locality: readonly Tier[];
   readonly options: GossipOptions;
+  /** By default the shipped one. */
+  readonly policy?: PolicyFactory;
   /** Null: without TLS. */
   readonly credentials: Credentials | null;
   readonly compresses: boolean;
@@ -96,6 +99,7 @@ export class NetworkNode {
       locality,
       clusterId,
       options,
+      policy: settings.policy,
       environment: this.environment,
       observer: new LoggingObserver(log),
     });

@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import type { App, AppHost, GossipNode } from "../app/interface.ts";
+import type { GossipPolicy, PolicyOptions } from "../app/policy-types.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
@@ -8,6 +9,7 @@ import type { OptionValue } from "../protocol/options.ts";
 import type { Protocol } from "../protocol/protocol.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
 import { runnable } from "../runner/code/app-code.ts";
+import { withGivenPolicy } from "../runner/code/given-policy.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -25,6 +27,13 @@ export interface AppSimulateOptions {
   readonly protocol?: AnyProtocol;
   /** As a scenario would write them: `{ interval: "100 ms" }`. */
   readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
+  /**
+   * For the nodes whose policy is `custom`, in place of the scenario's module; if there are none, in place of the cluster's policy.
+   * @experimental
+   */
+  readonly policy?: GossipPolicy<never>;
+  /** By default those of the scenario's module. */
+  readonly policyOptions?: PolicyOptions;
   /** Runs the module that the scenario names, with all the rights of this process. */
   readonly allowCode?: boolean;
 }
@@ -35,7 +44,7 @@ export interface SimulateOptions extends AppSimulateOptions {
 }
 
 export interface SimulateAllOptions extends AppSimulateOptions {
-  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app` or `protocol` they run in this thread, one by one. */
+  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app`, `protocol` or `policy` they run in this thread, one by one. */
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
@@ -56,14 +65,13 @@ export function simulate(given: Scenario, options: SimulateOptions = {}): Public
 }
 
 function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
-  return withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
+  const scenario = withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
+  return withGivenPolicy(caller, scenario, options);
 }
 
-function runHere(scenario: Scenario, seed: number, { app, protocol }: AppSimulateOptions): Run {
-  return simulateSeed(
-    { scenario: runnable(scenario, app, protocol as Protocol | undefined), seed, wire: "counted" },
-    () => {},
-  ).run;
+function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: AppSimulateOptions): Run {
+  const loaded = runnable(scenario, app, protocol as Protocol | undefined, policy as GossipPolicy | undefined);
+  return simulateSeed({ scenario: loaded, seed, wire: "counted" }, () => {}).run;
 }
 
 /**
@@ -78,7 +86,7 @@ export async function simulateAll(given: Scenario, options: SimulateAllOptions =
   }
   signal?.throwIfAborted();
   const runs =
-    (options.app ?? options.protocol) === undefined
+    (options.app ?? options.protocol ?? options.policy) === undefined
       ? runInThreads(scenario, jobs, signal)
       : runInTurn(scenario, options);
   return publicReport(buildReport(scenario, await runs));

@@ -48,7 +48,7 @@ export function effectInWords(effect: FaultEffect, names: Names): string {
     case "powerOff":
       return `power off at ${nodes(effect.nodes)}`;
     case "upgrade":
-      return `upgrade of ${nodes(effect.nodes)} to ${effect.to}`;
+      return `upgrade of ${nodes(effect.nodes)} to ${effect.to}${effect.policy ? ` with the ${effect.policy} policy` : ""}`;
     case "pause":
       return `pause of ${nodes(effect.nodes)}`;
     case "slow":

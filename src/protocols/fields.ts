@@ -2,4 +2,5 @@
 // simulates loads no schema library.
 
 export { useField } from "./cockroach/scenario/background-schema.ts";
+export { policyName } from "./cockroach/scenario/policy-schema.ts";
 export { groupProtocolSchema, releaseSchema, version } from "./cockroach/scenario/schema.ts";

@@ -4,6 +4,7 @@ import { RealNode } from "./real-node.ts";
 import { settingsFrom } from "./settings.ts";
 import type { StartOptions } from "./start-options.ts";
 
+export type * from "../app/policy-types.ts";
 export * from "../app/public.ts";
 export type { StartOptions };
 

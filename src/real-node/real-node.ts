@@ -5,6 +5,7 @@ import { runApp } from "../app/run-app.ts";
 import { fileProblem } from "../files/file-error.ts";
 import { UserError } from "../files/user-error.ts";
 import { loopback } from "../gossip/peers/client.ts";
+import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import { pingIntervalOf } from "../gossip/releases/versions.ts";
 import { formatAddress, type HostPort } from "../grpc/address.ts";
 import type { Log } from "../grpc/log.ts";
@@ -30,7 +31,13 @@ export class RealNode extends AppNode {
     };
     const failed = (error: unknown) =>
       node?.fail(new Error(`internal error: ${asError(error).message}`, { cause: error }));
-    const network = await listening(settings.listen, listen(settings, { log, failed }));
+    const early: Error[] = [];
+    const policy = settings.policy((error) => (node === null ? early.push(error) : node.listeners.report(error)));
+    const network = await listening(settings.listen, listen(settings, { log, failed, policy }));
+    if (early.length > 0) {
+      await network.stop();
+      throw early[0];
+    }
     const report = (error: unknown) => node?.listeners.report(error);
     const platform = new ProcessPlatform(settings, { network, file, lastFailure: () => lastFailure, report });
     node = new RealNode(platform, network.listensAt);
@@ -57,7 +64,10 @@ export class RealNode extends AppNode {
   }
 }
 
-function listen(settings: RealNodeSettings, own: { log: Log; failed: (error: unknown) => void }): Promise<NetworkNode> {
+function listen(
+  settings: RealNodeSettings,
+  own: { log: Log; failed: (error: unknown) => void; policy: PolicyFactory },
+): Promise<NetworkNode> {
   return NetworkNode.listen({
     ...settings,
     ...own,

@@ -9,10 +9,12 @@ import type { Gossip } from "../gossip/gossip.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
 import { type Release, releaseNames, releases } from "../gossip/releases/versions.ts";
 import type { Tier } from "../gossip/wire/descriptors.ts";
+import { parseLocality } from "../gossip/wire/locality.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback, parseAddress } from "../grpc/address.ts";
 import type { Credentials } from "../grpc/credentials.ts";
 import type { Log } from "../grpc/log.ts";
 import { identityProblem, readNodeCredentials } from "./certificates.ts";
+import { type RealPolicy, realPolicyOf } from "./policy.ts";
 import type { StartOptions } from "./start-options.ts";
 
 export interface RealNodeSettings {
@@ -28,6 +30,7 @@ export interface RealNodeSettings {
   readonly clusterId: Uint8Array;
   readonly release: Release;
   readonly protocol: GossipOptions;
+  readonly policy: RealPolicy;
   readonly timing: Timing;
   readonly locality: readonly Tier[];
   readonly credentials: Credentials | null;
@@ -39,7 +42,7 @@ export interface RealNodeSettings {
 
 const names = [
   ...["listen", "advertise", "join", "id", "cluster", "addressFile", "failureTimeout", "preset"],
-  ...["tls", "certsDir", "insecure", "log"],
+  ...["policy", "locality", "tls", "certsDir", "insecure", "log"],
 ];
 
 /** Checks the options and fills in the defaults. Each error begins with the name of its option. */
@@ -63,7 +66,8 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
     release,
     protocol: protocolOf(release, timing),
     timing,
-    locality: [],
+    policy: realPolicyOf(options.policy ?? "shipped"),
+    locality: localityOf(options.locality ?? ""),
     credentials,
     addressFile: addressFile === undefined ? null : textOf("addressFile", addressFile),
     uniform: Math.random,
@@ -101,6 +105,12 @@ function hostPortOf(name: string, text: string, leastPort: number): HostPort {
   const address = typeof text === "string" ? parseAddress(text) : null;
   if (address !== null && address.port >= leastPort) return address;
   throw new TypeError(`${name}: expected HOST:PORT, such as 127.0.0.1:7946, found ${quoted(text)}`);
+}
+
+function localityOf(text: string): Tier[] {
+  const tiers = typeof text === "string" ? parseLocality(text) : null;
+  if (tiers !== null) return tiers;
+  throw new TypeError(`locality: expected tiers such as region=eu,zone=a, found ${quoted(text)}`);
 }
 
 function idOf(id: number | undefined): number | null {

@@ -1,4 +1,5 @@
 import type { TimeSpan } from "../app/interface.ts";
+import type { GossipPolicy } from "../gossip/policy/custom.ts";
 
 export interface StartOptions {
   /** `HOST:PORT`; port 0 is any free one. By default `127.0.0.1:0`. Beyond loopback it needs `tls`, `certsDir` or `insecure`. */
@@ -17,6 +18,10 @@ export interface StartOptions {
   readonly failureTimeout?: TimeSpan;
   /** The release of the protocol, as `protocol.preset` in a scenario; by default `cockroach-25.4`. */
   readonly preset?: string;
+  /** Whom the node dials and admits, and when it sends; by default `shipped`. What an own policy throws is an `error` event, and the shipped one decides instead. */
+  readonly policy?: "shipped" | "regional" | GossipPolicy;
+  /** Where the node is, such as `region=eu,zone=a`. Policies read it. */
+  readonly locality?: string;
   /** Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised host. */
   readonly tls?: {
     readonly ca: string | Uint8Array;

@@ -33,8 +33,9 @@ const enoughRuns = 4;
 
 /** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
 export function triedCost(scenario: Scenario, patience: number): TimeCost {
-  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive.
-  const job = { scenario: runnable(scenario, () => {}), seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
+  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
+  const harmless = runnable(scenario, () => {}, undefined, { name: "trial", start: () => ({}) });
+  const job = { scenario: harmless, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
   return untriedCost(scenario) ?? estimate(job, patience, processorTime);
 }
 

@@ -6,7 +6,7 @@ import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";
 import type { NetworkSettings } from "./network/settings.ts";
-import type { HostedSettings } from "./protocol/settings.ts";
+import type { CustomPolicy, HostedSettings } from "./protocol/settings.ts";
 import type { WorkloadItem } from "./workload/settings.ts";
 
 /**
@@ -26,6 +26,8 @@ export interface Scenario {
   readonly network: NetworkSettings;
   readonly host: HostSettings;
   readonly protocol: ProtocolSettings | HostedSettings;
+  /** A user's policy; undefined where no node runs one. */
+  readonly customPolicy?: CustomPolicy;
   readonly workload: readonly WorkloadItem[];
   /** Groups whose nodes run another release than the others, or the same with other options. */
   readonly groupReleases: readonly GroupRelease[];

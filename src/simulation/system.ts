@@ -2,7 +2,7 @@
 
 import type { Random } from "../kernel/random.ts";
 import type { Host, Node, Protocol } from "../protocol/protocol.ts";
-import type { Release } from "../protocols/settings.ts";
+import type { PolicyName, Release } from "../protocols/settings.ts";
 import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
 import type { Process } from "./process.ts";
 import type { TracedNode } from "./traced.ts";
@@ -51,7 +51,7 @@ export interface SystemProtocol extends Protocol<Record<string, unknown>, unknow
   /** What nodes publish by themselves, and applications. */
   workload?(item: OwnWorkloadItem, random: Random): Workload;
   /** Gives a machine another release, for its next process. */
-  upgrade?(node: number, to: Release): void;
+  upgrade?(node: number, to: Release, policy?: PolicyName): void;
   /** What an inspection sees of a running node. */
   inspect?(node: number): { readonly id: number };
   /** Called after the last event. */

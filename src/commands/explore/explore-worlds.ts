@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { ExploredRun } from "../../explore/found.ts";
-import { randomWorld } from "../../protocols/cockroach/random-world.ts";
+import { type RandomWorld, randomWorld } from "../../protocols/cockroach/random-world.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import type { Io } from "../../runner/io.ts";
 import type { Simulator } from "../../runner/simulator.ts";
@@ -30,7 +30,7 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
         (_, index) => request.seed + runs.length + index,
       );
       const jobs = numbers.map((number) => {
-        const { wire } = randomWorld(number);
+        const { wire } = worldOf(number);
         return { scenario: parseScenario(sourceOf(number)), seed: 1, wire };
       });
       for (const [index, { failures, strain, situations }] of (await trials.run(jobs)).entries()) {
@@ -50,7 +50,7 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
               goal,
               worst: { ...worst, settings: [] },
               asWritten: null,
-              wire: randomWorld(number).wire,
+              wire: worldOf(number).wire,
             },
             { trials, simulator, maxRuns: request.shrinkRuns, folder: resolve(io.cwd, folder), cwd: io.cwd },
           );
@@ -63,10 +63,14 @@ function isFailure({ failures }: ExploredRun): boolean {
   return failures.length > 0;
 }
 
+function worldOf(number: number): RandomWorld {
+  return randomWorld(number, number % 5 === 0 ? "regional" : undefined);
+}
+
 function sourceOf(number: number) {
   const file = `random world ${number}`;
   const read = (path: string): string => {
     throw new Error(`a random world reads no files, not ${path}`);
   };
-  return { file, text: randomWorld(number).text, read };
+  return { file, text: worldOf(number).text, read };
 }

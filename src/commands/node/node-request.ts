@@ -4,6 +4,7 @@ import { backgrounds, type Release, releases } from "../../gossip/releases/versi
 import type { Tier } from "../../gossip/wire/descriptors.ts";
 import type { HostPort } from "../../grpc/address.ts";
 import type { Random } from "../../kernel/random.ts";
+import { realPolicyOf } from "../../real-node/policy.ts";
 import type { RealNodeSettings } from "../../real-node/settings.ts";
 import { isImitationCluster, nextFreeId } from "./imitation.ts";
 
@@ -16,6 +17,7 @@ export interface NodeRequest {
   /** Null: 1 in a new cluster, the first free one in an imitation, else a hash of the address. */
   readonly nodeId: number | null;
   readonly release: Release;
+  readonly policy: "shipped" | "regional";
   readonly locality: readonly Tier[];
   /** Whether it publishes made-up stores and liveness records even among other nodes than its own kind. */
   readonly imitates: boolean;
@@ -44,6 +46,7 @@ export function settingsOfRequest(request: NodeRequest, random: Random): Omit<Re
     clusterId: founds ? newUuid(random.fork("cluster id")) : new Uint8Array(16),
     release,
     protocol: releases[release],
+    policy: realPolicyOf(request.policy),
     timing: { ...timingOf(defaultFailureTimeout), sentinelTtl: backgrounds[release].sentinelTtl },
     locality,
     addressFile: null,

@@ -122,17 +122,21 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   return isSame && isSealed ? exitCode.ok : exitCode.violated;
 }
 
-/** Whether a user's application or protocol, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
+/** Whether a user's application, protocol or policy, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
 async function checkApplication(
   { scenario, seed }: { scenario: Scenario; seed: number },
   simulator: Simulator,
   io: Io,
 ): Promise<boolean> {
   const isProtocol = protocolModuleOf(scenario) !== null;
+  const { customPolicy } = scenario;
+  const withPolicy = customPolicy
+    ? { ...scenario, customPolicy: { ...customPolicy, isStrict: true as const } }
+    : scenario;
   const strict = isProtocol
     ? { ...scenario, protocol: { ...scenario.protocol, isStrict: true as const } }
-    : mapApplication(scenario, (item) => ({ ...item, isStrict: true }));
-  const code = isProtocol ? "protocol" : "application";
+    : mapApplication(withPolicy, (item) => ({ ...item, isStrict: true }));
+  const code = isProtocol ? "protocol" : customPolicy ? "policy" : "application";
   if (strict === scenario) return true;
   try {
     await simulator.explain(

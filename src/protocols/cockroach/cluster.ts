@@ -1,9 +1,6 @@
 import type { Gossip } from "../../gossip/gossip.ts";
 import type { Dialect } from "../../gossip/info.ts";
 import { clusterIdKey } from "../../gossip/keys.ts";
-import { fixedPolicy } from "../../gossip/policy/fixed.ts";
-import type { PolicyFactory } from "../../gossip/policy/policy.ts";
-import { shippedPolicy } from "../../gossip/policy/shipped.ts";
 import type { Release } from "../../gossip/releases/versions.ts";
 import { KeyTable } from "../../gossip/store/key-table.ts";
 import { Records } from "../../gossip/store/records/records.ts";
@@ -17,7 +14,6 @@ import type { Endpoint } from "../../network/endpoint.ts";
 import type { NetworkOptions } from "../../network/network.ts";
 import { founderOf } from "../../scenario/cluster/founder.ts";
 import { tiersOfGroups } from "../../scenario/cluster/placeholders.ts";
-import { overlayNeighbours } from "../../scenario/overlay/graph.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fitsAny } from "../../scenario/workload/published-keys.ts";
 import type { OwnWorkloadItem } from "../../scenario/workload/settings.ts";
@@ -29,10 +25,11 @@ import type { Publication, Workload } from "../../simulation/workload/publishers
 import { snappyLengths } from "./compression.ts";
 import { JoinRound } from "./join-round.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
+import { policyChooser } from "./policies.ts";
 import { clusterRelease, upgraded } from "./scenario/group-releases.ts";
 import { workloadKeys } from "./scenario/keys.ts";
 import type { BackgroundSettings } from "./scenario/settings.ts";
-import { cockroachSettings, type NodeRelease } from "./scenario/settings.ts";
+import { cockroachSettings, type NodeRelease, type PolicyName } from "./scenario/settings.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { Applications, type AppWorld } from "./workload/applications.ts";
 import { Background } from "./workload/background.ts";
@@ -62,8 +59,7 @@ export class CockroachCluster implements AppWorld {
   readonly #idByAddress: ReadonlyMap<string, number>;
   /** By node id - 1: whose addresses the node is given at its start. */
   readonly #joinLists: readonly (readonly number[])[];
-  /** By node id - 1; null without a fixed overlay. */
-  readonly #policies: readonly PolicyFactory[] | null;
+  readonly #policyOf: ReturnType<typeof policyChooser>;
   /** By cluster: the node that makes it, or has made it. */
   readonly #founders: ReadonlyMap<number, number>;
   /** By cluster: the addresses of its nodes. */
@@ -110,7 +106,7 @@ export class CockroachCluster implements AppWorld {
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
     this.#createNode = createNode;
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
-    this.#policies = fixedPolicies(cluster);
+    this.#policyOf = policyChooser(scenario);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
     this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
@@ -129,8 +125,8 @@ export class CockroachCluster implements AppWorld {
       : new Background(item, random, this);
   }
 
-  upgrade(id: number, to: Release): void {
-    this.#software[id - 1] = upgraded(this.#softwareOf(id), to);
+  upgrade(id: number, to: Release, policy?: PolicyName): void {
+    this.#software[id - 1] = upgraded(this.#softwareOf(id), to, policy);
   }
 
   #softwareOf(id: number): NodeRelease {
@@ -152,7 +148,7 @@ export class CockroachCluster implements AppWorld {
       clusterId: clusterIdOf(place.cluster),
       resolve: (address) => this.#endpointAt(address),
       gossip: software.protocol,
-      policy: this.#policies?.[id - 1] ?? shippedPolicy,
+      policy: this.#policyOf(id, software.protocol),
       records: this.#records,
       codec: this.#codecs?.[software.protocol.dialect] ?? null,
       compressedLength: this.#compressedLength,
@@ -352,13 +348,6 @@ export class CockroachCluster implements AppWorld {
       localityAddresses: [],
     };
   }
-}
-
-function fixedPolicies({ overlay, nodes }: Scenario["cluster"]): PolicyFactory[] | null {
-  if (overlay === undefined) return null;
-  return overlayNeighbours(overlay, nodes.length).map(({ dials, admits }) =>
-    fixedPolicy({ dials: dials.map(addressOf), admits: admits.map(addressOf) }),
-  );
 }
 
 /** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */

@@ -17,6 +17,12 @@ export type CockroachProbe = Probe<{
 export interface TracedGossip extends OverlayNode {
   /** Of its release, with those of the scenario. */
   readonly options: GossipOptions;
+  /** Null under the shipped policy and in a fixed overlay. */
+  readonly policyName: string | null;
+  /** How long its policy may hold an info back; 0 if it leaves that to the release. */
+  readonly longestWait: number;
+  /** Whether its policy decides when infos leave. */
+  readonly pacesLinks: boolean;
   readonly server: {
     readonly incoming: PeerSlots;
     connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];

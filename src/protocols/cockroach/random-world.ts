@@ -1,9 +1,10 @@
 import { type Release, releaseNames, releases } from "../../gossip/releases/versions.ts";
-import { present } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import { type Duration, millisecond, second } from "../../kernel/time.ts";
 import { parseScenario } from "../../scenario/parse.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { WorldDice } from "./dice.ts";
+import { localityOf, noMix, regionalMix } from "./random-policies.ts";
 import { recoveryOf, spread } from "./scenario/recovery.ts";
 
 /** A small random cluster with random faults, for finding defects of the protocol and of the simulation. */
@@ -34,11 +35,14 @@ const maxFault = 25_000;
 /** After the cluster must have converged: it may be culled apart at that very moment. */
 const margin: Duration = 10 * second;
 
-/** The world of a seed. It must converge, except for one in ten that may fall apart for good. */
-export function randomWorld(seed: number): RandomWorld {
+/**
+ * The world of a seed. It must converge, except for one in ten that may fall apart for good. With `regional`, some or all nodes run that
+ * policy, some or all of the time.
+ */
+export function randomWorld(seed: number, policy?: "regional"): RandomWorld {
   const random = new Random(`world ${seed}`);
-  const dice = (label: string) => new Dice(random.fork(label));
-  const { nodes, mayProbe, ...parts } = healing(dice);
+  const dice = (label: string) => new WorldDice(random.fork(label));
+  const { nodes, mayProbe, ...parts } = healing(dice, policy === "regional");
   const name = `world-${seed}`;
   const wire = dice("wire").chance(0.3) ? "encoded" : "counted";
   const checked = withoutIdleFaults(parts, name);
@@ -53,18 +57,21 @@ export function randomWorld(seed: number): RandomWorld {
   return { text: textOf(lost, { name, duration, expected: "hold" }), wire };
 }
 
-function healing(dice: (label: string) => Dice): Parts & { readonly nodes: number; readonly mayProbe: boolean } {
+function healing(
+  dice: (label: string) => WorldDice,
+  isRegional: boolean,
+): Parts & { readonly nodes: number; readonly mayProbe: boolean } {
   const size = dice("size");
-  const nodes = size.chance(0.06)
-    ? size.of([size.between(8, 16), size.between(8, 16), size.between(17, 40)])
-    : size.of([size.between(1, 3), size.between(2, 5), size.between(4, 7)]);
+  // A tree needs some nodes to have a shape.
+  const nodes = isRegional && size.chance(0.4) ? size.between(6, 14) : sizeOf(size);
   const groups = nodes >= 2 && size.chance(0.4);
-  const software = releasesOf(dice("releases"), groups);
+  const policies = isRegional ? regionalMix(dice("policies"), groups) : noMix;
+  const software = releasesOf(dice("releases"), groups, policies.upgrades.length > 0);
   const { preset, ofGroup, upgrade } = software;
-  const overlay = overlayOf(dice("overlay"), nodes);
+  const overlay = isRegional ? null : overlayOf(dice("overlay"), nodes);
   const sentinel = sentinelOf(dice("sentinel"), software);
   const start = size.of([0, 100, size.between(0, 3_000)]);
-  const network = networkOf(dice("network"), nodes);
+  const network = networkOf(dice("network"), nodes, isRegional);
   const join = joinOf(dice("join"), nodes, sentinel.exists);
   // If all nodes know node 1, any other node may go down for good.
   const mortal = overlay === null && (join === "first" || join.startsWith("{ nodes"));
@@ -74,8 +81,10 @@ function healing(dice: (label: string) => Dice): Parts & { readonly nodes: numbe
   const maxCrash = sentinel.moves && persist ? leaseDuration - 1_000 : maxFault;
   const first = Math.ceil(nodes / 2);
   const site = network.hasSites ? ", site: even" : "";
-  const own = ofGroup === null ? "" : `, protocol: { preset: ${ofGroup} }`;
-  const upgrades = upgrade === null ? [] : [upgradeTo(upgrade, dice("upgrade"), nodes)];
+  const ownOptions = [...(ofGroup === null ? [] : [`preset: ${ofGroup}`]), ...policies.ofGroup];
+  const own = ownOptions.length === 0 ? "" : `, protocol: { ${ownOptions.join(", ")} }`;
+  const upgrades = upgradesOf(upgrade, policies.upgrades, dice("upgrade"), nodes);
+  const locality = isRegional ? localityOf(dice("locality"), { nodes, groups, hasSites: network.hasSites }) : "";
   return {
     nodes,
     overlay,
@@ -83,16 +92,22 @@ function healing(dice: (label: string) => Dice): Parts & { readonly nodes: numbe
       (release) => release !== null && releases[release].dialBreaker === "probe",
     ),
     cluster: groups
-      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]`
-      : `nodes: ${nodes}`,
+      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]${locality}`
+      : `nodes: ${nodes}${locality}`,
     join,
     start: `{ within: ${start} ms, ids: at-start, dialSelf: true }`,
     network: network.options,
     host: [...hostOf(dice("host"), persist), ...coresOf(dice("cores")), ...refusalsOf(dice("refusals"))],
-    protocol: protocolOf(dice("protocol"), software, nodes),
+    protocol: [...protocolOf(dice("protocol"), software, nodes), ...policies.ofCluster],
     workload: [...sentinel.items, ...workloadOf(dice("workload"), nodes)],
     faults: [...faultsOf(dice("faults"), { nodes, groups, mortal, after: 500, maxCrash }), ...upgrades],
   };
+}
+
+function sizeOf(dice: WorldDice): number {
+  return dice.chance(0.06)
+    ? dice.of([dice.between(8, 16), dice.between(8, 16), dice.between(17, 40)])
+    : dice.of([dice.between(1, 3), dice.between(2, 5), dice.between(4, 7)]);
 }
 
 /** The cluster's release, and others that its second group runs or that an upgrade or rollback leads to. */
@@ -102,27 +117,35 @@ interface Software {
   readonly upgrade: Release | null;
 }
 
-function releasesOf(dice: Dice, hasGroups: boolean): Software {
+function releasesOf(dice: WorldDice, hasGroups: boolean, changesPolicy: boolean): Software {
   const any = () => dice.of(releaseNames);
+  const preset = dice.chance(0.3) ? "cockroach-2.1" : any();
   return {
-    preset: dice.chance(0.3) ? "cockroach-2.1" : any(),
+    preset,
     ofGroup: hasGroups && dice.chance(0.7) ? any() : null,
-    upgrade: dice.chance(0.1) ? any() : null,
+    upgrade: dice.chance(0.1) ? any() : changesPolicy ? preset : null,
   };
 }
 
-function upgradeTo(release: Release, dice: Dice, nodes: number): string {
-  const times = `at: ${dice.between(500, 10_000)} ms, each: ${dice.between(100, Math.ceil(12_000 / nodes))} ms`;
+/** A rollback may begin before the upgrade has ended. */
+function upgradesOf(release: Release | null, policies: readonly string[], dice: WorldDice, nodes: number): string[] {
+  if (release === null) return [];
+  const targets = policies.length === 0 ? [release] : policies.map((policy) => `${release}, policy: ${policy}`);
+  return targets.map((target, index) => upgradeTo(target, dice, { nodes, after: 10_000 * index }));
+}
+
+function upgradeTo(release: string, dice: WorldDice, { nodes, after }: { nodes: number; after: number }): string {
+  const times = `at: ${after + dice.between(500, 10_000)} ms, each: ${dice.between(100, Math.ceil(12_000 / nodes))} ms`;
   return `{ upgrade: { to: ${release} }, ${times}, drain: ${dice.between(0, 500)} ms, restart: ${dice.between(50, 2_000)} ms }`;
 }
 
-function overlayOf(dice: Dice, nodes: number): string | null {
+function overlayOf(dice: WorldDice, nodes: number): string | null {
   const shapes = ["line", "ring", "star", "tree", "grid", "random", "small-world", "scale-free"];
   return dice.chance(0.2) ? dice.of(nodes > 10 ? shapes : [...shapes, "full-mesh"]) : null;
 }
 
 /** Parts that know only themselves, each with a sentinel of its own; nodes and links that never come back. */
-function forlorn(parts: Parts, nodes: number, dice: Dice): Parts {
+function forlorn(parts: Parts, nodes: number, dice: WorldDice): Parts {
   // A node that is down for good cannot go down again.
   const isEnd = (fault: string) => /^{ (crash|stop):/.test(fault);
   const ends = parts.faults.filter(isEnd).length;
@@ -188,37 +211,7 @@ function textOf(
   ].join("\n");
 }
 
-class Dice {
-  readonly #random: Random;
-
-  constructor(random: Random) {
-    this.#random = random;
-  }
-
-  chance(share: number): boolean {
-    return this.#random.uniform() < share;
-  }
-
-  /** A whole number from `least` to `most`. */
-  between(least: number, most: number): number {
-    return least + this.#random.below(most - least + 1);
-  }
-
-  of<T>(items: readonly T[]): T {
-    return present(items[this.#random.below(items.length)]);
-  }
-
-  sample<T>(items: readonly T[], count: number): T[] {
-    return this.#random.sample(items, count);
-  }
-
-  /** Some of the options. */
-  some(share: number, options: readonly string[]): string[] {
-    return options.filter(() => this.chance(share));
-  }
-}
-
-function protocolOf(dice: Dice, { preset, ofGroup, upgrade }: Software, nodes: number): string[] {
+function protocolOf(dice: WorldDice, { preset, ofGroup, upgrade }: Software, nodes: number): string[] {
   const usual = releases[preset];
   // Nodes of another release keep only the options that differ from the preset's, so these must suit every release.
   const isMixed = ofGroup !== null || upgrade !== null;
@@ -257,7 +250,7 @@ function protocolOf(dice: Dice, { preset, ofGroup, upgrade }: Software, nodes: n
 
 /** The publisher of the sentinel: one node at a time, as range 1 has one lease holder. */
 function sentinelOf(
-  dice: Dice,
+  dice: WorldDice,
   { preset, ofGroup, upgrade }: Software,
 ): { items: string[]; exists: boolean; moves: boolean } {
   if (dice.chance(0.5)) {
@@ -283,7 +276,7 @@ function sentinelOf(
  * Graphs of addresses along which every part of a cluster finds the one with the sentinel: it alone does not look for others. Where each node
  * knows some others, a part may know only itself; so each knows all, or half of them where there is no sentinel and everybody looks.
  */
-function joinOf(dice: Dice, nodes: number, sentinel: boolean): string {
+function joinOf(dice: WorldDice, nodes: number, sentinel: boolean): string {
   const others = dice.sample(
     Array.from({ length: nodes - 1 }, (_, index) => index + 2),
     dice.between(0, 2),
@@ -293,7 +286,7 @@ function joinOf(dice: Dice, nodes: number, sentinel: boolean): string {
   return dice.of(["first", "ring", "line", `{ nodes: [${[1, ...others].join(", ")}] }`, ...random]);
 }
 
-function networkOf(dice: Dice, nodes: number) {
+function networkOf(dice: WorldDice, nodes: number, isRegional: boolean) {
   const names = ["p", "q", "r", "s"].slice(0, dice.between(2, Math.min(4, Math.max(2, nodes))));
   // Clients that find all nodes full bounce between them as fast as the network lets them (rule N1): in a large cluster, not too fast.
   const large = nodes > 7;
@@ -302,10 +295,9 @@ function networkOf(dice: Dice, nodes: number) {
       ? [dice.between(20_000, 200_000)]
       : [dice.between(100, 2_000), dice.between(1_000, 40_000), dice.between(20_000, 200_000)],
   );
-  const sites =
-    large || dice.chance(0.5)
-      ? `{ latency: ${latency} us }`
-      : `{ names: [${names.join(", ")}], latency: ${latency} us, within: ${dice.between(50, 1_000)} us }`;
+  const sites = (isRegional ? dice.chance(0.25) : large || dice.chance(0.5))
+    ? `{ latency: ${latency} us }`
+    : `{ names: [${names.join(", ")}], latency: ${latency} us, within: ${dice.between(50, 1_000)} us }`;
   // Long enough for the slowest heartbeat: a connection that dies of jitter would be one more fault.
   const slow = Math.ceil((30 * latency) / 1_000);
   const silence = Math.max(dice.of([6_000, dice.between(1_000, 6_000)]), slow);
@@ -327,7 +319,7 @@ function networkOf(dice: Dice, nodes: number) {
   return { hasSites: sites.includes("names"), options: [`sites: ${sites}`, ...options, ...timers] };
 }
 
-function hostOf(dice: Dice, persist: boolean): string[] {
+function hostOf(dice: WorldDice, persist: boolean): string[] {
   const perMessage = `message: ${dice.between(0, 500)} us, info: ${dice.between(0, 20)} us`;
   const perWakeUp = `wakeUp: ${dice.between(0, 300)} us`;
   const perStream = `stream: ${dice.between(0, 3_000)} us, streamSpread: ${dice.between(0, 100)} %`;
@@ -339,15 +331,15 @@ function hostOf(dice: Dice, persist: boolean): string[] {
   return [...options, `persistAddresses: ${persist}`];
 }
 
-function coresOf(dice: Dice): string[] {
+function coresOf(dice: WorldDice): string[] {
   return dice.some(0.5, [`cores: ${dice.between(2, 8)}`]);
 }
 
-function refusalsOf(dice: Dice): string[] {
+function refusalsOf(dice: WorldDice): string[] {
   return dice.some(0.5, [`refusedSends: ${dice.between(1, 100)} %`]);
 }
 
-function workloadOf(dice: Dice, nodes: number): string[] {
+function workloadOf(dice: WorldDice, nodes: number): string[] {
   const item = (index: number): string => {
     const key = dice.of([`shared-${index}`, `"own-${index}:{node}"`]);
     const from = dice.of(["all", String(dice.between(1, nodes))]);
@@ -369,7 +361,7 @@ interface FaultOptions {
   readonly maxCrash: number;
 }
 
-function faultsOf(dice: Dice, all: Omit<FaultOptions, "count">): string[] {
+function faultsOf(dice: WorldDice, all: Omit<FaultOptions, "count">): string[] {
   const count = dice.between(0, 3);
   const options = { ...all, count };
   // A node that restarts with a clock that was set back reuses earlier stamps, so nothing is expected of that world.
@@ -383,13 +375,13 @@ function faultsOf(dice: Dice, all: Omit<FaultOptions, "count">): string[] {
   });
 }
 
-function death(dice: Dice, { nodes, after }: FaultOptions): string {
+function death(dice: WorldDice, { nodes, after }: FaultOptions): string {
   const at = dice.between(after, 10_000);
   return `{ ${dice.of(["crash", "stop"])}: ${dice.between(2, nodes)}, at: ${at} ms }`;
 }
 
 /** When it comes, and how long it is from one time to the next. */
-function moment(dice: Dice, { after }: FaultOptions): { when: string; every: number } {
+function moment(dice: WorldDice, { after }: FaultOptions): { when: string; every: number } {
   const at = dice.between(after, 10_000);
   const once = Number.POSITIVE_INFINITY;
   if (dice.chance(0.7)) return { when: `at: ${at} ms`, every: once };
@@ -400,11 +392,11 @@ function moment(dice: Dice, { after }: FaultOptions): { when: string; every: num
   return { when: `at: ${at} ms, every: ${every} ms, times: ${times}`, every };
 }
 
-function span(dice: Dice): number {
+function span(dice: WorldDice): number {
   return dice.of([dice.between(50, 2_000), dice.between(2_000, 10_000), dice.between(10_000, maxFault)]);
 }
 
-function whom(dice: Dice, { nodes, groups }: FaultOptions): string {
+function whom(dice: WorldDice, { nodes, groups }: FaultOptions): string {
   const some = dice.sample(
     Array.from({ length: nodes }, (_, index) => index + 1),
     dice.between(1, Math.min(3, nodes)),
@@ -420,11 +412,11 @@ function whom(dice: Dice, { nodes, groups }: FaultOptions): string {
 }
 
 /** All at once, or one after the other. */
-function turns(dice: Dice): string {
+function turns(dice: WorldDice): string {
   return dice.chance(0.7) ? "" : `, each: ${dice.between(10, 3_000)} ms`;
 }
 
-function outage(dice: Dice, options: FaultOptions): string {
+function outage(dice: WorldDice, options: FaultOptions): string {
   const { when, every } = moment(dice, options);
   const who = whom(dice, options);
   const turn = turns(dice);
@@ -438,7 +430,7 @@ function outage(dice: Dice, options: FaultOptions): string {
   return `{ ${kind}, ${when}${turn}, restart: ${Math.round(restart)} ms${memory} }`;
 }
 
-function pause(dice: Dice, options: FaultOptions): string {
+function pause(dice: WorldDice, options: FaultOptions): string {
   const { when } = moment(dice, options);
   const who = whom(dice, options);
   const turn = turns(dice);
@@ -446,14 +438,14 @@ function pause(dice: Dice, options: FaultOptions): string {
   return `{ pause: ${who}, ${when}${turn}, for: ${lasts} ms }`;
 }
 
-function churn(dice: Dice, { after, maxCrash }: FaultOptions): string {
+function churn(dice: WorldDice, { after, maxCrash }: FaultOptions): string {
   const until = dice.between(after + 1_000, 15_000);
   const longest = Math.min(maxCrash, 10_000);
   const how = `by: ${dice.of(["crash", "stop"])}, down: { kind: uniform, min: 50 ms, max: ${longest} ms }`;
   return `{ churn: { every: ${dice.between(200, 5_000)} ms, ${how} }, at: ${after} ms, until: ${until} ms }`;
 }
 
-function link(dice: Dice, options: FaultOptions): string {
+function link(dice: WorldDice, options: FaultOptions): string {
   const { when } = moment(dice, options);
   const lasts = span(dice);
   const ids = Array.from({ length: options.nodes }, (_, index) => index + 1);
@@ -472,7 +464,7 @@ function link(dice: Dice, options: FaultOptions): string {
  * Slowness factors multiply, and a node that is too slow never keeps up. So a repeated fault ends before it begins again, and one of several
  * faults has a small factor.
  */
-function slow(dice: Dice, options: FaultOptions): string {
+function slow(dice: WorldDice, options: FaultOptions): string {
   const { when, every } = moment(dice, options);
   const lasts = Math.min(span(dice), every);
   const who = whom(dice, options);
@@ -480,7 +472,7 @@ function slow(dice: Dice, options: FaultOptions): string {
   return `{ slow: { nodes: ${who}, factor: x${factor} }, ${when}, for: ${lasts} ms }`;
 }
 
-function clock(dice: Dice, options: FaultOptions): string {
+function clock(dice: WorldDice, options: FaultOptions): string {
   const { when } = moment(dice, options);
   const lasts = span(dice);
   const who = whom(dice, options);
@@ -489,7 +481,7 @@ function clock(dice: Dice, options: FaultOptions): string {
   return `{ clock: { nodes: ${who}, offset: ${offset} ms, drift: ${drift} ppm }, ${when}, for: ${lasts} ms }`;
 }
 
-function partition(dice: Dice, options: FaultOptions): string {
+function partition(dice: WorldDice, options: FaultOptions): string {
   const { nodes, groups } = options;
   if (nodes === 1) return slow(dice, options);
   const { when } = moment(dice, options);

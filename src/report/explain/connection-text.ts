@@ -54,7 +54,8 @@ function reasonFor([a, b]: readonly [number, number], events: readonly PairEvent
   const { event, node } = last;
   if (event.type === "refused")
     return `Node ${node} had no space for node ${event.peerId} and named node ${event.alternateId} instead (V4.1).`;
-  if (event.type === "culled") return `Node ${node} closed the connection, since fewest infos came over it (M4).`;
+  if (event.type === "culled")
+    return `Node ${node} closed the connection: fewest infos came over it (M4), or its policy had no use for it.`;
   return event.type === "hung-up" ? `The last connection ended: ${event.reason}.` : "";
 }
 
@@ -63,7 +64,7 @@ const dialCauses = {
   forward: "named by a node that had no space (M2)",
   tighten: "the most distant node (M3)",
   call: "a call of the program",
-  policy: "its neighbour in the fixed overlay",
+  policy: "its neighbour in the overlay that is fixed, or that its policy builds",
 } as const;
 
 function eventInWords(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {

@@ -33,7 +33,8 @@ function what(fault: Exclude<Fault, { kind: "churn" }>, names: Names): string {
       return `a stop of ${affected(fault.nodes, names)}${announced}${each(fault.each)}, ${back(fault)}`;
     }
     case "upgrade": {
-      const { nodes, to, drain, restart } = fault;
+      const { nodes, policy, drain, restart } = fault;
+      const to = policy === undefined ? fault.to : `${fault.to} with the ${policy} policy`;
       const down = `${formatDuration(drain)} of draining and ${formatDuration(restart)} down each`;
       return `an upgrade of ${affected(nodes, names)} to ${to}${each(fault.each)}, ${down}`;
     }

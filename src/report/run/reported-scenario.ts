@@ -5,13 +5,16 @@ import type { ProtocolSettings } from "../../protocols/settings.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
-import { type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";
+import { type CustomPolicy, type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem, WorkloadItem } from "../../scenario/workload/settings.ts";
 import { fnv1a } from "../fnv.ts";
 
 /** The scenario as a report keeps it: complete, with the big arrays in a compact form. Units as in `Scenario`. */
-export interface ReportedScenario extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload"> {
+export interface ReportedScenario
+  extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload" | "customPolicy"> {
+  /** Without its code. */
+  readonly customPolicy?: Omit<CustomPolicy, "module"> & Pick<ReportedApplication, "module">;
   readonly protocol: ProtocolSettings | ReportedProtocol;
   readonly cluster: Omit<Cluster, "nodes"> & {
     readonly nodes: number;
@@ -68,11 +71,13 @@ export type ReportedLatency =
 const sitesInFull = 64;
 
 export function reportedScenario(scenario: Scenario): ReportedScenario {
+  const { customPolicy, ...rest } = scenario;
   const { cluster, workload } = scenario;
   const { positions: _, latencyChanges, ...network } = scenario.network;
   const last = latencyChanges?.at(-1);
   return {
-    ...scenario,
+    ...rest,
+    ...(customPolicy && { customPolicy: { ...customPolicy, module: reportedModule(customPolicy.module) } }),
     cluster: { ...cluster, nodes: cluster.nodes.length, places: nodeSitesOf(cluster.nodes, network.sites) },
     network: {
       ...network,

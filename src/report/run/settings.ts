@@ -201,7 +201,7 @@ function transport({ kind, compression, ...counted }: TransportSettings): string
   return `transport ${kind}${compression === "none" ? "" : ` with ${compression}`}${without}`;
 }
 
-function protocol({ protocol }: ReportedScenario): string {
+function protocol({ protocol, customPolicy }: ReportedScenario): string {
   if (isHosted(protocol)) {
     // A module's options are as written already.
     const options = protocol.module === undefined ? shippedInWords(protocol) : Object.entries(protocol.options);
@@ -209,7 +209,9 @@ function protocol({ protocol }: ReportedScenario): string {
   }
   return [
     protocol.preset,
-    `at most ${countOf(protocol.maxHops, "hop")}`,
+    protocol.policy === undefined
+      ? `at most ${countOf(protocol.maxHops, "hop")}`
+      : `policy ${(protocol.policy === "custom" && customPolicy?.module?.name) || protocol.policy}`,
     `high-water stamps ${protocol.highWaterStamps}`,
     `identity in ${protocol.identity.replace("-", " ")}`,
     `resend ${protocol.resend}`,

@@ -1,5 +1,6 @@
 import type { App } from "../../app/interface.ts";
 import { UserError } from "../../files/user-error.ts";
+import type { GossipPolicy } from "../../gossip/policy/custom.ts";
 import type { Protocol } from "../../protocol/protocol.ts";
 import { type AppCode, withCode } from "../../protocols/cockroach/workload/applications.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -7,14 +8,15 @@ import { type ApplicationItem, type ModuleCode, mapApplication } from "../../sce
 import { describedError } from "./described.ts";
 import { guardedGlobals } from "./guarded-globals.ts";
 import { ModuleGraph } from "./module-graph.ts";
+import { withRunnablePolicy } from "./policy-code.ts";
 import { withRunnableProtocol } from "./protocol-code.ts";
 
 /**
- * The scenario, able to run its application and its protocol: `app` and `protocol`, or else its modules. That these may run has to be checked before. Throws `UserError` when there
+ * The scenario, able to run its application, protocol and policy: the given ones, or else its modules. That these may run has to be checked before. Throws `UserError` when there
  * is neither.
  */
-export function runnable(scenario: Scenario, app?: App, protocol?: Protocol): Scenario {
-  return mapApplication(withRunnableProtocol(scenario, protocol), (item) =>
+export function runnable(scenario: Scenario, app?: App, protocol?: Protocol, policy?: GossipPolicy): Scenario {
+  return mapApplication(withRunnablePolicy(withRunnableProtocol(scenario, protocol), policy), (item) =>
     withCode(item, app === undefined ? codeOfModule(item) : reporting(null, () => app)),
   );
 }

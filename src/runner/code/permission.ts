@@ -7,7 +7,9 @@ import type { Simulator } from "../simulator.ts";
 /** A simulator that runs no scenario with a module, wherever that has come from: a file, a point of a sweep, or a queue. */
 export function refusingCode(simulator: Simulator): Simulator {
   const checked = <Job extends { readonly scenario: Scenario }>(job: Job): Job => {
-    if (applicationOf(job.scenario)?.module == null && protocolModuleOf(job.scenario) === null) return job;
+    const { scenario } = job;
+    if ((applicationOf(scenario)?.module ?? protocolModuleOf(scenario) ?? scenario.customPolicy?.module) == null)
+      return job;
     throw new UserError("the scenario has a module, and code runs only with --allow-code (a worker needs its own)");
   };
   return {

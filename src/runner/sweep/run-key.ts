@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
 import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { mapApplication } from "../../scenario/workload/settings.ts";
+import { type ModuleCode, mapApplication } from "../../scenario/workload/settings.ts";
 import { engineVersion } from "./engine-version.ts";
 import { measuredExpectations } from "./run-expectations.ts";
 
@@ -10,14 +10,16 @@ import { measuredExpectations } from "./run-expectations.ts";
 export function runKeys(scenario: Scenario): (seed: number) => string {
   const module = protocolModuleOf(scenario);
   const protocol = module === null ? scenario.protocol : { ...scenario.protocol, module: { ...module, folder: "" } };
-  const anywhere = mapApplication({ ...scenario, protocol }, (item) => ({
-    ...item,
-    module: item.module && { ...item.module, folder: "" },
-  }));
+  const policy = scenario.customPolicy && { customPolicy: withoutFolder(scenario.customPolicy) };
+  const anywhere = mapApplication({ ...scenario, protocol, ...policy }, withoutFolder);
   // These do not affect a run, but for some expectations. Nor does the folder of a module.
   const { name, description, seeds, expect, tolerances, remarks, ...settings } = anywhere;
   const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
   const measured = measuredExpectations(scenario);
   if (measured.length > 0) whole.update(writeJson(measured));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);
+}
+
+function withoutFolder<Owner extends { readonly module: ModuleCode | null }>(owner: Owner): Owner {
+  return { ...owner, module: owner.module && { ...owner.module, folder: "" } };
 }

@@ -1,4 +1,4 @@
-import { version } from "../../protocols/fields.ts";
+import { policyName, version } from "../../protocols/fields.ts";
 import { maxNodes, nodeName, nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
@@ -110,6 +110,7 @@ export function faultFields() {
             "Which nodes, in the order in which they are listed, and within a name by id, as for `crash`; without it, all.",
           ),
         to: version().describe("The release that they run afterwards: a newer one, or an older one for a rollback."),
+        policy: policyName().exactOptional().describe("Their policy afterwards; without it, each keeps its own."),
       }).describe(
         "Restarts nodes as another release, such as `{ to: cockroach-25.4 }`. Options that the scenario sets itself stay as they are.",
       ),

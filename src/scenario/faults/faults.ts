@@ -90,7 +90,8 @@ class Resolver {
     if ("upgrade" in declared) {
       const { upgrade, each, drain, restart } = declared;
       const nodes = this.#affected(upgrade.nodes ?? "all", [...path, "upgrade", "nodes"], each);
-      return { kind: "upgrade", ...times, nodes, to: upgrade.to, each, drain, restart };
+      const { to, policy } = upgrade;
+      return { kind: "upgrade", ...times, nodes, to, ...(policy && { policy }), each, drain, restart };
     }
     const { each = 0 } = declared;
     if ("pause" in declared) {

@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { Release } from "../../protocols/settings.ts";
+import type { PolicyName, Release } from "../../protocols/settings.ts";
 import type { Distribution } from "../distribution.ts";
 import type { Degradation } from "./degradation.ts";
 
@@ -61,6 +61,8 @@ export type Fault =
       readonly kind: "upgrade";
       readonly nodes: Affected;
       readonly to: Release;
+      /** Absent: each node keeps its own. */
+      readonly policy?: PolicyName;
       readonly each: Duration;
       /** How long a node continues after announcing that it will stop. */
       readonly drain: Duration;

@@ -1,7 +1,7 @@
-import * as z from "zod";
-import { exactDuration } from "../../kernel/units.ts";
+import type * as z from "zod";
 import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
-import { anyKeys, boolean, duration, enumOf, filePath, mapping, real, share, size, whole } from "../fields.ts";
+import { boolean, enumOf, filePath, mapping, real, share, size, whole } from "../fields.ts";
+import { durationWithin, moduleOptions } from "./option-fields.ts";
 import type { RegisteredProtocol } from "./rules.ts";
 
 type Shipped = { readonly preset: string } & Readonly<Record<string, OptionValue>>;
@@ -37,15 +37,9 @@ function optionField(spec: OptionSpec): z.ZodType {
     case "size":
       return size(min, max);
     case "duration":
-      return duration().transform((value, context) => {
-        const limit = value < min ? `least ${exactDuration(min)}` : value > max ? `most ${exactDuration(max)}` : null;
-        if (limit !== null) context.addIssue({ code: "custom", message: `expected at ${limit}` });
-        return value;
-      });
+      return durationWithin(min, max);
   }
 }
-
-const scalar = z.union([z.string(), z.number(), z.boolean()], { error: "expected a text, a number, true or false" });
 
 /** `protocol` with a user's module. */
 export const moduleSchema = mapping(
@@ -53,7 +47,7 @@ export const moduleSchema = mapping(
     module: filePath("a JavaScript or TypeScript file").describe(
       "File, relative to this one, whose default export is a protocol (protocols.md). It runs only with `--allow-code`.",
     ),
-    options: anyKeys(scalar, "a mapping such as { fanout: 3 }").exactOptional().describe("The module's options."),
+    options: moduleOptions().exactOptional().describe("The module's options."),
     membership: boolean()
       .exactOptional()
       .describe("Measures membership and failure detection, which the module must report. By default false."),

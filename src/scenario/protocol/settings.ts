@@ -14,6 +14,15 @@ export interface HostedSettings {
   readonly isStrict?: true;
 }
 
+/** A user's policy, for the nodes whose policy is `custom`. */
+export interface CustomPolicy {
+  /** Null: the caller of `simulate` gives it. */
+  readonly module: ModuleCode | null;
+  readonly options: Readonly<Record<string, OptionValue>>;
+  /** For `verify`: reading the real clock or random numbers ends the run. */
+  readonly isStrict?: true;
+}
+
 export function isHosted<Hosted extends Pick<HostedSettings, "options">>(
   protocol: ProtocolSettings | Hosted,
 ): protocol is Hosted {

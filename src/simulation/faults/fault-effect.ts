@@ -13,6 +13,7 @@ export type FaultEffect =
       readonly kind: "upgrade";
       readonly nodes: readonly number[];
       readonly to: Extract<Fault, { kind: "upgrade" }>["to"];
+      readonly policy?: string;
     }
   | { readonly kind: "pause" | "powerOff"; readonly nodes: readonly number[] }
   | { readonly kind: "slow"; readonly nodes: readonly number[]; readonly factor: number }

@@ -225,12 +225,13 @@ class Schedule {
     });
   }
 
-  #upgrade({ to, drain, restart }: Kind<"upgrade">, machines: readonly Machine[]): void {
+  #upgrade({ to, policy, drain, restart }: Kind<"upgrade">, machines: readonly Machine[]): void {
     const nodes = idsOf(machines);
     for (const id of nodes) this.#world.announceStop(id);
     this.#timeline.after(drain, () => {
-      for (const id of nodes) this.#world.protocol.upgrade?.(id, to);
-      this.#hold(machines, { state: "down", lasts: restart, effect: { kind: "upgrade", nodes, to } });
+      for (const id of nodes) this.#world.protocol.upgrade?.(id, to, policy);
+      const effect = { kind: "upgrade", nodes, to, ...(policy && { policy }) } as const;
+      this.#hold(machines, { state: "down", lasts: restart, effect });
     });
   }
 

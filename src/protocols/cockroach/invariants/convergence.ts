@@ -32,7 +32,9 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
 
   return {
     connection(time, from, event) {
-      if (event.type === "culled") culls.push({ time, from, to: event.peerId });
+      // Only the shipped policy is known to cull a bridge; any other has no such excuse.
+      if (event.type === "culled" && ledger.nodes.get(from)?.state.policyName === null)
+        culls.push({ time, from, to: event.peerId });
     },
     messageReceived: look,
     ended(time) {

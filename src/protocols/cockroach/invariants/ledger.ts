@@ -101,6 +101,8 @@ export class Ledger {
   readonly versions = new Map<string, LedgerEntry[]>();
   /** Every stream that has carried a message. */
   readonly streams = new Map<TracedStreamEnd["stream"], StreamRecord>();
+  /** Whether some node has run a policy that holds infos back. */
+  hasPacedLinks = false;
   readonly #lives = new Map<number, number>();
   readonly #skew: number;
 
@@ -112,6 +114,7 @@ export class Ledger {
   up(time: number, id: number, state: TracedGossip, load: ProcessorLoad): void {
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
+    this.hasPacedLinks ||= state.pacesLinks;
     this.nodes.set(id, new NodeRecord({ id, life, upSince: time, state, load, skew: this.#skew }));
   }
 
@@ -197,6 +200,8 @@ export class StreamDirection {
   readonly view = new Map<number, number>();
   /** Each info sent: key and origin stamp. */
   readonly infos = new Set<string>();
+  /** The stamp by which the first message named the sender's policy (P1). */
+  announced: number | null = null;
 }
 
 /** A stream, from its messages. Direction 0 is that of the Requests. */
@@ -221,6 +226,13 @@ export class StreamRecord {
     this.dialler = stream.dialler;
     this.listener = stream.listener;
     this.firstRequestAt = time;
+  }
+
+  /** Both ends have announced the same policy, and this end has heard so (P1). */
+  isShared(side: 0 | 1): boolean {
+    const [requests, responses] = this.directions;
+    const hasHeard = (side === 0 ? responses : requests).received > 0;
+    return hasHeard && requests.announced !== null && requests.announced === responses.announced;
   }
 
   get isOpen(): boolean {

@@ -5,7 +5,10 @@ import type { OverlayChecks } from "./overlay-checks.ts";
 import { maxFlight } from "./stream-checks.ts";
 import { must, seconds } from "./violation.ts";
 
-/** Checks a node's connections: N1 to N5, V4.1, L2, M2 to M4, T1. */
+/**
+ * Checks a node's connections: N1 to N5, V4.1, L2, M2 to M4, T1. The limits, and whom a node dials, refuses and culls, are the rules of the shipped policy
+ * alone: one with a name makes its own.
+ */
 export class PeerChecks {
   /** Ids admitted and not yet gone, as the events say. */
   readonly #admitted = new Map<NodeRecord, Set<number>>();
@@ -48,13 +51,14 @@ export class PeerChecks {
     const { outgoing, server } = node.state;
     const at = `at node ${node.id} at ${seconds(time)}`;
     const admitted = entry(this.#admitted, node, () => new Set<number>());
+    const isOwnChoice = node.state.policyName !== null;
     this.#overlay?.happened(time, node, event);
     switch (event.type) {
       case "accepted":
         must(event.peerId !== node.id, "loopback uncounted", () => `a place was taken ${at} (V4.1a)`);
         must(!admitted.has(event.peerId), "one place per node", () => `node ${event.peerId} again ${at} (V4.1b)`);
         must(
-          admitted.size < server.incoming.maxSize,
+          isOwnChoice || admitted.size < server.incoming.maxSize,
           "admits only with free space",
           () => `${admitted.size} ${at} (V4.1c)`,
         );
@@ -68,7 +72,7 @@ export class PeerChecks {
         break;
       case "refused":
         must(
-          server.incoming.size >= server.incoming.maxSize,
+          isOwnChoice || server.incoming.size >= server.incoming.maxSize,
           "refuses only when full",
           () => `${server.incoming.size} of ${server.incoming.maxSize} ${at} (V4.1d)`,
         );
@@ -76,7 +80,8 @@ export class PeerChecks {
       case "hung-up":
         this.#count(node, -1);
         this.#hungUp.set(`${node.id}->${event.peerId}`, time);
-        if (event.reason.startsWith("forwarded to node")) entry(this.#unfollowed, node, () => []).push(time);
+        if (!isOwnChoice && event.reason.startsWith("forwarded to node"))
+          entry(this.#unfollowed, node, () => []).push(time);
         if (event.reason !== "redundant") break;
         must(
           event.peerId < node.id && server.incoming.ids().includes(event.peerId),
@@ -85,12 +90,13 @@ export class PeerChecks {
         );
         break;
       case "culled":
+        if (isOwnChoice) break;
         must(outgoing.size >= outgoing.maxSize, "culls only when full", () => at);
         this.#checkCulled(time, node, event.peerId);
         break;
       case "dialled":
         this.#count(node, 1);
-        if (this.#overlay === null) this.#checkDialled(time, node, event, at);
+        if (this.#overlay === null && !isOwnChoice) this.#checkDialled(time, node, event, at);
         break;
       default:
         event satisfies never;
@@ -125,8 +131,8 @@ export class PeerChecks {
     );
     const since = Math.max(this.#unfollowed.get(node)?.[0] ?? time, node.resumedAt);
     must(time - since < node.grace, "follows forwards", () => `none since ${seconds(since)} ${at} (M2)`);
-    if (this.#overlay === null) this.#checkLimits(time, node, at);
-    else this.#overlay.check(time, node);
+    if (this.#overlay !== null) this.#overlay.check(time, node);
+    else if (node.state.policyName === null) this.#checkLimits(time, node, at);
     this.#checkLoopback(time, node, clients);
     this.#checkEnded(time, node, clients.length);
     if (node.memberSince === null) return;

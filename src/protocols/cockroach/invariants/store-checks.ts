@@ -76,6 +76,7 @@ function sourceOf({ handling }: NodeRecord, { key, value, peerId, hops }: Info) 
  * 3. The same one step on: an origin that restarts lacks what it published in an earlier life (2), so whoever hears of its new life first
  *    has a stamp that hides the earlier ones.
  * 4. Infos that something replaced which is itself left out by 1 to 3: those who hold or held the replacement send neither.
+ * 5. Only where a policy holds infos back: infos that another origin has replaced. The replacement may still be waiting (P2); convergence demands it.
  */
 export class PrefixCheck {
   readonly #ledger: Ledger;
@@ -122,7 +123,9 @@ export class PrefixCheck {
     const { key, value, originStamp, ttlStamp } = publication.info;
     if ((node.newest.get(key) ?? never) >= value.time || isLeftOut(time, node, publication)) return;
     const replaced = present(this.#ledger.versions.get(key)).some(
-      (other) => other.info.value.time >= value.time && isLeftOut(time, node, other),
+      (other) =>
+        other.info.value.time >= value.time &&
+        (isLeftOut(time, node, other) || (this.#ledger.hasPacedLinks && other.origin !== publication.origin)),
     );
     must(
       replaced,

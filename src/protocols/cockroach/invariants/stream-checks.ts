@@ -32,12 +32,8 @@ export class StreamChecks {
 
   sent(time: number, node: NodeRecord, message: Message, end: TracedStreamEnd): void {
     const stream = this.#ledger.streamOf(time, end);
-    const sent: Sent = {
-      message,
-      time,
-      stamps: message.stamps.entries().map(([nodeId, stamp]) => [nodeId, Number(stamp)] as const),
-    };
     const { side } = end;
+    const sent: Sent = { message, time, stamps: this.#withoutAnnouncement(node, stream, side, message) };
     must(
       node.id === (side === 0 ? stream.dialler : stream.listener) && message.nodeId === node.state.nodeId,
       "sender",
@@ -50,6 +46,17 @@ export class StreamChecks {
     const direction = stream.directions[side];
     direction.inFlight.push(sent);
     direction.sent++;
+  }
+
+  /** The first message with stamps, and no other, announces a policy that has a name (P1). */
+  #withoutAnnouncement(node: NodeRecord, stream: StreamRecord, side: 0 | 1, message: Message): Sent["stamps"] {
+    const direction = stream.directions[side];
+    const stamps = message.stamps.entries().map(([nodeId, stamp]) => [nodeId, Number(stamp)] as const);
+    const announced = stamps.find(([nodeId]) => nodeId === 0)?.[1];
+    const isDue = node.state.policyName !== null && direction.announced === null && message.kind !== "response-forward";
+    must(isDue === (announced !== undefined), "announces its policy", () => `a ${message.kind} over ${stream} (P1)`);
+    direction.announced ??= announced ?? null;
+    return stamps.filter(([nodeId]) => nodeId !== 0);
   }
 
   received(time: number, node: NodeRecord, message: Message, end: TracedStreamEnd): void {
@@ -111,7 +118,7 @@ export class StreamChecks {
     for (const side of [0, 1] as const) {
       const { inFlight, infos, view } = stream.directions[side];
       const node = present(this.#ledger.nodes.get(side === 0 ? stream.dialler : stream.listener));
-      const since = time - node.grace - node.state.options.batchDelay;
+      const since = time - node.grace - node.state.options.batchDelay - node.state.longestWait;
       // A client may take a second before it begins (L3).
       if (taken === null || taken > since - second || stream.mustEnd !== null) return;
       if ((inFlight[0]?.time ?? since) < since) continue;
@@ -155,13 +162,15 @@ export class StreamChecks {
     );
     const isFirst = stream.directions[0].sent === 0;
     must(isFirst === (kind === "request-first"), "first Request", () => `${kind} over ${stream} (L1)`);
+    // A shared link also has heartbeats, and the identity only once (P4).
+    const isShared = stream.isShared(0) && node.state.pacesLinks;
     must(
-      isFirst === (delta.length === 0),
+      isFirst === (delta.length === 0) || (isShared && !isFirst),
       "no empty delta",
       () => `${kind} of ${delta.length} infos over ${stream} (L1, L4)`,
     );
     must(
-      isFirst || options.identity === "first-request" ? (identity !== null) === isFirst : identity !== null,
+      isFirst || options.identity === "first-request" ? (identity !== null) === isFirst : identity !== null || isShared,
       "identity",
       () => `${kind} over ${stream} (A.1)`,
     );
@@ -177,13 +186,14 @@ export class StreamChecks {
   #checkResponse(node: NodeRecord, stream: StreamRecord, { kind, delta, stamps, alternate }: Response): void {
     const nothing = kind === "response-ack" || kind === "response-forward";
     must(!nothing || delta.length === 0, "no delta", () => `in a ${kind} over ${stream} (V4)`);
-    const mayBeEmpty = nothing || (kind === "response-first" && node.state.options.emptyFirstReply);
+    const isHeartbeat = kind === "response-delta" && stream.isShared(1) && node.state.pacesLinks;
+    const mayBeEmpty = nothing || isHeartbeat || (kind === "response-first" && node.state.options.emptyFirstReply);
     must(mayBeEmpty || delta.length > 0, "no empty delta", () => `${kind} over ${stream} (V3)`);
     must((kind === "response-forward") === (alternate !== null), "forward", () => `${kind} over ${stream}`);
     if (kind === "response-ack") {
       const answered = stream.unanswered.shift();
       must(answered !== undefined, "one acknowledgement per Request", () => `an ack too many over ${stream} (V4.4)`);
-      raise(stream.directions[1].view, answered.sent.stamps);
+      learn(stream, 1, answered.sent);
       node.handling.delete(answered.handling);
       stream.acks++;
     }
@@ -202,7 +212,10 @@ export class StreamChecks {
     );
   }
 
-  /** A simple model of V3 and L4: the unexpired infos that the receiver lacks to the sender's knowledge, and markers in the first delta. */
+  /**
+   * A simple model of V3 and L4: the unexpired infos that the receiver lacks to the sender's knowledge, and markers in the first delta. After that
+   * one, a policy may hold back whole origins, but no part of one (P2).
+   */
   #checkDelta(time: number, node: NodeRecord, stream: StreamRecord, side: 0 | 1, message: Message): void {
     if (message.kind === "request-first" || message.kind === "response-ack" || message.kind === "response-forward")
       return;
@@ -213,6 +226,7 @@ export class StreamChecks {
     const ratchet = node.state.options.resend === "ratchet";
     direction.deltas++;
     const sent = new Set(message.delta.map(({ record }) => record));
+    const origins = node.state.pacesLinks && !isFirst ? new Set(message.delta.map(({ nodeId }) => nodeId)) : null;
     for (const info of message.delta) {
       const held = node.infos.get(info.key);
       const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
@@ -226,7 +240,7 @@ export class StreamChecks {
       if (info.ttlStamp <= time + node.lead) continue;
       const due = info.originStamp > (direction.view.get(info.nodeId) ?? never) || (marks && isMarker(info));
       must(
-        !due || sent.has(info.record),
+        !due || sent.has(info.record) || origins?.has(info.nodeId) === false,
         "deltas lack nothing",
         () => `${info.key} is missing in a ${where()} (S6, S7)`,
       );
@@ -235,7 +249,7 @@ export class StreamChecks {
     if (ratchet) raise(direction.view, stampsOf(message.delta));
   }
 
-  /** Told so far on this stream: all the sender's stamps. In full mode each message tells all. */
+  /** Told so far on this stream: all the sender's stamps. In full mode each message tells all. A shared link may omit any (P4). */
   #checkStamps(node: NodeRecord, stream: StreamRecord, side: 0 | 1, { message, stamps }: Sent): void {
     if (message.kind === "response-forward") return;
     const { told } = stream.directions[side];
@@ -247,6 +261,11 @@ export class StreamChecks {
         () => `for node ${nodeId} in ${where()} (S8)`,
       );
       told.set(nodeId, stamp);
+    }
+    if (stream.isShared(side) && node.state.pacesLinks) {
+      const areOwn = stamps.every(([nodeId, stamp]) => node.stamps.get(nodeId) === stamp);
+      must(areOwn, "own stamps", () => `${where()} tells others than node ${node.id} has (P4)`);
+      return;
     }
     const full = node.state.options.highWaterStamps === "full";
     const complete =
@@ -270,7 +289,7 @@ export class StreamChecks {
       this.#checkEnded(time, stream);
       return;
     }
-    raise(stream.directions[0].view, sent.stamps);
+    learn(stream, 0, sent);
     const why = this.#whyEnd(node, stream, message);
     if (why === null) stream.responded = true;
     else stream.mustEnd = { since: time, why };
@@ -287,6 +306,13 @@ export class StreamChecks {
 
 function isRequest(message: Message): message is Request {
   return message.kind === "request-first" || message.kind === "request-delta";
+}
+
+/** What the end at `side` learns of its peer from a message. On a shared link an info implies its stamp (P4). */
+function learn(stream: StreamRecord, side: 0 | 1, { stamps, message }: Sent): void {
+  const { view } = stream.directions[side];
+  raise(view, stamps);
+  if (stream.isShared(side)) raise(view, stampsOf(message.delta));
 }
 
 function nameOf({ key, nodeId, originStamp }: Info): string {

@@ -35,6 +35,7 @@ export type Invariant =
   | "sends every info in time"
   | "stamps never decrease"
   | "own stamps"
+  | "announces its policy"
   | "loopback uncounted"
   | "one place per node"
   | "admits only with free space"

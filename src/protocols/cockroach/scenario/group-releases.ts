@@ -3,18 +3,23 @@ import type { DeclaredCluster } from "../../../scenario/cluster/schema.ts";
 import type { Context } from "../../../scenario/context.ts";
 import type { WorkloadItem } from "../../../scenario/workload/settings.ts";
 import { resolveUse } from "./background.ts";
+import { withPolicy } from "./policy.ts";
 import { resolveProtocol } from "./release.ts";
-import type { GroupRelease, NodeRelease, ProtocolSettings } from "./settings.ts";
+import type { GroupRelease, NodeRelease, PolicyName, ProtocolSettings } from "./settings.ts";
 
 /** The release of the nodes that no group says otherwise of. */
 export function clusterRelease(protocol: ProtocolSettings, workload: readonly WorkloadItem[]): NodeRelease {
   return { protocol, background: workload.find((item) => "use" in item) ?? null };
 }
 
-/** The same node after an upgrade: options that the scenario set to something else than the old release's stay. */
-export function upgraded({ protocol, background }: NodeRelease, to: Release): NodeRelease {
+/** The same node after an upgrade: options that the scenario set to something else than the old release's stay, and so does its policy. */
+export function upgraded(
+  { protocol, background }: NodeRelease,
+  to: Release,
+  policy: PolicyName = protocol.policy ?? "shipped",
+): NodeRelease {
   return {
-    protocol: { ...changeRelease(protocol, releases[protocol.preset], releases[to]), preset: to },
+    protocol: withPolicy({ ...changeRelease(protocol, releases[protocol.preset], releases[to]), preset: to }, policy),
     background: background && { ...changeRelease(background, backgrounds[background.use], backgrounds[to]), use: to },
   };
 }

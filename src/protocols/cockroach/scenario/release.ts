@@ -1,6 +1,7 @@
 import { releases } from "../../../gossip/releases/versions.ts";
 import type { Context } from "../../../scenario/context.ts";
 import type { FieldPath } from "../../../scenario/written.ts";
+import { withPolicy } from "./policy.ts";
 import type { DeclaredRelease } from "./schema.ts";
 import type { ProtocolSettings } from "./settings.ts";
 
@@ -10,7 +11,11 @@ export function resolveProtocol(
   path: FieldPath,
   { problems, written }: Context,
 ): ProtocolSettings {
-  const settings = { ...releases[declared.preset], ...declared };
+  const { policy = "shipped" } = declared;
+  const settings = withPolicy(
+    { ...releases[declared.preset], ...declared },
+    typeof policy === "string" ? policy : "custom",
+  );
   if (settings.highWaterStamps === "delta" && settings.resend === "replace") {
     // Where replacing is the preset's doing, that is where the reader has to look.
     const because = written([...path, "resend"]) === "nothing" ? `, which ${settings.preset} does` : "";

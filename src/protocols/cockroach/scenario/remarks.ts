@@ -8,6 +8,7 @@ import { fitsAny } from "../../../scenario/workload/published-keys.ts";
 import { show } from "../../../scenario/written.ts";
 import { idleOptions } from "./idle-options.ts";
 import { workloadKeys } from "./keys.ts";
+import { policyRemarks } from "./policy.ts";
 import { cockroachSettings } from "./settings.ts";
 
 export function cockroachRemarks(scenario: Scenario): string[] {
@@ -21,6 +22,7 @@ export function cockroachRemarks(scenario: Scenario): string[] {
     ...lostClients(scenario),
     ...noSentinel(scenario),
     ...idleBackground(scenario),
+    ...policyRemarks(scenario),
   ];
 }
 

@@ -7,6 +7,7 @@ import { resolveApplication } from "./application.ts";
 import { resolveUse } from "./background.ts";
 import { clusterRelease, resolveGroupReleases } from "./group-releases.ts";
 import { cockroachKeys } from "./keys.ts";
+import { completePolicy } from "./policy.ts";
 import { recoveryOf } from "./recovery.ts";
 import { resolveProtocol } from "./release.ts";
 import { cockroachRemarks } from "./remarks.ts";
@@ -23,10 +24,10 @@ export const cockroachRules: ScenarioRules = {
       timers: connectionTimers[settings.preset],
       ownWorkload: (item, path) =>
         "use" in item ? resolveUse(item.use, [...path, "use"], context) : resolveApplication(item, path, reading),
-      complete: (scenario) => ({
-        ...scenario,
-        groupReleases: resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context),
-      }),
+      complete(scenario) {
+        const groupReleases = resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context);
+        return completePolicy({ ...scenario, groupReleases }, declared, reading);
+      },
     };
   },
   usualWorkload: (scenario) => [{ use: cockroachSettings(scenario).preset }],

@@ -15,6 +15,7 @@ import {
 } from "../../../scenario/fields.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { show } from "../../../scenario/written.ts";
+import { policyField, policyName, regionalFields } from "./policy-schema.ts";
 
 /** The releases whose protocol can be simulated, by name or by number: `cockroach-25.4`, `25.4`. */
 export const version = () =>
@@ -118,6 +119,8 @@ const options = {
 export const groupProtocolSchema = mapping({
   preset: version().exactOptional().describe("The release that the nodes of the group run."),
   ...options,
+  policy: policyName().exactOptional().describe("The policy of the group's nodes; `custom` is the cluster's module."),
+  ...regionalFields,
 });
 
 /** Options of other gossip protocols that people may look for here. */
@@ -131,6 +134,8 @@ export const releaseSchema = mapping(
   {
     preset: version().prefault(defaults.preset).describe("The release whose options hold where none is given here."),
     ...options,
+    policy: policyField,
+    ...regionalFields,
   },
   new Map(["fanout", "gossipInterval", "interval", "rounds", "period", "gossipNodes"].map(noRounds)),
 );

@@ -1,11 +1,16 @@
+import type { RegionalSettings } from "../../../gossip/policy/regional/settings.ts";
 import type { BackgroundOptions } from "../../../gossip/releases/background-options.ts";
 import type { GossipOptions } from "../../../gossip/releases/options.ts";
 import type { Release } from "../../../gossip/releases/versions.ts";
 
 /** The options of a release, with those of the scenario laid over them. */
-export interface ProtocolSettings extends GossipOptions {
+export interface ProtocolSettings extends GossipOptions, Partial<RegionalSettings> {
   readonly preset: Release;
+  /** Absent: the shipped one. */
+  readonly policy?: Exclude<PolicyName, "shipped">;
 }
+
+export type PolicyName = "shipped" | "regional" | "custom";
 
 /** What the nodes of a release publish by themselves, with the scenario's changes. */
 export interface BackgroundSettings extends BackgroundOptions {

@@ -1,0 +1,37 @@
+import { quoted } from "../app/keys.ts";
+import { asError } from "../app/listeners.ts";
+import { checkedPolicy, customPolicy, type GossipPolicy } from "../gossip/policy/custom.ts";
+import type { PolicyFactory } from "../gossip/policy/policy.ts";
+import { regionalPolicy } from "../gossip/policy/regional/regional.ts";
+import { shippedPolicy } from "../gossip/policy/shipped.ts";
+
+/** A node's policy, given where its errors go. */
+export type RealPolicy = (report: (error: Error) => void) => PolicyFactory;
+
+/** One error for each different message, and so many at most: a policy is asked with every info. */
+const maxErrors = 10;
+
+/** Throws for what is no policy. */
+export function realPolicyOf(policy: unknown): RealPolicy {
+  if (policy === "shipped") return () => shippedPolicy;
+  if (policy === "regional") return () => regionalPolicy();
+  if (typeof policy !== "object")
+    throw new TypeError(`policy: expected "shipped", "regional" or { name, start }, found ${quoted(policy)}`);
+  try {
+    return usersPolicy(checkedPolicy(policy));
+  } catch (cause) {
+    throw new TypeError(`policy: ${asError(cause).message}`, { cause });
+  }
+}
+
+function usersPolicy(policy: GossipPolicy): RealPolicy {
+  return (report) => {
+    const reported = new Set<string>();
+    return customPolicy(policy, {}, (cause) => {
+      const { message } = asError(cause);
+      if (reported.size >= maxErrors || reported.has(message)) return;
+      reported.add(message);
+      report(new Error(`policy ${policy.name}: ${message}`, { cause }));
+    });
+  };
+}

@@ -1,0 +1,34 @@
+import { checkedPolicy, type PolicyOptions } from "../../gossip/policy/custom.ts";
+import { withPolicy } from "../../protocols/cockroach/scenario/policy.ts";
+import { isHosted } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+interface Given {
+  readonly policy?: unknown;
+  readonly policyOptions?: PolicyOptions;
+  readonly allowCode?: boolean;
+}
+
+/** The scenario as it runs with these options. Throws if its policy is a module that may not run, or if it cannot run the given one. */
+export function withGivenPolicy(caller: string, scenario: Scenario, given: Given): Scenario {
+  const { protocol, customPolicy, groupReleases, cluster } = scenario;
+  if (given.policy === undefined) {
+    if (given.policyOptions !== undefined) throw new Error(`${caller}: policyOptions goes with policy`);
+    if (customPolicy?.module == null || given.allowCode === true) return scenario;
+    throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);
+  }
+  checkedPolicy(given.policy);
+  if (isHosted(protocol)) throw new Error(`${caller}: only CockroachDB's protocol can have a policy`);
+  if (cluster.overlay !== undefined)
+    throw new Error(`${caller}: the scenario has a fixed overlay, which is a policy itself`);
+  const own = { module: null, options: given.policyOptions ?? customPolicy?.options ?? {} };
+  if (customPolicy !== undefined) return { ...scenario, customPolicy: own };
+  return {
+    ...scenario,
+    protocol: withPolicy(protocol, "custom"),
+    groupReleases: groupReleases.map((group) =>
+      group.protocol.policy === protocol.policy ? { ...group, protocol: withPolicy(group.protocol, "custom") } : group,
+    ),
+    customPolicy: own,
+  };
+}

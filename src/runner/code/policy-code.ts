@@ -1,0 +1,41 @@
+import { asError } from "../../app/listeners.ts";
+import { UserError } from "../../files/user-error.ts";
+import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts";
+import { withPolicyCode } from "../../protocols/cockroach/policies.ts";
+import type { CustomPolicy } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { describedError } from "./described.ts";
+import { guardedGlobals } from "./guarded-globals.ts";
+import { ModuleGraph } from "./module-graph.ts";
+
+/** The scenario, able to run a user's policy: `given`, or else its module. Throws `UserError` if that does not load. */
+export function withRunnablePolicy(scenario: Scenario, given?: GossipPolicy): Scenario {
+  const settings = scenario.customPolicy;
+  if (settings === undefined) return scenario;
+  const failure = (thrown: unknown, at: Parameters<typeof describedError>[1]) => {
+    const source = given === undefined ? (settings.module ?? "policy") : `policy ${given.name}`;
+    return Object.assign(new UserError(describedError(asError(thrown), at, source)), { cause: thrown });
+  };
+  try {
+    const load = given === undefined ? loaderOf(settings) : () => given;
+    load();
+    return { ...scenario, customPolicy: withPolicyCode(settings, { load, failure }) };
+  } catch (error) {
+    throw failure(error, null);
+  }
+}
+
+function loaderOf({ module, isStrict }: CustomPolicy): () => GossipPolicy {
+  if (module === null)
+    throw new Error('"custom" needs protocol.policy.module, or runs from code: simulate(scenario, { policy })');
+  const graph = new ModuleGraph(module);
+  const fail = (error: Error) => {
+    throw error;
+  };
+  return () => {
+    const exported = Object(graph.evaluate(guardedGlobals(fail, isStrict === true)));
+    if (exported.default === undefined && exported.start === undefined)
+      throw new Error('expected a policy as the default export: export default { name: "…", start(node) { … } }');
+    return checkedPolicy(exported.default ?? exported);
+  };
+}
