@@ -5,7 +5,7 @@ export interface Rule {
   readonly number: string;
 }
 
-const page = ["../docs/protocol.md", "gossip/README.md"]
+const page = ["../docs/protocol.md", "../docs/policies.md", "gossip/README.md"]
   .map((file) => readFileSync(new URL(file, import.meta.url), "utf8"))
   .join("\n");
 

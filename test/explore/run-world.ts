@@ -14,8 +14,8 @@ const read = (path: string): string => {
 };
 
 /** Runs the random world of a seed. Throws with what is left of it when all that has no part in the failure is taken out. */
-export async function runWorld(seed: number): Promise<void> {
-  const world = randomWorld(seed);
+export async function runWorld(seed: number, policy?: "regional"): Promise<void> {
+  const world = randomWorld(seed, policy);
   await runText(`world ${seed}`, world);
   expectNothingGoesOn(world);
 }
