@@ -6,6 +6,7 @@ import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
 import type { ScenarioSource } from "../scenario/layers.ts";
 import { protocolModuleOf } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import type { Command } from "./command.ts";
 import { requireFiles, setOption } from "./scenario-arguments.ts";
@@ -18,7 +19,7 @@ export const validate: Command = {
   options: {
     set: setOption,
     json: { type: "boolean", describe: "Print the results as a JSON array" },
-    "allow-code": { type: "boolean", describe: "Also load and try a protocol's module, with all your rights" },
+    "allow-code": { type: "boolean", describe: "Also load a protocol's or policy's module, with all your rights" },
     print: {
       type: "boolean",
       describe: "Print the complete scenario of one file: every default filled in, layers and --set applied",
@@ -75,7 +76,7 @@ interface CheckedFile {
   readonly remarks: readonly string[];
 }
 
-/** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: a protocol's module may be loaded and tried. */
+/** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: the module of a protocol or policy may be loaded. */
 async function check(
   { file, scenario, study, tuning, readings }: LoadedScenario,
   source: () => ScenarioSource,
@@ -88,6 +89,7 @@ async function check(
   const { triedCost } = await import("../runner/trial.ts");
   const { reportedReplay } = await import("../report/run/reported-scenario.ts");
   const { withRunnableProtocol } = await import("../runner/code/protocol-code.ts");
+  const { withRunnablePolicy } = await import("../runner/code/policy-code.ts");
   const checkTuning = tuning.fields.length === 0 ? null : (await import("../runner/tune/plan.ts")).checkTuning;
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
@@ -98,9 +100,14 @@ async function check(
   ];
   const replays = workload.flatMap((item) => ("replay" in item ? [replayInWords(reportedReplay(item))] : []));
   const points = study === null ? [] : [`a sweep of ${countOf(study.sweep.points.length, "point")}`];
-  const load = runsCode ? withRunnableProtocol : () => {};
+  const load = (one: Scenario) => {
+    if (!runsCode) return;
+    withRunnableProtocol(one);
+    if (one.customPolicy?.module != null) withRunnablePolicy(one);
+  };
   let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
   const error = errorOf(file, () => {
+    load(scenario);
     if (runsCode || protocolModuleOf(scenario) === null) {
       cost = costInWords(scenario, triedCost(scenario, trialTime));
       checkTuning?.(source());

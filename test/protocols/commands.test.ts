@@ -106,6 +106,12 @@ describe("validate", { tags: "slow" }, () => {
   });
 });
 
+test("validate loads a policy's module only with permission", { tags: "slow" }, async () => {
+  const folder = folderWith({ "five.yaml": text("{ policy: { module: ./own.mjs } }"), "own.mjs": "export {};" });
+  expect((await gossipsim(folder, ["validate", "five.yaml"])).code).toBe(0);
+  expect((await gossipsim(folder, ["validate", "five.yaml", "--allow-code"])).err).toContain("expected a policy");
+});
+
 describe("check", { tags: "slow" }, () => {
   test("does not say that membership is never complete where it is not measured", async () => {
     const { out } = await gossipsim(folderOf(text(push)), ["check", "five.yaml", "--allow-code", "--update"]);
