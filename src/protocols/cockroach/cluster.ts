@@ -62,6 +62,8 @@ export class CockroachCluster implements AppWorld {
   readonly #policyOf: ReturnType<typeof policyChooser>;
   /** By cluster: the node that makes it, or has made it. */
   readonly #founders: ReadonlyMap<number, number>;
+  /** By cluster. */
+  readonly #clusterIds: Uint8Array[] = [];
   /** By cluster: the addresses of its nodes. */
   readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
   /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
@@ -145,8 +147,8 @@ export class CockroachCluster implements AppWorld {
     const node: CockroachNode = this.#createNode(host, {
       nodeId: isMember ? id : 0,
       address: addressOf(id),
-      clusterId: clusterIdOf(place.cluster),
-      resolve: (address) => this.#endpointAt(address),
+      clusterId: this.#clusterIdOf(place.cluster),
+      resolve: this.#endpointAt,
       gossip: software.protocol,
       policy: this.#policyOf(id, software.protocol),
       records: this.#records,
@@ -172,9 +174,15 @@ export class CockroachCluster implements AppWorld {
     return node;
   }
 
-  #endpointAt(address: string): Endpoint | null {
+  readonly #endpointAt = (address: string): Endpoint | null => {
     const id = this.#idByAddress.get(address);
     return id === undefined ? null : this.machine(id).endpoint;
+  };
+
+  /** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */
+  #clusterIdOf(cluster: number): Uint8Array {
+    this.#clusterIds[cluster] ??= new Uint8Array(16).fill(cluster);
+    return this.#clusterIds[cluster];
   }
 
   // For workloads (see CockroachPublishers).
@@ -348,11 +356,6 @@ export class CockroachCluster implements AppWorld {
       localityAddresses: [],
     };
   }
-}
-
-/** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */
-function clusterIdOf(cluster: number): Uint8Array {
-  return new Uint8Array(16).fill(cluster);
 }
 
 function clusterIdValue(cluster: number): Uint8Array {
