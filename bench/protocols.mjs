@@ -1,14 +1,12 @@
 // @ts-check
 // npm run bench:protocols [-- CASE …]
 // What whole runs of other protocols cost, beside the C++ model of a message (gossip/model.cpp), which stands for the machine's speed.
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildModel } from "./gossip/against-model.mjs";
-
-/** Microseconds for a message of the model on the machine where the peers were timed. */
-const modelOfPeers = 0.55;
+import { modelOfPeers, peers } from "./protocols/peers.mjs";
+import { modelCost, wholeRun } from "./whole-run.mjs";
 
 /**
  * The most processor time in seconds, given the model's microseconds here, and the most memory in MB.
@@ -17,7 +15,10 @@ const modelOfPeers = 0.55;
  */
 const cases = {
   push: { goal: "4 × the model", seconds: (model, messages) => (4 * model * messages) / 1e6, megabytes: 400 },
-  "memberlist-256": { goal: "a tenth of the real library's", seconds: (model) => (32 / 10) * (model / modelOfPeers) },
+  "memberlist-256": {
+    goal: "a tenth of the real library's",
+    seconds: (model) => (peers["memberlist-256"].seconds / 10) * (model / modelOfPeers),
+  },
   "memberlist-2000": { goal: "real time", seconds: () => 60, megabytes: 1000 },
 };
 
@@ -36,7 +37,8 @@ function measure(name, program) {
   const wanted = cases[name];
   if (wanted === undefined) throw new Error(`unknown case ${name}; expected ${Object.keys(cases).join(", ")}`);
   const before = modelCost(program);
-  const { cpu, mebibytes, messages } = runCase(name);
+  const args = [`bench/protocols/${name}.yaml`, "--allow-code", "--no-charts", "--no-html", "-j", "1"];
+  const { cpu, mebibytes, messages } = wholeRun(args);
   const model = (before + modelCost(program)) / 2;
   const [seconds, megabytes, each] = [wanted.seconds(model, messages), mebibytes * 1.048576, (1e6 * cpu) / messages];
   /** @type {(isReached: boolean) => string} */
@@ -50,25 +52,4 @@ function measure(name, program) {
   );
   console.log(`  ${each.toFixed(2)} us a message, ${(each / model).toFixed(1)} × the model's ${model.toFixed(2)} us`);
   console.log(`  ${megabytes.toFixed(0)} MB${memory}`);
-}
-
-/** @type {(program: string) => number} */
-function modelCost(program) {
-  const { cpu, messages } = JSON.parse(execFileSync(program, ["4"], { encoding: "utf8" }));
-  return (1e6 * cpu) / messages;
-}
-
-/**
- * The command line with its default probes, in a process of its own.
- *
- * @type {(name: string) => { cpu: number, mebibytes: number, messages: number }}
- */
-function runCase(name) {
-  const here = import.meta.dirname;
-  const program = ["--require", join(here, "print-usage.cjs"), join(here, "../dist/bundle/gossipsim.js")];
-  const command = ["run", join(here, `protocols/${name}.yaml`), "--allow-code", "--no-charts", "--no-html", "-j", "1"];
-  const { status, stderr } = spawnSync(process.execPath, [...program, ...command], { cwd: folder, encoding: "utf8" });
-  if (status !== 0) throw new Error(stderr);
-  const report = JSON.parse(readFileSync(join(folder, "reports", name, "report.json"), "utf8"));
-  return { ...JSON.parse(stderr.trim().split("\n").at(-1) ?? ""), messages: report.runs[0].metrics["bytes.messages"] };
 }
