@@ -81,15 +81,18 @@ class Graph {
   // By node: the sources that have reached it, and those that do so in the next level.
   readonly #reached: Int32Array;
   readonly #arriving: Int32Array;
-  /** The nodes of the next level. */
+  // The levels of the last search, one after the other. A node is in at most one for each source; pages that are never written take no memory.
   readonly #found: Int32Array;
+  readonly #sources: Int32Array;
+  #count = 0;
 
   constructor(nodes: number, edges: readonly (readonly [number, number])[]) {
     this.#begin = new Int32Array(nodes + 2);
     this.#neighbours = new Int32Array(2 * edges.length);
     this.#reached = new Int32Array(nodes + 1);
     this.#arriving = new Int32Array(nodes + 1);
-    this.#found = new Int32Array(nodes + 1);
+    this.#found = new Int32Array(maxSources * nodes + 1);
+    this.#sources = new Int32Array(maxSources * nodes);
     for (const [a, b] of edges) {
       this.#begin[a + 1]!++;
       this.#begin[b + 1]!++;
@@ -102,24 +105,30 @@ class Graph {
     }
   }
 
-  /** Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the levels by their distance. */
+  /** Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the levels by their distance, valid until the next search. */
   search(from: readonly number[]): Level[] {
     this.#reached.fill(0);
     for (const [bit, node] of from.entries()) {
       this.#found[bit] = node;
       this.#arriving[node] = 1 << bit;
     }
+    this.#count = from.length;
     const levels = [];
-    for (let count = from.length; count > 0; count = this.#spread(levels.at(-1)!)) levels.push(this.#take(count));
+    for (let first = 0; first < this.#count; ) {
+      const level = this.#levelFrom(first);
+      levels.push(level);
+      first = this.#count;
+      this.#spread(level);
+    }
     return levels;
   }
 
-  /** Makes a level of the nodes that were found. */
-  #take(count: number): Level {
-    const nodes = this.#found.slice(0, count);
-    const sources = new Int32Array(count);
+  /** Makes a level of the nodes that were found last. */
+  #levelFrom(first: number): Level {
+    const nodes = this.#found.subarray(first, this.#count);
+    const sources = this.#sources.subarray(first, this.#count);
     let reaching = 0;
-    for (let at = 0; at < count; at++) {
+    for (let at = 0; at < nodes.length; at++) {
       const node = nodes[at]!;
       const arriving = this.#arriving[node]!;
       this.#arriving[node] = 0;
@@ -130,10 +139,10 @@ class Graph {
     return { nodes, sources, reaching };
   }
 
-  /** Finds the nodes of the next level, and returns how many they are. */
-  #spread({ nodes, sources }: Level): number {
+  /** Finds the nodes of the next level. */
+  #spread({ nodes, sources }: Level): void {
     const [begin, neighbours, reached, arriving] = [this.#begin, this.#neighbours, this.#reached, this.#arriving];
-    let count = 0;
+    let count = this.#count;
     for (let at = 0; at < nodes.length; at++) {
       const node = nodes[at]!;
       for (let edge = begin[node]!; edge < begin[node + 1]!; edge++) {
@@ -145,6 +154,6 @@ class Graph {
         arriving[neighbour]! |= fresh;
       }
     }
-    return count;
+    this.#count = count;
   }
 }
