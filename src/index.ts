@@ -36,6 +36,7 @@ export {
 } from "./library/scenarios.ts";
 export { type SimulateAllOptions, type SimulateOptions, simulate, simulateAll } from "./library/simulate.ts";
 export { terminalSummary } from "./library/terminal-summary.ts";
+export { type TuneOptions, tune } from "./library/tune.ts";
 export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";
 export { type Metric, type MetricName, type MetricUnit, metrics } from "./metrics/catalog.ts";
 export type { OptionSpec } from "./protocol/options.ts";
@@ -49,7 +50,9 @@ export type {
   Stream,
   StreamListener,
 } from "./protocol/protocol.ts";
+export type { Tunable } from "./protocol/tunable.ts";
 export { BaselineError } from "./report/check/baseline.ts";
 export { formatMetric } from "./report/format.ts";
 export { type Replication, serializeReport } from "./report/run/report.ts";
+export type { TuningResult } from "./report/tune/result.ts";
 export { ScenarioError } from "./scenario/scenario-error.ts";

@@ -2,6 +2,7 @@
 # What is the least bandwidth at which 99.9 % of memberlist's broadcasts reach all of 100 nodes in three zones within 2 s?
 #
 # `gossipsim tune` answers in a few minutes, with a --set line and the lines for memberlist's Config. After an interruption the same command resumes.
+# It names only settings that it can show to be enough; those that are too near the limit for that are "undecided", and need a larger --confirm.
 # The answer holds for this workload and this loss: put in your own. With the preset dskit or consul-lan you get the lines for Mimir, Loki or Consul.
 
 name: least-bandwidth            # names the folder of the report, with -tune after it
@@ -34,7 +35,7 @@ expect:
 
 tune:
   minimize: bytes.wirePerSecond.mean   # of the whole cluster, with headers
-  runs: 200
-  confirm: 15                    # 3,000 new broadcasts: it takes 2,995 without a miss to show 99.9 % with 95 % confidence
+  runs: 400
+  confirm: 34                    # 6,800 new broadcasts show 99.9 % with 99 % confidence if at most one is late
   # protocol.gossipInterval: { from: 100 ms, to: 1 s, scale: log }   # name fields to vary only those, over your own values
   # protocol.retransmitMult: auto                                    # the protocol's values

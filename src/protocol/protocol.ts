@@ -5,7 +5,7 @@
  */
 import type { Duration, Time } from "../kernel/time.ts";
 import type { ConfigurationReader } from "./configuration.ts";
-import type { OptionSpecs } from "./options.ts";
+import type { OptionSpecs, OptionValue } from "./options.ts";
 import type { Tunable, TuningContext } from "./tunable.ts";
 
 /** @experimental */
@@ -147,6 +147,8 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly configuration?: ConfigurationReader;
   /** As `Protocol.tunable`, for one scenario. */
   tunable?(context: TuningContext): Tunable;
+  /** Of the options that no preset holds, as a scenario would write them. */
+  readonly defaults?: Readonly<Record<string, OptionValue>>;
   /** Options that contradict each other. */
   problems?(options: Options): readonly { readonly option: string; readonly message: string }[];
 }

@@ -1,8 +1,8 @@
 import { present } from "../kernel/assert.ts";
-import { offGrid, type Problem } from "./problem.ts";
+import { type Levels, offGrid, type Problem } from "./problem.ts";
 import type { Proposer } from "./proposer.ts";
 import type { Entrant, Race } from "./race.ts";
-import { leaders, Standings } from "./standings.ts";
+import { leaders, meanCosts, Standings } from "./standings.ts";
 
 // The best of many candidates is partly the luckiest, and lies at a limit. So it must meet the requirements again, on seeds that did not choose it.
 
@@ -37,29 +37,67 @@ export async function confirmBest(race: Race, best: Entrant, proposer: Proposer)
 }
 
 /**
- * After each failure, the share of the safer candidates, the safest first, among which the next finalist is the best. There are few tries, since each
- * gives luck another chance.
+ * How far the next finalist retreats after each failure. It is among this `share` of the safer candidates, the safest first. Since rare misses hide from
+ * the model, it also gives up this `cost`, as a share of the first finalist's. There are few tries, since each gives luck another chance.
  */
-const retreats = [0.8, 0.6, 0.4, 0.2];
+const retreats = [
+  { share: 1, cost: 0.01 },
+  { share: 0.8, cost: 0.06 },
+  { share: 0.6, cost: 0.2 },
+  { share: 0.4, cost: 0.25 },
+];
 
 /** A candidate that holds, and is further within the limits than the last that failed. */
 async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Proposer): Promise<Entrant | null> {
   const { search, confirmation } = race.problem.seeds;
   if (failed.length > retreats.length) return null;
+  const last = present(failed.at(-1));
+  // The search had little reason to try what is a little safer, and so a little worse.
+  await race.advance("search", neighboursOf(last, race), { room: race.left - confirmation - search });
+  const isLastTry = race.left < 2 * (confirmation + search);
+  const retreat = present(retreats[Math.max(failed.length - 1, isLastTry ? 2 : 0)]);
   const risks = proposer.risks();
   const riskOf = ({ levels }: Entrant) => (levels.includes(offGrid) ? 1 : risks(levels).mean);
-  const last = riskOf(present(failed.at(-1)));
   while (race.left >= confirmation) {
-    const isLastTry = race.left < 1.5 * confirmation + 2 * search;
-    const share = present(isLastTry ? retreats.at(-1) : retreats[failed.length - 1]);
     const open = openByScore(race);
-    const safer = open.filter((one) => riskOf(one) < last).sort((a, b) => riskOf(a) - riskOf(b));
-    const safest = safer.slice(0, Math.ceil(share * safer.length));
-    const next = open.find((one) => safest.includes(one)) ?? open[0];
+    const next = withRoomFor(last, open) ?? retreated(open, failed, riskOf, retreat);
     if (next === undefined || race.isComplete(next)) return next ?? null;
     await race.finish("search", [next.levels]);
   }
   return null;
+}
+
+/** One that was near a limit and then a little beyond it has shown how much harder other seeds can be. */
+function withRoomFor({ search, confirmation }: Entrant, open: readonly Entrant[]): Entrant | undefined {
+  const excess = confirmation?.excess ?? 0;
+  if (excess <= 0 || excess > 0.3 || search.excess < -0.5) return undefined;
+  return open.find((one) => one.search.excess < search.excess - excess);
+}
+
+function retreated(
+  open: readonly Entrant[],
+  failed: readonly Entrant[],
+  riskOf: (one: Entrant) => number,
+  { share, cost }: (typeof retreats)[number],
+): Entrant | undefined {
+  const costOf = (one: Entrant) => present(meanCosts(one)[0]);
+  const [first, risk] = [costOf(present(failed[0])), riskOf(present(failed.at(-1)))];
+  const safer = open.filter((one) => riskOf(one) < risk).sort((a, b) => riskOf(a) - riskOf(b));
+  const safest = open.filter((one) => safer.slice(0, Math.ceil(share * safer.length)).includes(one));
+  const isFarEnough = (one: Entrant) => costOf(one) >= first + cost * Math.abs(first);
+  return safest.find(isFarEnough) ?? open.find(isFarEnough) ?? safest.at(-1) ?? open[0];
+}
+
+/** The untried points one level away. */
+function neighboursOf({ levels }: Entrant, race: Race): Levels[] {
+  if (levels.includes(offGrid)) return [];
+  return race.problem.axes.flatMap(({ size }, axis) =>
+    [1, -1]
+      .map((step) => present(levels[axis]) + step)
+      .filter((level) => level >= 0 && level < size)
+      .map((level) => levels.with(axis, level))
+      .filter((point) => race.admits(point)),
+  );
 }
 
 /** Those that could still be confirmed and beat the present settings, the best first. */

@@ -145,7 +145,7 @@ describe("tune", () => {
     };
     const { code, out } = await gossipsim(starFolder(), [...tuneStar, ...least], { createSimulator });
     expect(code).toBe(1);
-    expect(out).toMatch(/rejected on new seeds: delay=200 ms, copies=1: .*(\n.*)*NOT CONFIRMED/);
+    expect(out).toMatch(/rejected on new seeds: delay=200 ms, copies=1 \(.*(\n.*)*NOT CONFIRMED/);
     expect(out).not.toContain("--set ");
   });
 
@@ -156,8 +156,22 @@ describe("tune", () => {
       );
       return (await tuned(folder, ...least)).recommended[0].requirements[0].finding;
     };
-    expect(await finding("30 %")).toMatch(/^3 of 3 versions .* confidence at least 36\.84 %$/);
-    expect(await finding("99.9 %")).toMatch(/at least 36\.84 %: to show 99\.9 % takes 2,995 versions/);
+    expect(await finding("20 %")).toMatch(/^3 of 3 versions .* confidence at least 21\.54 %$/);
+    expect(await finding("99.9 %")).toMatch(/at least 21\.54 %: to show 99\.9 % takes 4,603 versions/);
+  });
+
+  test("calls a share undecided that is within its limit, but not with confidence", async () => {
+    // What node 2 publishes never reaches node 1.
+    const workload = "workload=[{ key: 'k:{node}', size: 8 B, from: [1, 2], at: 200 ms }]";
+    const block =
+      "expect: { dissemination.t100: { max: 1 s, share: 45 %, over: mean } }\ntune: { protocol.options.copies: [1] }";
+    const { code, out } = await gossipsim(starFolder(block), [...tuneStar, ...least, "--set", workload]);
+    expect([code, out.replace(/\s+/g, " ")]).toEqual([
+      1,
+      expect.stringMatching(
+        /undecided on new seeds: copies=1 .* too many are late for 6 .*--confirm can show it NOT CONFIRMED/,
+      ),
+    ]);
   });
 
   test("skips candidates that throw or never end", async () => {
@@ -209,6 +223,25 @@ describe("tune", () => {
     expect(read.replace("62500 us", "62.5 ms")).toBe(await protocolIn("s.yaml", ...shellWords(recommended[0].set)));
   });
 
+  test.each([
+    [
+      "{ preset: cockroach-25.4, batchDelay: 7 ms }",
+      "bytes.wire",
+      /batchDelay .* 5 ms, 7 ms, 10 ms.*\(now 7 ms\)\n.*minPeers/,
+    ],
+    [
+      "{ preset: cockroach-25.4, policy: regional }",
+      "bytes.wire",
+      /rootDelay .*\(now \d+ ms\)\n.*treeFanout .*\(now \d\)\nseeds/,
+    ],
+    ["{ preset: consul-lan }", "bytes.wire", /retransmitMult.*\nseeds/],
+    ["{ preset: consul-lan }", "detection.dead", /probeInterval.*\n.*\n.*suspicionMult/],
+    ["{ preset: dskit }", "detection.dead", /retransmitMult.*\nseeds/],
+  ])("--dry-run lists what %s varies for %s", async (protocol, metric, listed) => {
+    const folder = folderWith({ "s.yaml": `${tiny}protocol: ${protocol}` });
+    expect((await gossipsim(folder, ["tune", "s.yaml", "--minimize", metric, "--dry-run"])).out).toMatch(listed);
+  });
+
   test("the block changes no run, and no digest", async () => {
     const folder = folderWith({ "s.yaml": tiny });
     const check = (...more: string[]) => gossipsim(folder, ["check", "s.yaml", "--no-html", ...more]);
@@ -237,7 +270,7 @@ describe("tune", () => {
     const [{ subject, finding }] = JSON.parse(run.out).verdicts;
     expect([run.code, subject]).toEqual([1, "dissemination.t100 within 2 s from 5 s to 15 s"]);
     const confirm = /confirm: (\d+)/.exec(readFileSync(join(folder, "scenario.yaml"), "utf8"))![1];
-    expect(Number(/of (\d+) versions.*99\.9 %/.exec(finding)![1]) * Number(confirm)).toBeGreaterThanOrEqual(2995);
+    expect(Number(/of (\d+) versions.*99\.9 %/.exec(finding)![1]) * Number(confirm)).toBeGreaterThanOrEqual(4603);
   });
 });
 

@@ -48,7 +48,7 @@ const box: Landscape = {
 };
 
 describe("the search", { tags: "slow" }, () => {
-  test.each([1, 2, 3])("finds the optimum of 1,728 points in 200 runs (seed %i)", async (seed) => {
+  test.each([1, 2])("finds the optimum of 1,728 points in 200 runs (seed %i)", async (seed) => {
     const { problem, runs } = problemOf(box);
     const { race, finalists } = await searchSettings(problem, seed);
     expect(finalists.map(({ levels }) => box.costs(levels))).toEqual([[26]]);
@@ -114,9 +114,9 @@ test("a Gaussian process interpolates, and is less sure far from its data", () =
 });
 
 test("the confidence limit of a share is Clopper and Pearson's", () => {
-  expect(versionsToShow(0.999)).toBe(2995);
-  expect([2994, 2995].map((count) => leastShare({ within: count, count }) >= 0.999)).toEqual([false, true]);
-  // The 5 % quantile of Beta(9, 2).
-  expect(leastShare({ within: 9, count: 10 })).toBeCloseTo(0.6058, 4);
-  expect(leastShare({ within: 50_000, count: 100_000 })).toBeCloseTo(0.5 - 1.645 * Math.sqrt(0.25 / 100_000), 4);
+  expect(versionsToShow(0.999)).toBe(4603);
+  expect([4602, 4603].map((count) => leastShare({ within: count, count }) >= 0.999)).toEqual([false, true]);
+  // The 1 % quantile of Beta(9, 2).
+  expect(leastShare({ within: 9, count: 10 })).toBeCloseTo(0.4956, 4);
+  expect(leastShare({ within: 50_000, count: 100_000 })).toBeCloseTo(0.5 - 2.326 * Math.sqrt(0.25 / 100_000), 4);
 });

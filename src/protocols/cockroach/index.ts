@@ -3,7 +3,7 @@ import type { ProtocolDeclarations } from "../../protocol/protocol.ts";
 import type { RegisteredProtocol } from "../../scenario/protocol/rules.ts";
 import { cockroachKinds } from "./metrics.ts";
 import { cockroachRules } from "./scenario/rules.ts";
-import { cockroachTunable } from "./tunable.ts";
+import { cockroachTunable, writtenRegionalDefaults } from "./tunable.ts";
 
 /** `protocol.ts` adds the code, which only threads that simulate load. */
 export const cockroachDeclarations: ProtocolDeclarations = {
@@ -26,4 +26,5 @@ export const cockroach: RegisteredProtocol = {
   ),
   rules: cockroachRules,
   tunable: cockroachTunable,
+  defaults: writtenRegionalDefaults,
 };

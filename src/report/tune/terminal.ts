@@ -20,6 +20,9 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   skipped(result, text);
   if (objectives.length === 1) for (const one of result.rejected) text.say(rejectedInWords(one));
   else if (result.rejected.length > 0) text.say(droppedInWords(result));
+  if (result.outcome !== "infeasible" && !result.present.meets) text.say(presentInWords(result.present));
+  if ([result.present, ...result.rejected].some(isUndecided))
+    text.say("what is undecided may well meet expect: a larger --confirm can show it");
   conclusions[result.outcome](result, text);
   return `${[...wrap(`${name}: ${aimInWords(objectives)}`, width), ...text.lines].join("\n")}\n`;
 }
@@ -50,7 +53,6 @@ class Text {
 
 const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: Text) => void> = {
   tuned(result, text) {
-    if (!result.present.meets) text.say(`the present settings fail: ${violationsOf(result.present)}`);
     (result.objectives.length > 1 ? front : winner)(result, text);
   },
   unchanged({ present: usual, objectives }, text) {
@@ -58,10 +60,9 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
     text.say(`keep the present settings (${values.join(", ")}): nothing better was confirmed. On ${newSeeds(usual)}:`);
     standing(usual, text);
   },
-  unconfirmed(result, text) {
-    text.say(`the present settings fail: ${violationsOf(result.present)}`);
+  unconfirmed(_, text) {
     text.say(
-      "NOT CONFIRMED: nothing that met expect in the search did so on new seeds. More --seeds make the search stricter, and more --runs leave more finalists.",
+      "NOT CONFIRMED: nothing that met expect in the search was shown to do so on new seeds. More --seeds make the search stricter, and more --runs leave more finalists.",
     );
   },
   infeasible(result, text) {
@@ -153,13 +154,22 @@ function violationsOf({ requirements }: TunedSettings): string {
   return requirements.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
 }
 
+function isUndecided({ meets, requirements }: TunedSettings): boolean {
+  return !meets && requirements.every(({ met, isUndecided }) => met || isUndecided);
+}
+
+function presentInWords(usual: TunedSettings): string {
+  return `the present settings ${isUndecided(usual) ? "are undecided" : "fail"}: ${violationsOf(usual)}`;
+}
+
 function rejectedInWords(one: TunedSettings): string {
   const [first] = one.metrics;
   const why =
     one.meets && first !== undefined
       ? `${first.name} is not clearly better: ${intervalInWords(first)}`
       : violationsOf(one);
-  return `rejected on new seeds: ${changesInWords(one.settings)}: ${why}`;
+  const verdict = isUndecided(one) ? "undecided" : "rejected";
+  return `${verdict} on new seeds: ${changesInWords(one.settings)} (${comparedMeanInWords(first)}): ${why}`;
 }
 
 function droppedInWords({ rejected }: TuningResult): string {

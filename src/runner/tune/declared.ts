@@ -14,7 +14,7 @@ export function tunableOptionsOf(scenario: Scenario, metrics: readonly string[])
   const shipped = shippedIn(scenario);
   if (shipped !== undefined || !isHosted(protocol)) {
     const tunable = shipped?.tunable?.({ preset: protocol.preset, options: optionsOf(scenario), metrics }) ?? {};
-    return { prefix: "protocol.", tunable, specs: {}, check: () => {} };
+    return { prefix: "protocol.", tunable, specs: {}, defaults: shipped?.defaults ?? {}, check: () => {} };
   }
   const { tunable = {}, options: specs } = attachedCode(protocol).protocol;
   const check = (candidate: Scenario): void => {
@@ -25,7 +25,8 @@ export function tunableOptionsOf(scenario: Scenario, metrics: readonly string[])
       throw new ScenarioError({ file: protocol.preset, line: 0, column: 0 }, (error as Error).message);
     }
   };
-  return { prefix: "protocol.options.", tunable, specs: specs ?? {}, check };
+  const defaults = Object.fromEntries(Object.entries(specs ?? {}).map(([name, spec]) => [name, spec.default]));
+  return { prefix: "protocol.options.", tunable, specs: specs ?? {}, defaults, check };
 }
 
 /** Null unless one of the `varied` paths is an option of a protocol that real programs configure. */

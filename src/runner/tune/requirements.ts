@@ -74,11 +74,13 @@ function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
 function withConfidence(judged: Judged, share: number, runs: readonly MeasuredRun[]): Judged {
   const tally = tallyOf(valuesOf(runs));
   const least = leastShare(tally);
-  const shown = `${judged.finding}; with 95 % confidence at least ${percentDown(least)}`;
+  const shown = `${judged.finding}; with 99 % confidence at least ${percentDown(least)}`;
   if (least >= share || share === 1) return { ...judged, finding: shown };
   const needed = versionsToShow(share);
-  if (tally.count >= needed)
-    return { ...judged, finding: `${shown}, which is too little`, met: false, isRefuted: true };
+  if (tally.count >= needed) {
+    const finding = `${judged.finding}; too many are late for ${formatCount(tally.count)} to show that with 99 % confidence`;
+    return { ...judged, finding, met: false, isRefuted: true, isUndecided: true };
+  }
   return {
     ...judged,
     finding: `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`,

@@ -94,12 +94,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
     ),
     seeds,
     meets,
-    requirements: requirements.map(({ subject, met, finding, isImplied }) => ({
-      subject,
-      met,
-      finding,
-      ...(isImplied && { isImplied }),
-    })),
+    requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
     loss: lossInWords(runs),
     metrics: comparedMetrics(
       objectives.map(({ metric }) => metric.name),

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { notNull } from "../../kernel/assert.ts";
 import { formatMean } from "../../report/format.ts";
 import { percentDown } from "../../report/run/tally.ts";
 import type { SweepRun } from "../../report/sweep/sweep.ts";
@@ -13,11 +13,13 @@ interface Safeguard {
   readonly isShare: boolean;
   /** An expectation about one of these takes its place. */
   readonly unless: RegExp;
+  /** A loss that is always allowed. */
+  readonly harmless?: number;
 }
 
 const safeguards: readonly Safeguard[] = [
   { metric: "dissemination.delivered", isShare: true, unless: /^dissemination\.(?:t\d|delivered|(?:in)?complete)/ },
-  { metric: "membership.share", isShare: true, unless: /^membership\.share/ },
+  { metric: "membership.share", isShare: true, unless: /^membership\.share/, harmless: 0.001 },
   { metric: "membership.falseDeaths", isShare: false, unless: /^membership\.falseDeaths/ },
   { metric: "detection.undetected", isShare: false, unless: /^detection\.undetected/ },
 ];
@@ -33,13 +35,16 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
   const open = safeguards.filter(({ unless }) => !scenario.expect.some(({ metric }) => unless.test(metric)));
   const hasFloor = open.filter(({ isShare }) => isShare).length === 2;
   return open.flatMap((safeguard) => {
-    const { metric, isShare } = safeguard;
+    const { metric, isShare, harmless = 0 } = safeguard;
     const lossIn = (some: readonly SweepRun[]) => {
       const mean = meanIn(some, metric);
       return mean === null ? null : isShare ? 1 - mean : mean;
     };
     const allowedBy = (some: readonly SweepRun[]) =>
-      Math.min(noise * present(lossIn(some) ?? undefined), isShare && hasFloor ? mostLost : Number.POSITIVE_INFINITY);
+      Math.min(
+        Math.max(harmless, noise * notNull(lossIn(some))),
+        isShare && hasFloor ? mostLost : Number.POSITIVE_INFINITY,
+      );
     // There is nothing to lose, or `cluster.nodes: 1` has nobody to tell.
     if (lossIn(usual) === null) return [];
     const [loss, allowed] = [lossIn(runs) ?? 1, allowedBy(usual.slice(0, runs.length))];

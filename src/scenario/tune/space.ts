@@ -1,6 +1,6 @@
 import { notNull, present } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
-import type { OptionSpec } from "../../protocol/options.ts";
+import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
 import type { Tunable } from "../../protocol/tunable.ts";
 import { writtenValue } from "../definition.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
@@ -47,6 +47,8 @@ export interface TunableOptions {
   readonly tunable: Tunable;
   /** Of a module, whose options the scenario's schema does not know. */
   readonly specs: Readonly<Record<string, OptionSpec>>;
+  /** Of the options that the scenario's schema has no default for. */
+  readonly defaults: Readonly<Record<string, OptionValue | undefined>>;
   /** Throws `ScenarioError` if the protocol refuses the options of this scenario. */
   readonly check: (scenario: Scenario) => void;
 }
@@ -145,15 +147,16 @@ interface AxisInMaking extends Omit<TunedAxis, "values"> {
 
 function axisOf({ path, levels, isDeclared }: Field, tuned: TunedScenario, options: TunableOptions): AxisInMaking {
   const steps = overridePath(path);
-  const spec = path.startsWith(options.prefix) ? options.specs[path.slice(options.prefix.length)] : undefined;
+  const option = path.startsWith(options.prefix) ? path.slice(options.prefix.length) : "";
   const withText = (written: Written): Value => {
     const text = levelText({ written }, path);
     return { written, text, quantity: quantityIn(text) };
   };
-  const listed = levels(spec?.type === "integer" || outlinesAt(steps).some(isWhole)).map(({ written }) =>
-    withText(written),
+  const listed = levels(options.specs[option]?.type === "integer" || outlinesAt(steps).some(isWhole)).map(
+    ({ written }) => withText(written),
   );
-  const value = effectiveValue(tuned, steps) ?? spec?.default;
+  const value =
+    effectiveValue(tuned, steps) ?? (Object.hasOwn(options.defaults, option) ? options.defaults[option] : undefined);
   const now = value === undefined ? null : withText(writtenValue(value));
   const isNumbers = (values: readonly Value[]) => commonUnit(values.map(({ quantity }) => quantity)) !== null;
   const isOrdered = isNumbers(listed);
