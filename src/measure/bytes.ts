@@ -6,7 +6,7 @@ import { KeyGroups } from "./key-group.ts";
 import { LinkBytes } from "./link-bytes.ts";
 import type { BytesMeasurement } from "./measurements.ts";
 import { NodeSums } from "./node-sums.ts";
-import { summarize, summarizeInPlace } from "./statistics.ts";
+import { summarize, summarizeTally } from "./statistics.ts";
 
 /** The traffic up to a moment. */
 export interface BytesSoFar {
@@ -144,7 +144,7 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
-        perLink: summarizeInPlace(byLink),
+        perLink: summarizeTally(byLink),
         perSitePair: summarize(bySitePair),
         rate: rates(...components),
         wireRate: rates("wire"),
@@ -231,11 +231,15 @@ class BinnedSums<Name extends string> {
   }
 }
 
-/** By pair of nodes and of sites that anything was sent between, and by sender. */
+/** How many pairs of nodes have each sum, and the sums by pair of sites and by sender. Only pairs count that anything was sent between. */
 function sumsOf(links: LinkBytes, sites: Int32Array) {
   const sentPerNode = new Float64Array(sites.length);
   const ofSites = new Map<number, { bytes: number }>();
-  const byLink = links.sums((from, to, bytes) => {
+  const byLink = new Map<number, { count: number }>();
+  links.forEach((from, to, bytes) => {
+    const alike = byLink.get(bytes);
+    if (alike === undefined) byLink.set(bytes, { count: 1 });
+    else alike.count++;
     sentPerNode[from - 1] = present(sentPerNode[from - 1]) + bytes;
     const key = present(sites[from - 1]) * sites.length + present(sites[to - 1]);
     const sum = ofSites.get(key);

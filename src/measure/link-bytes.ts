@@ -38,18 +38,14 @@ export class LinkBytes {
     log.bytes[log.length++] = bytes;
   }
 
-  /** The sum of each pair. `visit` is told whose each is. */
-  sums(visit: (from: number, to: number, bytes: number) => void): Float64Array {
-    for (const log of this.#logs) this.#merge(log);
-    const sums = new Float64Array(this.#logs.reduce((pairs, { length }) => pairs + length, 0));
-    let pair = 0;
-    for (const [index, { links, bytes, length }] of this.#logs.entries()) {
+  /** Visits each pair once, with its sum. */
+  forEach(visit: (from: number, to: number, bytes: number) => void): void {
+    for (const [index, log] of this.#logs.entries()) {
+      this.#merge(log);
+      const { links, bytes, length } = log;
       for (let entry = 0; entry < length; entry++)
         visit(index * senders + (links[entry]! & (senders - 1)), links[entry]! >>> senderBits, bytes[entry]!);
-      sums.set(bytes.subarray(0, length), pair);
-      pair += length;
     }
-    return sums;
   }
 
   /** At least three quarters are free afterwards, so that merging costs little for each message. Pages that are never written take no memory. */

@@ -55,17 +55,29 @@ export function median(values: Iterable<number>): number | null {
 }
 
 export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
-  return summarizeInPlace(Float64Array.from(sample));
-}
-
-/** Sorts the sample itself. */
-export function summarizeInPlace<T extends number>(sample: Float64Array): Summary<T> {
-  const sorted = sample.sort();
+  const sorted = Float64Array.from(sample).sort();
   const count = sorted.length;
   if (count === 0) return { count, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
   let sum = 0;
-  for (let at = 0; at < count; at++) sum += sorted[at] ?? 0;
+  for (const value of sorted) sum += value;
   const at = (percent: number) => quantile(sorted, percent) as T;
+  return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
+}
+
+/** The same for a large sample with few different values, given as how often each occurs. */
+export function summarizeTally(tally: ReadonlyMap<number, { readonly count: number }>): Summary<number> {
+  const ascending = [...tally].sort(([a], [b]) => a - b);
+  const count = ascending.reduce((sum, [, times]) => sum + times.count, 0);
+  if (count === 0) return summarize([]);
+  const sum = ascending.reduce((total, [value, times]) => total + value * times.count, 0);
+  const at = (percent: number) => {
+    let left = rankOf(percent, count);
+    for (const [value, times] of ascending) {
+      left -= times.count;
+      if (left <= 0) return value;
+    }
+    return null;
+  };
   return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
 }
 

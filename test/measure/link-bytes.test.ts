@@ -12,7 +12,6 @@ test.each([3, 200, 1024, 2500])("the sums by pair are exact among %i nodes, thro
     expected.set(`${from} ${to}`, (expected.get(`${from} ${to}`) ?? 0) + bytes);
   }
   const visited: [string, number][] = [];
-  const sums = links.sums((from, to, bytes) => visited.push([`${from} ${to}`, bytes]));
-  expect(sums.join()).toBe(visited.map(([, bytes]) => bytes).join());
+  links.forEach((from, to, bytes) => void visited.push([`${from} ${to}`, bytes]));
   expect(visited.sort().join()).toBe([...expected].sort().join());
 });
