@@ -13,7 +13,7 @@ import { forSeeds } from "./pool.mjs";
 /** @typedef {import("../fidelity/memberlist/compare.mjs").Share} Share */
 
 /** @type {(nodes: number) => number} */
-const seedsFor = (nodes) => (nodes <= 16 ? 200 : nodes <= 32 ? 60 : 15);
+const seedsFor = (nodes) => (nodes <= 24 ? 200 : nodes <= 32 ? 60 : 15);
 
 /** Slow joins are rare, and a join alone is cheap. */
 const joinsPerCluster = 5;
