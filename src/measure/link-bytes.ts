@@ -1,6 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every message.
 
-const leastCapacity = 8192;
+/** A log begins with room for as many entries as there are nodes, within these bounds. */
+const firstCapacity = { min: 8192, max: 65_536 };
 /** The ids of senders that share a log differ in so many bits: their log then fits into the cache while it is merged. */
 const senderBits = 10;
 const senders = 1 << senderBits;
@@ -25,9 +26,12 @@ export class LinkBytes {
   readonly #logs: LinkLog[];
   /** While a log is merged: by receiver, its first entry from the current sender. What is left from other senders and logs does no harm. */
   readonly #firstTo: Int32Array;
+  /** Space for the numbers of a log's entries. */
+  #order = new Int32Array(0);
 
   constructor(nodes: number) {
-    this.#logs = Array.from({ length: 1 + (nodes >> senderBits) }, () => new LinkLog(leastCapacity));
+    const capacity = Math.min(Math.max(nodes, firstCapacity.min), firstCapacity.max);
+    this.#logs = Array.from({ length: 1 + (nodes >> senderBits) }, () => new LinkLog(capacity));
     this.#firstTo = new Int32Array(nodes + 1);
   }
 
@@ -66,7 +70,8 @@ export class LinkBytes {
   #merge(log: LinkLog): void {
     const { links, bytes, length } = log;
     const firstTo = this.#firstTo;
-    const order = bySender(log);
+    if (this.#order.length < length) this.#order = new Int32Array(links.length);
+    const order = bySender(log, this.#order);
     for (let at = 0; at < length; at++) {
       const entry = order[at]!;
       const link = links[entry]!;
@@ -87,12 +92,11 @@ export class LinkBytes {
   }
 }
 
-/** The numbers of the entries, by a stable counting sort. */
-function bySender({ links, length }: LinkLog): Int32Array {
+/** Fills `order` with the numbers of the entries, by a stable counting sort. */
+function bySender({ links, length }: LinkLog, order: Int32Array): Int32Array {
   const starts = new Int32Array(senders + 1);
   for (let entry = 0; entry < length; entry++) starts[(links[entry]! & (senders - 1)) + 1]!++;
   for (let sender = 1; sender < senders; sender++) starts[sender]! += starts[sender - 1]!;
-  const order = new Int32Array(length);
   for (let entry = 0; entry < length; entry++) order[starts[links[entry]! & (senders - 1)]!++] = entry;
   return order;
 }

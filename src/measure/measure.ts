@@ -95,10 +95,10 @@ export function measure(scenario: Scenario): {
       batched([dissemination, age]),
       whole.counts,
       whole.callbackQueues,
-      connectivity,
+      // Without an overlay there are neither connections nor stamps to follow.
+      ...(driver.hasOverlay ? [connectivity, whole.stamps] : [{ ended: (time: Time) => connectivity.ended?.(time) }]),
       processors,
       ...own.probes,
-      whole.stamps,
       reach,
       faults,
       ...impact.probes,

@@ -16,7 +16,7 @@ export interface NodesAtEnd {
 }
 
 export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe & { measurement(): NodesAtEnd } {
-  const live = new Map<number, TracedNode>();
+  const live = new Array<TracedNode | null>(nodes.length).fill(null);
   let allStarted = false;
   let withoutId = 0;
   let sentinelExpiry: Time | null = null;
@@ -28,17 +28,21 @@ export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe
   return {
     // Only a fault stops its publishers, and other runs are spared a call for each info.
     ...(faults.length > 0 ? sentinel : {}),
-    nodeUp: (_, node, state) => void live.set(node, state),
-    nodeDown: (_, node) => void live.delete(node),
+    nodeUp(_, node, state) {
+      live[node - 1] = state;
+    },
+    nodeDown(_, node) {
+      live[node - 1] = null;
+    },
     startsOver() {
       allStarted = true;
     },
     ended(time) {
-      withoutId = [...live.values()].filter(({ nodeId }) => nodeId === 0).length;
+      withoutId = live.filter((state) => state?.nodeId === 0).length;
       if (sentinelExpiry !== null && !(sentinelExpiry <= time)) sentinelExpiry = null;
     },
     measurement: () => ({
-      down: nodes.length - live.size,
+      down: live.filter((state) => state === null).length,
       withoutId,
       allStarted,
       clusters: new Set(nodes.map(({ cluster }) => cluster)).size,

@@ -6,23 +6,23 @@ import { summarize } from "./statistics.ts";
 
 /** How busy each node's processor was while the node was up. A processor that nodes share counts for each of them. */
 export function processorsProbe(options: { nodes: number }): Probe & { measurement(): ProcessorsMeasurement } {
-  const lives = new Array<readonly Life[]>(options.nodes).fill([]);
-  const end = (time: Time, node: number) => {
-    const life = lives[node - 1]?.at(-1);
-    if (life !== undefined) life.to ??= time;
-  };
+  const latest = new Array<Life | null>(options.nodes).fill(null);
+  let endTime: Time | null = null;
   return {
     nodeUp(time, node, _, load) {
-      // An array that grows in place reserves 17 elements at once.
-      lives[node - 1] = (lives[node - 1] ?? []).concat({ load, before: load.busy, from: time, to: null });
+      latest[node - 1] = { load, before: load.busy, from: time, to: null, earlier: latest[node - 1] ?? null };
     },
-    nodeDown: end,
+    nodeDown(time, node) {
+      const life = latest[node - 1];
+      if (life != null) life.to ??= time;
+    },
     ended(time) {
-      for (const index of lives.keys()) end(time, index + 1);
+      endTime = time;
     },
     measurement() {
-      const ran = lives.filter((some) => some.length > 0);
-      return { busy: summarize(ran.map(busyShare)), backlog: summarize(ran.map(longestBacklog)) };
+      const ran = latest.filter((life) => life !== null);
+      const busy = ran.map((life) => busyShare(life, endTime));
+      return { busy: summarize(busy), backlog: summarize(ran.map(longestBacklog)) };
     },
   };
 }
@@ -33,14 +33,21 @@ interface Life {
   readonly before: Time;
   readonly from: Time;
   to: Time | null;
+  readonly earlier: Life | null;
 }
 
-function busyShare(lives: readonly Life[]): number {
-  const busy = lives.reduce((sum, { load, before }) => sum + load.busy - before, 0);
-  const up = lives.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0);
+function busyShare(latest: Life, endTime: Time | null): number {
+  let [busy, up] = [0, 0];
+  for (let life: Life | null = latest; life !== null; life = life.earlier) {
+    busy += life.load.busy - life.before;
+    up += (life.to ?? endTime ?? life.from) - life.from;
+  }
   return up === 0 ? 0 : Math.min(1, busy / up);
 }
 
-function longestBacklog(lives: readonly Life[]): number {
-  return lives.reduce((longest, { load }) => Math.max(longest, load.backlog), 0);
+function longestBacklog(latest: Life): number {
+  let longest = 0;
+  for (let life: Life | null = latest; life !== null; life = life.earlier)
+    longest = Math.max(longest, life.load.backlog);
+  return longest;
 }

@@ -32,14 +32,14 @@ export function reachProbe(scenario: Scenario): Probe & { reach(): Reach } {
     fault: (_, effect, active) => void (active ? faults.add(effect) : faults.delete(effect)),
     ended() {
       const cuts = [...faults].flatMap((effect) => cutsOf(effect, scenario)).map(([a, b]) => [new Set(a), new Set(b)]);
+      const { hasOverlay } = driverOf(scenario);
+      if (!hasOverlay && cuts.length === 0 && frozen.size === 0) return;
       const isCut = (a: number, b: number) => cuts.some(([one, other]) => one?.has(a) && other?.has(b));
       const runs = (node: number) => live.has(node) && !frozen.has(node);
       const works = (a: number, b: number) => runs(a) && runs(b) && !isCut(a, b) && !isCut(b, a);
       const classOf = (node: number) =>
         frozen.has(node) ? "frozen" : cuts.map((sides) => sides.map((side) => side.has(node))).join();
-      const components = driverOf(scenario).hasOverlay
-        ? componentsOf(live, works)
-        : unconnectedComponents(live, works, classOf);
+      const components = hasOverlay ? componentsOf(live, works) : unconnectedComponents(live, works, classOf);
       const clusters = new Set([...live.keys()].map((node) => scenario.cluster.nodes[node - 1]?.cluster));
       const isSplit = new Set(components.values()).size > clusters.size;
       reach = {

@@ -34,6 +34,9 @@ export interface Socket {
   readonly side: Side;
 }
 
+/** Shared by all hosts without any: a short list is replaced, not changed. */
+const noSockets: Socket[] = [];
+
 /** A host as the network sees it: one queue in each direction, shared by all its connections. It is down until it listens. */
 export class Endpoint implements AttachedHost {
   readonly id: number;
@@ -48,7 +51,7 @@ export class Endpoint implements AttachedHost {
   isPaused = false;
   readonly #connect: (from: Endpoint, to: Endpoint) => HostedConnection;
   /** One for each live connection: mostly so few that an index would be slower. */
-  #sockets: Socket[] = [];
+  #sockets = noSockets;
   /** What waits for the process to resume, in order. */
   #waiting: (() => void)[] | null = null;
 
@@ -99,7 +102,7 @@ export class Endpoint implements AttachedHost {
     this.accept = null;
     this.receiver = null;
     const sockets = this.#sockets;
-    this.#sockets = [];
+    this.#sockets = noSockets;
     for (const { connection, side } of sockets) {
       connection.fail(side, "crashed");
       connection.reset(side);

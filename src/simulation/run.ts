@@ -7,6 +7,7 @@ import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
 import { scheduleInvariants } from "./invariants.ts";
+import type { Machine } from "./machine.ts";
 import { Membership } from "./membership.ts";
 import { fanOut, type Probe } from "./trace.ts";
 import { World } from "./world.ts";
@@ -82,14 +83,16 @@ function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scen
   const { within, order, listen } = cluster.start;
   const draws = machines.map((machine) => within && Math.floor(machine.random.fork("start").uniform() * within));
   if (order === "ids") draws.sort((a, b) => a - b);
-  let left = machines.length;
-  for (const [index, machine] of machines.entries()) {
-    const { startDelay } = machine.place;
-    if (listen === "early" && startDelay === 0) machine.listen();
-    scheduler.scheduleAt(startDelay + present(draws[index]), () => {
-      machine.release("down");
-      if (--left === 0) trace.startsOver(scheduler.now);
-    });
+  const timeOf = ({ id, place }: Machine) => place.startDelay + present(draws[id - 1]);
+  // In the order in which their timers fire, so that all can share one function.
+  const waiting = machines.toSorted((a, b) => timeOf(a) - timeOf(b)).reverse();
+  const startNext = () => {
+    present(waiting.pop()).release("down");
+    if (waiting.length === 0) trace.startsOver(scheduler.now);
+  };
+  for (const machine of machines) {
+    if (listen === "early" && machine.place.startDelay === 0) machine.listen();
+    scheduler.scheduleAt(timeOf(machine), startNext);
   }
 }
 
