@@ -119,7 +119,7 @@ describe("choosing peers", () => {
     node.peersAfter(5000);
     expect([node.policy.keeps!(parent), node.policy.keeps!(standIn)]).toEqual([true, true]);
     node.silent.clear();
-    const kept = [0, 1199, 1].map((time) => node.peersAfter(time) + node.policy.keeps!(standIn));
+    const kept = [0, 3599, 1].map((time) => node.peersAfter(time) + node.policy.keeps!(standIn));
     expect(kept).toEqual(["true", "true", "false"]);
   });
 
@@ -145,7 +145,7 @@ describe("choosing peers", () => {
 
   test("R3: congestion does not make a node dial everybody", () => {
     const dialling = member(regions(12), 12);
-    expect(Array.from({ length: 9 }, () => dialling.peersAfter(2400)).at(-1)).toBe("n3 n10 n11 n1");
+    expect(Array.from({ length: 12 }, () => dialling.peersAfter(2400)).at(-1)).toBe("n3 n10 n11 n1 n2 n4 n5 n6");
     const linked = member(regions(12), 12);
     for (const id of [3, 10]) linked.silent.add(linked.link(id).peerId);
     expect(linked.peersAfter(1200)).toBe("");

@@ -62,8 +62,7 @@ function healing(
   isRegional: boolean,
 ): Parts & { readonly nodes: number; readonly mayProbe: boolean } {
   const size = dice("size");
-  // A tree needs some nodes to have a shape.
-  const nodes = isRegional && size.chance(0.4) ? size.between(6, 14) : sizeOf(size);
+  const nodes = isRegional ? regionalSizeOf(size) : sizeOf(size);
   const groups = nodes >= 2 && size.chance(0.4);
   const policies = isRegional ? regionalMix(dice("policies"), groups) : noMix;
   const software = releasesOf(dice("releases"), groups, policies.upgrades.length > 0);
@@ -102,6 +101,11 @@ function healing(
     workload: [...sentinel.items, ...workloadOf(dice("workload"), nodes)],
     faults: [...faultsOf(dice("faults"), { nodes, groups, mortal, after: 500, maxCrash }), ...upgrades],
   };
+}
+
+/** A tree needs some nodes to have a shape; with heartbeats, many take long to simulate. */
+function regionalSizeOf(dice: WorldDice): number {
+  return dice.chance(0.35) ? dice.between(6, 12) : Math.min(sizeOf(dice), 16);
 }
 
 function sizeOf(dice: WorldDice): number {

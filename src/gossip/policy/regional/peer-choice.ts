@@ -11,7 +11,7 @@ interface Attempt {
 
 // Every new link begins with all that the peer lacks. Without these limits, a congested node would add to the congestion until it had dialled everybody.
 const maxSilent = 2;
-const maxDialling = 4;
+const maxDialling = 8;
 
 /**
  * Chooses a node's uplink, or a root's link to each other region: the first candidate that answers. Better candidates that do not are dialled

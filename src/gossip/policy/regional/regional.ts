@@ -90,11 +90,10 @@ class RegionalPolicy implements Policy, Place {
 
   /** Make before break. A link to another policy's node stays, since it may be that node's only way in. */
   keeps(link: LinkFacts): boolean {
-    if (!this.#isSpareToMember(link)) {
-      this.#spareSince.delete(link);
-      return true;
-    }
     const now = this.node.elapsed();
+    // A stand-in outlasts the return of the better peer, which may not have its own links yet.
+    if (this.choice.wanted.has(link.peerId)) this.#spareSince.set(link, now + 2 * this.settings.linkTimeout);
+    if (!this.#isSpareToMember(link)) return true;
     const since = this.#spareSince.get(link) ?? now;
     this.#spareSince.set(link, since);
     const timeouts = (from: number) => (now - from) / this.settings.linkTimeout;
