@@ -35,17 +35,17 @@ const mebibyte = 1024 * 1024;
 const small = 256 * mebibyte;
 
 /**
- * Bytes, after docs/performance.md: where all nodes know each other, what they hold grows with the square of their number (319 MiB for 300,
- * 1,057 MiB for 1,000); where they do not, with the number (1,529 MiB for 100,000).
+ * Bytes, fitted to measured runs: where all nodes know each other, what they hold grows with the square of their number (319 MiB for 300,
+ * 1,057 MiB for 1,000); where they do not, with the number (344 MiB for 10,000).
  */
 export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const count = nodes.length;
   // A view takes a few hundred bytes for each peer.
   if (isHosted(protocol)) return roughly(100 + 0.005 * count + (descriptors ? 0.0002 * count * count : 0)) * mebibyte;
-  return roughly(100 + (descriptors ? 0.6 * count + 0.0004 * count * count : 0.015 * count)) * mebibyte;
+  return roughly(100 + (descriptors ? 0.6 * count + 0.0004 * count * count : 0.023 * count)) * mebibyte;
 }
 
-/** Milliseconds, after the same page: 627 s for 1,000 nodes that know each other, 24.5 s for 100,000 that do not. */
+/** Milliseconds, from the fastest runs that were measured: 627 s for 1,000 nodes that know each other, 24.5 s for 100,000 that do not. */
 function untriedTime({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const thousands = nodes.length / 1000;
   // Of another protocol only this is known: a microsecond at least for each node, and for each pair that gets to know each other.
