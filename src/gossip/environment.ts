@@ -17,6 +17,16 @@ export interface Environment {
   uniform(): number;
   /** A loop of `owner`, asleep; `stream`: on which its passes send, if any. */
   activity(owner: Loops, stream: ClientStream | ServerStream | null): Activity;
+  /** Only a simulation has it. Without it, loops run in the order in which they are woken. */
+  readonly scheduling?: Scheduling;
+  /** Whether the name in this address can be resolved. If not, the address is skipped (T2, L2). */
+  resolves(address: string): boolean;
+  /** Opens a stream to an address. The handler is never called before this returns. */
+  dial(address: string, handler: ClientStreamHandler): ClientStream;
+}
+
+/** Decides the two races that CockroachDB leaves to Go's scheduler, so that a simulation can match its recordings. */
+export interface Scheduling {
   /** Wakes both; which of them runs first is open (V2). */
   race(sender: Activity, receiver: Activity): void;
   /**
@@ -24,10 +34,6 @@ export interface Environment {
    * for each client.
    */
   sendsAhead(): boolean | null;
-  /** Whether the name in this address can be resolved. If not, the address is skipped (T2, L2). */
-  resolves(address: string): boolean;
-  /** Opens a stream to an address. The handler is never called before this returns. */
-  dial(address: string, handler: ClientStreamHandler): ClientStream;
 }
 
 export interface ClientStream {

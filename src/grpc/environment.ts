@@ -39,19 +39,9 @@ export class ProcessEnvironment implements Environment {
     return this.#options.uniform();
   }
 
-  sendsAhead(): null {
-    return null;
-  }
-
   activity(owner: Loops, stream: ClientStream | ServerStream | null): Activity {
     // All streams of the core are outlets, made by `dial` and by the service.
     return new TimerActivity(owner, stream as GrpcSink | null, this.#options.failed);
-  }
-
-  race(sender: Activity, receiver: Activity): void {
-    // A client that hangs up at its first Response, as one with this node's id does, has then got the infos.
-    sender.wake();
-    receiver.wake();
   }
 
   /** The system resolves names when they are dialled: here an address only has to be one. */

@@ -91,6 +91,12 @@ describe("the server's responses", () => {
     expect(kinds(node.accept(requestFrom(2)))).toEqual(["response-ack", "response-first"]);
   });
 
+  test("V2: outside a simulation both loops run, the sending one first", () => {
+    const node = new TestNode();
+    node.environment.scheduling = undefined;
+    expect(kinds(node.accept(requestFrom(2)))).toEqual(["response-first", "response-ack"]);
+  });
+
   test("V3: only v2.1 sends an empty first response", () => {
     expect(kinds(new TestNode().accept(requestFrom(2)))).toEqual(["response-first", "response-ack"]);
     const old = new TestNode({ options: { ...quiet, emptyFirstReply: false } });

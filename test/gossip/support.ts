@@ -189,6 +189,9 @@ export class FakeEnvironment implements Environment {
     return this.uniformNumber;
   }
 
+  /** Undefined: as on a real network. */
+  scheduling: this | undefined = this;
+
   sendsAhead(): boolean | null {
     return this.sendsFirst;
   }

@@ -116,14 +116,6 @@ describe.each([
     expect(passes).toHaveLength(0);
   });
 
-  test("a race wakes both loops", async () => {
-    const loops = [newLoop(), newLoop()] as const;
-    for (const loop of loops) loop.claim();
-    environment().race(...loops);
-    await place.until(() => passes.length === 2);
-    expect(new Set(passes)).toEqual(new Set(loops));
-  });
-
   test("clocks advance, and random numbers are in [0, 1)", async () => {
     const [elapsed, time] = [environment().elapsed(), environment().wallTime()];
     await place.wait(10 * millisecond);

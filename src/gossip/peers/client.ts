@@ -164,7 +164,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
   /** A Response without infos acknowledges the Request. Before that, the client may send without knowing that it is refused. */
   #maySend(hasInfos: boolean): boolean {
     if (this.#sendsAhead !== undefined || !hasInfos) return true;
-    this.#sendsAhead = this.#node.environment.sendsAhead();
+    this.#sendsAhead = this.#node.environment.scheduling?.sendsAhead() ?? null;
     return this.#sendsAhead !== false;
   }
 

@@ -164,7 +164,14 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
     this.#server.mayHaveSleeper = true;
     this.#sender.claim();
     this.#receiver.claim();
-    this.#server.node.environment.race(this.#sender, this.#receiver);
+    const { scheduling } = this.#server.node.environment;
+    if (scheduling === undefined) {
+      // A client that hangs up at its first Response, as one with this node's id does, has then got the infos.
+      this.#sender.wake();
+      this.#receiver.wake();
+    } else {
+      scheduling.race(this.#sender, this.#receiver);
+    }
   }
 
   #receiveFirst(): void {

@@ -18,7 +18,7 @@ import type { KeyTable } from "./key-table.ts";
 import { ChangeLog } from "./log.ts";
 import { NodeDistances } from "./node-distances.ts";
 import { type Delta, emptyDelta, InfoTable } from "./records/info-table.ts";
-import { type InfoId, type Infos, noInfo, shareFact } from "./records/infos.ts";
+import { type InfoId, type Infos, isShorterWay, noInfo, shareFact } from "./records/infos.ts";
 import { IntList } from "./records/int-list.ts";
 import type { MessageId } from "./records/message-records.ts";
 import type { Records } from "./records/records.ts";
@@ -194,7 +194,8 @@ export class InfoStore {
   #accepts(info: InfoId): boolean {
     const infos = this.#infos;
     const old = this.#held.infoAt(infos.keyOf(info));
-    if (shareFact(info, old)) return info + 1 < old;
+    // Most duplicates are copies of the same fact: only their hops can differ, and no record has to be read.
+    if (shareFact(info, old)) return isShorterWay(info, old);
     return this.#replaces(infos.timeOf(info), infos.hopsOf(info) + 1, old);
   }
 

@@ -6,6 +6,7 @@ import type {
   Environment,
   Loops,
   Observer,
+  Scheduling,
   ServerStream,
 } from "../../gossip/environment.ts";
 import { Gossip } from "../../gossip/gossip.ts";
@@ -51,7 +52,7 @@ export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compre
  * One life of one node: a gossip core on a simulated host. It is the core's environment (virtual clock and
  * timers, seeded dice, streams) and reports what the core does to the trace.
  */
-export class CockroachNode implements SystemNode, Environment, Observer, StreamHost {
+export class CockroachNode implements SystemNode, Environment, Scheduling, Observer, StreamHost {
   readonly host: SystemAccess;
   // The host's, at hand for each message.
   readonly id: number;
@@ -206,6 +207,10 @@ export class CockroachNode implements SystemNode, Environment, Observer, StreamH
   activity(owner: Loops, stream: ClientStream | ServerStream | null): Activity {
     // All streams of the core are adapters, made by `dial` and `listen`.
     return new ActivityJob(this, owner, stream as (ClientStream & SimulatedSink) | null);
+  }
+
+  get scheduling(): Scheduling {
+    return this;
   }
 
   race(sender: Activity, receiver: Activity): void {

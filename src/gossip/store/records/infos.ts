@@ -157,3 +157,8 @@ function factOf(info: InfoId): FactId {
 export function shareFact(a: InfoId, b: InfoId): boolean {
   return (a ^ b) <= hopsMask;
 }
+
+/** Of two copies of one fact: whether a peer's, with one more hop, has fewer hops than the own. */
+export function isShorterWay(ofPeer: InfoId, own: InfoId): boolean {
+  return ofPeer + 1 < own;
+}
