@@ -22,7 +22,7 @@ const all = readdirSync(folder).map((file) => file.replace(".yaml", ""));
 const { values: options } = parseArgs({
   options: {
     grids: { type: "string", default: all.join() },
-    searches: { type: "string", default: "20" },
+    searches: { type: "string", default: "10" },
     // A folder for the runs, to try a change of the search without simulating again. Empty it after any other change.
     keep: { type: "string" },
     check: { type: "boolean", default: false },

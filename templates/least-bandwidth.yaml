@@ -35,7 +35,7 @@ expect:
 
 tune:
   minimize: bytes.wirePerSecond.mean   # of the whole cluster, with headers
-  runs: 400
+  runs: 350
   confirm: 34                    # 6,800 new broadcasts show 99.9 % with 99 % confidence if at most one is late
   # protocol.gossipInterval: { from: 100 ms, to: 1 s, scale: log }   # name fields to vary only those, over your own values
   # protocol.retransmitMult: auto                                    # the protocol's values

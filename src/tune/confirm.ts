@@ -60,18 +60,21 @@ async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Propos
   const riskOf = ({ levels }: Entrant) => (levels.includes(offGrid) ? 1 : risks(levels).mean);
   while (race.left >= confirmation) {
     const open = openByScore(race);
-    const next = withRoomFor(last, open) ?? retreated(open, failed, riskOf, retreat);
+    const roomy = withRoomFor(last, open);
+    // Near the end a result matters more than the last few percent.
+    const isBold = !isLastTry && failed.length < 3;
+    const next = (isBold ? roomy[0] : undefined) ?? retreated(roomy.length > 0 ? roomy : open, failed, riskOf, retreat);
     if (next === undefined || race.isComplete(next)) return next ?? null;
     await race.finish("search", [next.levels]);
   }
   return null;
 }
 
-/** One that was near a limit and then a little beyond it has shown how much harder other seeds can be. */
-function withRoomFor({ search, confirmation }: Entrant, open: readonly Entrant[]): Entrant | undefined {
+/** One that was near a limit and then a little beyond it has shown how much room other seeds need. None if it has not. */
+function withRoomFor({ search, confirmation }: Entrant, open: readonly Entrant[]): Entrant[] {
   const excess = confirmation?.excess ?? 0;
-  if (excess <= 0 || excess > 0.3 || search.excess < -0.5) return undefined;
-  return open.find((one) => one.search.excess < search.excess - excess);
+  if (excess <= 0 || excess > 0.3 || search.excess < -0.5) return [];
+  return open.filter((one) => one.search.excess < search.excess - excess);
 }
 
 function retreated(

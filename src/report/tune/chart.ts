@@ -76,7 +76,7 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
   const isExact = usual.metrics.slice(0, objectives.length).every(({ mean, censored }) => mean !== null && !censored);
   const look = { colour: colours.second, shape: { style: "rectRot", turn: 0 } } as const;
   return {
-    label: `present settings${usual.meets ? "" : " (fail)"}`,
+    label: `present settings${usual.meets ? "" : " (not confirmed)"}`,
     points: isExact ? [point] : [],
     kind: "dots",
     look,

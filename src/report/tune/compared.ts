@@ -30,6 +30,7 @@ export function comparedMetrics(
       name,
       unit: present(metricByName.get(name)).unit,
       mean: now === null ? null : over(now).mean,
+      missing: runs.filter(({ metrics }) => (metrics[name] ?? null) === null).length,
       censored: runs.some((run) => isCensored(run, name)),
       change: now === null || old === null || !isExact ? null : changeOf(old, now),
     };

@@ -76,6 +76,8 @@ export interface ComparedMetric {
   readonly unit: MetricUnit;
   /** Null unless every run has a value. */
   readonly mean: number | null;
+  /** How many runs have none. */
+  readonly missing: number;
   /** The mean is only a lower bound. */
   readonly censored: boolean;
   /** Against the present settings, seed by seed; null unless both have exact values. */

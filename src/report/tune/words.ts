@@ -1,8 +1,8 @@
 import { formatPercent } from "../../kernel/units.ts";
-import { formatMetric, metricInWords } from "../format.ts";
+import { countOf, formatMetric, metricInWords } from "../format.ts";
 import type { ComparedMetric, TuningResult } from "./result.ts";
 
-/** `least bytes.wire`, `the Pareto front of a and b`. */
+/** `least membership.time against least bytes.wire`. */
 export function aimInWords(
   objectives: readonly Pick<TuningResult["objectives"][number], "metric" | "direction">[],
 ): string {
@@ -13,7 +13,9 @@ export function aimInWords(
 }
 
 export function comparedMeanInWords(metric: ComparedMetric | undefined): string {
-  return metric === undefined ? "–" : metricInWords(metric, metric.mean, metric.censored);
+  if (metric === undefined) return "–";
+  const words = metricInWords(metric, metric.mean, metric.censored);
+  return metric.missing === 0 ? words : `${words} in ${countOf(metric.missing, "seed")}`;
 }
 
 /** `−31.2 % (−33 % to −29.4 %)`; empty without a change. */

@@ -50,7 +50,7 @@ function judge(expectation: Expectation, runs: readonly MeasuredRun[], { missing
   );
   const judged = { subject, met, finding, excess, isRefuted };
   const { share, over } = expectation;
-  if (share === undefined || !needsConfidence || !met || (over !== "mean" && over !== "worst")) return judged;
+  if (share === undefined || !needsConfidence || (over !== "mean" && over !== "worst")) return judged;
   return withConfidence(judged, share, atBest("min"));
 }
 
@@ -74,10 +74,12 @@ function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
 function withConfidence(judged: Judged, share: number, runs: readonly MeasuredRun[]): Judged {
   const tally = tallyOf(valuesOf(runs));
   const least = leastShare(tally);
+  const needed = share === 1 ? Number.POSITIVE_INFINITY : versionsToShow(share);
+  const isOutOfReach = least < share && tally.count >= needed;
+  if (!judged.met) return { ...judged, isRefuted: judged.isRefuted || isOutOfReach };
   const shown = `${judged.finding}; with 99 % confidence at least ${percentDown(least)}`;
   if (least >= share || share === 1) return { ...judged, finding: shown };
-  const needed = versionsToShow(share);
-  if (tally.count >= needed) {
+  if (isOutOfReach) {
     const finding = `${judged.finding}; too many are late for ${formatCount(tally.count)} to show that with 99 % confidence`;
     return { ...judged, finding, met: false, isRefuted: true, isUndecided: true };
   }
