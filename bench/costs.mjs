@@ -3,7 +3,7 @@
 // What whole runs cost, beside the C++ model of a message (gossip/model.cpp) and the peers. `--write` puts the table into docs/performance.md.
 // `--against` and `--node` run each case of CockroachDB with another checkout or another Node.js too, in turn, and print how that compares.
 import { mkdtempSync, rmSync } from "node:fs";
-import { availableParallelism, cpus, tmpdir } from "node:os";
+import { availableParallelism, cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { table } from "../scripts/docs/blocks.mjs";
@@ -93,7 +93,7 @@ function report(model) {
     .trim();
   const machine = `${availableParallelism()} cores (${processor}) with Node.js ${process.versions.node.split(".")[0]}`;
   const rows = results.map((result) => rowOf(result, model));
-  const method = `Medians of ${rounds} runs in turn, on ${machine}. The model took ${model.toFixed(2)} µs for a message.`;
+  const method = `Medians of ${rounds} runs in turn, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The model took ${model.toFixed(2)} µs for a message.`;
   const text = `${table("llrrrrrr", head, rows)}\n\n${method}`;
   console.log(text);
   if (options.write) publish({ block: "costs", text }, { check: false });

@@ -35,7 +35,7 @@ const profiles = readdirSync(folder)
   .filter((file) => file.endsWith(".cpuprofile"))
   .map((file) => read(join(folder, file)));
 const simulation = profiles.reduce((a, b) => (time(b, "kernel") > time(a, "kernel") ? b : a));
-print("folder", ({ folder }) => folder, 8);
+print("folder", ({ folder }) => folder, 10);
 print("file", ({ folder, file }) => `${folder}/${file}`, 20);
 print("function", ({ name, folder, file, line }) => `${name}  ${folder}/${file}:${line}`, 30);
 
@@ -47,7 +47,8 @@ function read(path) {
 }
 
 function placeOf({ functionName, url, lineNumber }) {
-  const [folder, file] = url === "" ? ["", ""] : url.split("/").slice(-2);
+  const [folder, ...path] = url.replace(/^.*\/node_modules\/|^.*\/dist\//, "").split("/");
+  const file = path.join("/");
   const name = functionName === "" ? "(anonymous)" : functionName;
   return url === "" ? { name, folder: name, file: "", line: "" } : { name, folder, file, line: lineNumber + 1 };
 }
