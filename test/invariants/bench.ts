@@ -29,6 +29,9 @@ export class FakeNode implements TracedGossip {
   readonly options: GossipOptions;
   readonly out: Places = { ids: [], more: 0, maxSize: 3 };
   readonly in: Places = { ids: [], more: 0, maxSize: 3 };
+  readonly policyName = null;
+  readonly longestWait = 0;
+  readonly pacesLinks = false;
   clients: number[] = [];
   /** How long its processor has been behind. */
   readonly load = { busy: 0, backlog: 0, currentBacklog: 0 };

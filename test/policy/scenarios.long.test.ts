@@ -1,11 +1,12 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { InfoStore } from "../../src/gossip/store/infostore.ts";
 import { type GossipPolicy, loadScenario, metricOf, parseScenario, simulate } from "../../src/index.ts";
 import { Gossip } from "../../src/real-node/index.ts";
 import { triedCost } from "../../src/runner/trial.ts";
 import fc, { cases } from "../property.ts";
 
 const regions = (...set: string[]) =>
-  loadScenario("scenarios/regional-policy.yaml", { set: ["expect=", "faults=", "duration=18s", ...set] });
+  loadScenario("scenarios/regional-policy.yaml", { set: ["expect=", "faults=", "measure=", "duration=18s", ...set] });
 
 describe("the regional policy", () => {
   test("is faster than the shipped one, with a fraction of the bytes between regions and no duplicates", () => {
@@ -26,6 +27,22 @@ describe("the regional policy", () => {
   ])("delays nothing by more than 2.5 s when %s", (_, fault) => {
     const run = simulate(regions(`faults=[{ at: 8 s, ${fault} }]`, "measure={ from: 7 s, to: 14 s }"));
     expect(metricOf(run, "dissemination.t100.max")).toBeLessThan(2.5e9);
+  });
+
+  test("keeps the invariants while nodes get their ids, and these notice an info that overtakes another", () => {
+    const scenario = regions(
+      "cluster.nodes=9",
+      "cluster.join={ random: 4 }",
+      "duration=8s",
+      "expect={ invariants: hold }",
+    );
+    expect(simulate(scenario).measurements.invariants).toBeNull();
+    const { deltaOf } = InfoStore.prototype;
+    const spy = vi.spyOn(InfoStore.prototype, "deltaOf").mockImplementation(function (this: InfoStore, keys) {
+      return deltaOf.call(this, keys.length > 1 ? keys.slice(1) : keys);
+    });
+    onTestFinished(() => spy.mockRestore());
+    expect(simulate(scenario).measurements.invariants?.invariant).toBe("deltas lack nothing");
   });
 
   test("is taken up by an upgrade, and dropped by a rollback", () => {
@@ -95,9 +112,9 @@ describe("a user's policy", () => {
         "duration=5s",
         `protocol.policy={ module: examples/policies/stores-wait.mjs, options: { waitMs: ${waitMs} } }`,
       );
-    const slowest = (waitMs: number) => metricOf(simulate(waiting(waitMs), { allowCode: true }), "bytes.messages");
+    const messages = (waitMs: number) => metricOf(simulate(waiting(waitMs), { allowCode: true }), "bytes.messages");
     expect(() => simulate(waiting(0))).toThrow(/only with \{ allowCode: true \}/);
-    expect(slowest(2000)).toBeLessThan(slowest(0));
+    expect(messages(2000)).toBeLessThan(messages(0));
   });
 
   test("is not run for an estimate of the cost", () => {

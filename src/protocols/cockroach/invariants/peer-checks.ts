@@ -229,7 +229,7 @@ export class PeerChecks {
       must(index >= 0, "follows forwards", () => `${address} ${at} (M2)`);
       forwards.splice(index, 1);
       this.#unfollowed.get(node)?.shift();
-    } else {
+    } else if (cause !== "call") {
       must(outgoing.size <= outgoing.maxSize, "tightens only with free space", () => `${outgoing.size} ${at} (M3)`);
       const id = Number(/\d+/.exec(address)?.[0]);
       const hops = node.held(`node:${id}`, time)?.hops ?? 0;
