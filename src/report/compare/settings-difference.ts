@@ -33,7 +33,8 @@ function familyOf(scenario: ReportedScenario): string {
 function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object {
   const { preset } = protocol;
   if (!withOptions) return { preset };
-  return isHosted(protocol) && protocol.module === undefined ? { preset, ...protocol.options } : protocol;
+  if (!isHosted(protocol)) return { policy: "shipped", ...protocol };
+  return protocol.module === undefined ? { preset, ...protocol.options } : protocol;
 }
 
 /** Names, expectations, remarks, and lists of node ids that follow from the groups. */

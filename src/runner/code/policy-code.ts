@@ -4,9 +4,8 @@ import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts"
 import { withPolicyCode } from "../../protocols/cockroach/policies.ts";
 import type { CustomPolicy } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { exportLoader } from "./default-export.ts";
 import { describedError } from "./described.ts";
-import { guardedGlobals } from "./guarded-globals.ts";
-import { ModuleGraph } from "./module-graph.ts";
 
 /** The scenario, able to run a user's policy: `given`, or else its module. Throws `UserError` if that does not load. */
 export function withRunnablePolicy(scenario: Scenario, given?: GossipPolicy): Scenario {
@@ -28,14 +27,7 @@ export function withRunnablePolicy(scenario: Scenario, given?: GossipPolicy): Sc
 function loaderOf({ module, isStrict }: CustomPolicy): () => GossipPolicy {
   if (module === null)
     throw new Error('"custom" needs protocol.policy.module, or runs from code: simulate(scenario, { policy })');
-  const graph = new ModuleGraph(module);
-  const fail = (error: Error) => {
-    throw error;
-  };
-  return () => {
-    const exported = Object(graph.evaluate(guardedGlobals(fail, isStrict === true)));
-    if (exported.default === undefined && exported.start === undefined)
-      throw new Error('expected a policy as the default export: export default { name: "…", start(node) { … } }');
-    return checkedPolicy(exported.default ?? exported);
-  };
+  const expected = 'a policy as the default export: export default { name: "…", start(node) { … } }';
+  const load = exportLoader(module, isStrict === true, expected);
+  return () => checkedPolicy(load());
 }

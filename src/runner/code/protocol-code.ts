@@ -7,9 +7,8 @@ import { readOptions } from "../../scenario/protocol/read-options.ts";
 import { type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { withProtocolCode } from "../../simulation/hosted/code.ts";
+import { exportLoader } from "./default-export.ts";
 import { describedError } from "./described.ts";
-import { guardedGlobals } from "./guarded-globals.ts";
-import { ModuleGraph } from "./module-graph.ts";
 
 /** The scenario, able to run a user's protocol: `given`, or else its module. Throws `UserError` if that does not load, or does not fit the scenario. */
 export function withRunnableProtocol(scenario: Scenario, given?: Protocol): Scenario {
@@ -34,16 +33,9 @@ export function withRunnableProtocol(scenario: Scenario, given?: Protocol): Scen
 /** A module is evaluated once for each run, not for each node: there may be a hundred thousand. */
 function loaderOf({ module, isStrict }: HostedSettings): () => Protocol {
   if (module == null) throw new Error("this protocol runs only from code: simulate(scenario, { protocol })");
-  const graph = new ModuleGraph(module);
-  const fail = (error: Error) => {
-    throw error;
-  };
-  return () => {
-    const exported = Object(graph.evaluate(guardedGlobals(fail, isStrict === true)));
-    if (exported.default === undefined && exported.start === undefined)
-      throw new Error('expected a protocol as the default export: export default { name: "…", start(host) { … } }');
-    return checkedProtocol(exported.default ?? exported);
-  };
+  const expected = 'a protocol as the default export: export default { name: "…", start(host) { … } }';
+  const load = exportLoader(module, isStrict === true, expected);
+  return () => checkedProtocol(load());
 }
 
 /** What a scenario cannot check before the code is loaded. */
