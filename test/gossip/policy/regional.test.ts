@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import type { LinkFacts } from "../../src/gossip/policy/link-policy.ts";
-import type { KnownNode, NodeFacts } from "../../src/gossip/policy/policy.ts";
-import { RegionalOverlay } from "../../src/gossip/policy/regional/overlay.ts";
-import { regionalPolicy } from "../../src/gossip/policy/regional/regional.ts";
-import { parseLocality } from "../../src/gossip/wire/locality.ts";
+import type { LinkFacts } from "../../../src/gossip/policy/link-policy.ts";
+import type { KnownNode, NodeFacts } from "../../../src/gossip/policy/policy.ts";
+import { RegionalOverlay } from "../../../src/gossip/policy/regional/overlay.ts";
+import { regionalPolicy } from "../../../src/gossip/policy/regional/regional.ts";
+import { parseLocality } from "../../../src/gossip/wire/locality.ts";
 import { current, ms } from "./support.ts";
 
 /** Ids from 1, by their localities. */

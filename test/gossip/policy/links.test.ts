@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { LinkPolicy, StampChoice, WaitingInfo } from "../../src/gossip/policy/link-policy.ts";
-import { StampList } from "../../src/gossip/wire/message-stamps.ts";
-import { responseFrom } from "../gossip/conversation.ts";
-import { addressOf, second, TestNode } from "../gossip/support.ts";
-import fc, { cases } from "../property.ts";
+import type { LinkPolicy, StampChoice, WaitingInfo } from "../../../src/gossip/policy/link-policy.ts";
+import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
+import fc, { cases } from "../../property.ts";
+import { responseFrom } from "../conversation.ts";
+import { addressOf, second, TestNode } from "../support.ts";
 import { announcing, clientOf, current, infoOf, ms, nodeWith, pacedBy } from "./support.ts";
 
 const waits = (delay: number): LinkPolicy => ({ dueAt: ({ since }) => since + delay });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fixedPolicy } from "../../src/gossip/policy/fixed.ts";
+import { fixedPolicy } from "../../../src/gossip/policy/fixed.ts";
 
 // It decides from its list alone, so it gets no facts.
 const policy = fixedPolicy({ dials: ["b:1"], admits: ["c:1", "d:1"] })(undefined as never);

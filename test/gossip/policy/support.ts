@@ -1,12 +1,12 @@
-import type { Info } from "../../src/gossip/info.ts";
-import { announcementOf } from "../../src/gossip/policy/announcement.ts";
-import { customPolicy } from "../../src/gossip/policy/custom.ts";
-import type { LinkFacts, LinkPolicy } from "../../src/gossip/policy/link-policy.ts";
-import type { Policy } from "../../src/gossip/policy/policy.ts";
-import { releases } from "../../src/gossip/releases/versions.ts";
-import { type StampEntries, StampList } from "../../src/gossip/wire/message-stamps.ts";
-import { makeRequest } from "../../src/gossip/wire/messages.ts";
-import { addressOf, info, madeAt, TestNode } from "../gossip/support.ts";
+import type { Info } from "../../../src/gossip/info.ts";
+import { announcementOf } from "../../../src/gossip/policy/announcement.ts";
+import { customPolicy } from "../../../src/gossip/policy/custom.ts";
+import type { LinkFacts, LinkPolicy } from "../../../src/gossip/policy/link-policy.ts";
+import type { Policy } from "../../../src/gossip/policy/policy.ts";
+import { releases } from "../../../src/gossip/releases/versions.ts";
+import { type StampEntries, StampList } from "../../../src/gossip/wire/message-stamps.ts";
+import { makeRequest } from "../../../src/gossip/wire/messages.ts";
+import { addressOf, info, madeAt, TestNode } from "../support.ts";
 
 export const ms = 1_000_000;
 
