@@ -11,9 +11,14 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
     "time === oldTime && hops < this.#infos.hopsOf(old)",
     "time === oldTime",
   ],
-  ["store/infostore", "the same info replaces itself", "return info + 1 < old;", "return info + 1 <= old;"],
+  ["store/records/infos", "the same info replaces itself", "return ofPeer + 1 < own;", "return ofPeer + 1 <= own;"],
   ["store/infostore", "an older value replaces a newer one", "return time > oldTime ||", "return time !== oldTime ||"],
-  ["store/infostore", "hops are compared before the last one", "return info + 1 < old;", "return info - 1 < old;"],
+  [
+    "store/records/infos",
+    "hops are compared before the last one",
+    "return ofPeer + 1 < own;",
+    "return ofPeer - 1 < own;",
+  ],
   ["store/records/infos", "relayed infos count no hop", "(info + 1) as InfoId", "info"],
   ["store/records/infos", "each relay counts two hops", "(info + 1) as InfoId", "(info + 2) as InfoId"],
   // Records that are freed too early.
