@@ -93,7 +93,8 @@ function report(model) {
     .trim();
   const machine = `${availableParallelism()} cores (${processor}) with Node.js ${process.versions.node.split(".")[0]}`;
   const rows = results.map((result) => rowOf(result, model));
-  const method = `Medians of ${rounds} runs in turn, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The model took ${model.toFixed(2)} µs for a message.`;
+  const runs = rounds === 1 ? "One run each" : `Medians of ${rounds} runs in turn`;
+  const method = `${runs}, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The model took ${model.toFixed(2)} µs for a message.`;
   const text = `${table("llrrrrrr", head, rows)}\n\n${method}`;
   console.log(text);
   if (options.write) publish({ block: "costs", text }, { check: false });

@@ -2,6 +2,7 @@
 // npm run docs [-- PART …] [-- --check]
 // Writes the generated tables and pictures of the manual. With --check it writes nothing, and fails if any is out of date.
 import { parseArgs } from "node:util";
+import { costs } from "./docs/costs.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
 import { memberlist } from "./docs/memberlist.mjs";
 import { publish } from "./docs/outputs.mjs";
@@ -22,6 +23,7 @@ import { transcripts } from "./docs/transcripts.mjs";
 const parts = {
   // It rewrites pages itself, so nothing else may meanwhile.
   reference: { make: reference, runsAlone: true },
+  costs: { make: costs, runsAlone: true, dependsOnMachine: true },
   samples: { make: samples },
   transcripts: { make: transcripts },
   pictures: { make: pictures },
