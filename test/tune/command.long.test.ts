@@ -160,17 +160,15 @@ describe("tune", () => {
     expect(await finding("99.9 %")).toMatch(/at least 21\.54 %: to show 99\.9 % takes 4,603 versions/);
   });
 
-  test("calls a share undecided that is within its limit, but not with confidence", async () => {
+  test("confirms a share that is within its limit, and says if that is not shown with confidence", async () => {
     // What node 2 publishes never reaches node 1.
     const workload = "workload=[{ key: 'k:{node}', size: 8 B, from: [1, 2], at: 200 ms }]";
     const block =
       "expect: { dissemination.t100: { max: 1 s, share: 45 %, over: mean } }\ntune: { protocol.options.copies: [1] }";
     const { code, out } = await gossipsim(starFolder(block), [...tuneStar, ...least, "--set", workload]);
     expect([code, out.replace(/\s+/g, " ")]).toEqual([
-      1,
-      expect.stringMatching(
-        /undecided on new seeds: copies=1 .* too many are late for 6 .*--confirm can show it NOT CONFIRMED/,
-      ),
+      0,
+      expect.stringMatching(/3 of 6 versions .* confidence at least 8\.47 %: too near the limit to show 45 %/),
     ]);
   });
 

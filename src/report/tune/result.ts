@@ -67,8 +67,6 @@ export interface Requirement {
   readonly finding: string;
   /** It is no part of `expect`, and keeps the search from a broken cluster. */
   readonly isImplied?: true;
-  /** Not met only because a share of versions, though within its limit, is not shown with confidence. */
-  readonly isUndecided?: true;
 }
 
 export interface ComparedMetric {

@@ -20,9 +20,8 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   skipped(result, text);
   if (objectives.length === 1) for (const one of result.rejected) text.say(rejectedInWords(one));
   else if (result.rejected.length > 0) text.say(droppedInWords(result));
-  if (result.outcome !== "infeasible" && !result.present.meets) text.say(presentInWords(result.present));
-  if ([result.present, ...result.rejected].some(isUndecided))
-    text.say("what is undecided may well meet expect: a larger --confirm can show it");
+  if (result.outcome !== "infeasible" && !result.present.meets)
+    text.say(`the present settings fail: ${violationsOf(result.present)}`);
   conclusions[result.outcome](result, text);
   return `${[...wrap(`${name}: ${aimInWords(objectives)}`, width), ...text.lines].join("\n")}\n`;
 }
@@ -62,7 +61,7 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
   },
   unconfirmed(_, text) {
     text.say(
-      "NOT CONFIRMED: nothing that met expect in the search was shown to do so on new seeds. More --seeds make the search stricter, and more --runs leave more finalists.",
+      "NOT CONFIRMED: nothing that met expect in the search did so on new seeds. More --seeds make the search stricter, and more --runs leave more finalists.",
     );
   },
   infeasible(result, text) {
@@ -154,22 +153,13 @@ function violationsOf({ requirements }: TunedSettings): string {
   return requirements.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
 }
 
-function isUndecided({ meets, requirements }: TunedSettings): boolean {
-  return !meets && requirements.every(({ met, isUndecided }) => met || isUndecided);
-}
-
-function presentInWords(usual: TunedSettings): string {
-  return `the present settings ${isUndecided(usual) ? "are undecided" : "fail"}: ${violationsOf(usual)}`;
-}
-
 function rejectedInWords(one: TunedSettings): string {
   const [first] = one.metrics;
   const why =
     one.meets && first !== undefined
       ? `${first.name} is not clearly better: ${intervalInWords(first)}`
       : violationsOf(one);
-  const verdict = isUndecided(one) ? "undecided" : "rejected";
-  return `${verdict} on new seeds: ${changesInWords(one.settings)} (${comparedMeanInWords(first)}): ${why}`;
+  return `rejected on new seeds: ${changesInWords(one.settings)} (${comparedMeanInWords(first)}): ${why}`;
 }
 
 function droppedInWords({ rejected }: TuningResult): string {

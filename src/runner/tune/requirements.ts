@@ -24,7 +24,7 @@ export const far = 2;
 export interface Judging {
   /** Seeds that are still to run. */
   readonly missing: number;
-  /** Whether a share of versions must be shown with confidence, where there are enough versions for that. */
+  /** Whether a share of versions gets its confidence limit, which seeds that chose the candidate would flatter. */
   readonly needsConfidence: boolean;
 }
 
@@ -50,8 +50,8 @@ function judge(expectation: Expectation, runs: readonly MeasuredRun[], { missing
   );
   const judged = { subject, met, finding, excess, isRefuted };
   const { share, over } = expectation;
-  if (share === undefined || !needsConfidence || (over !== "mean" && over !== "worst")) return judged;
-  return withConfidence(judged, share, atBest("min"));
+  if (share === undefined || !met || !needsConfidence || (over !== "mean" && over !== "worst")) return judged;
+  return { ...judged, finding: `${finding}; ${confidenceInWords(share, runs)}` };
 }
 
 function verdictOf(expectation: Expectation, runs: readonly MeasuredRun[]): Verdict {
@@ -70,23 +70,19 @@ function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
   return runs.flatMap(({ measurements }) => measurements.expected);
 }
 
-/** 999 of 1,000 is no evidence of 99.9 %. */
-function withConfidence(judged: Judged, share: number, runs: readonly MeasuredRun[]): Judged {
+/**
+ * 999 of 1,000 meets `expect`, but is no evidence of 99.9 %. The verdict stays that of `run`: the best settings lie so near their limit that
+ * demanding confidence would leave the answer to luck.
+ */
+function confidenceInWords(share: number, runs: readonly MeasuredRun[]): string {
   const tally = tallyOf(valuesOf(runs));
   const least = leastShare(tally);
-  const needed = share === 1 ? Number.POSITIVE_INFINITY : versionsToShow(share);
-  const isOutOfReach = least < share && tally.count >= needed;
-  if (!judged.met) return { ...judged, isRefuted: judged.isRefuted || isOutOfReach };
-  const shown = `${judged.finding}; with 99 % confidence at least ${percentDown(least)}`;
-  if (least >= share || share === 1) return { ...judged, finding: shown };
-  if (isOutOfReach) {
-    const finding = `${judged.finding}; too many are late for ${formatCount(tally.count)} to show that with 99 % confidence`;
-    return { ...judged, finding, met: false, isRefuted: true, isUndecided: true };
-  }
-  return {
-    ...judged,
-    finding: `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`,
-  };
+  const shown = `with 99 % confidence at least ${percentDown(least)}`;
+  if (least >= share || share === 1) return shown;
+  const needed = versionsToShow(share);
+  return tally.count < needed
+    ? `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`
+    : `${shown}: too near the limit to show ${exactPercent(share)}, which a larger --confirm may`;
 }
 
 /** One standard deviation of a share of versions that is just at its limit: among few versions, one that is late says little. */
