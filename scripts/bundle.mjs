@@ -35,6 +35,8 @@ export async function bundle(digest) {
     platform: /** @type {const} */ ("node"),
     write: false,
     onLog: refuseMissingPackages,
+    // On a busy machine this warning would appear in the output of whichever command rebuilds.
+    checks: { bundlerTimings: false },
     // Native code, packages that look for files of their own, and what is optional.
     external: ["snappy", "piscina", "@napi-rs/canvas", "bullmq", "ioredis"],
     transform: { define: { bundledEngine: JSON.stringify(engine), bundledSources: JSON.stringify(digest) } },
