@@ -15,12 +15,12 @@ export function leastBudget({ search, confirmation }: Problem["seeds"]): number 
 export function reserveOf(problem: Problem): number {
   const { objectives, budget, seeds } = problem;
   const wanted = (objectives > 1 ? finalistCount(problem) + 2 : 5) * seeds.confirmation + 4 * seeds.search;
-  return Math.max(2 * seeds.confirmation, Math.min(wanted, Math.floor(0.4 * budget)));
+  return Math.max(2 * seeds.confirmation, Math.min(wanted, Math.floor((objectives > 1 ? 0.5 : 0.4) * budget)));
 }
 
 /** Of a Pareto front. */
 export function finalistCount({ budget, seeds }: Problem): number {
-  return Math.min(24, Math.max(2, Math.floor(budget / 6 / seeds.confirmation)));
+  return Math.min(24, Math.max(2, Math.floor(budget / 4 / seeds.confirmation)));
 }
 
 /** Confirms `best`, or else a safer one. Returns those that were tried; only the last can have passed. */

@@ -33,6 +33,7 @@ export async function searchSettings(
   const random = new Random(`tune/${seed}`);
   const proposer = new Proposer(race, random);
   await runRounds(race, proposalsFor?.(race, random) ?? proposer);
+  if (problem.objectives > 1) await fillFront(race);
   if (leaders(race).length === 0) await settleNearest(race);
   const found = leaders(race);
   const [best] = found;
@@ -58,6 +59,22 @@ async function runRounds(race: Race, proposals: Proposals): Promise<void> {
     const isLate = promoted.length > 0 && room() < width + 2 * seeds.search;
     const fresh = isLate || room() < seeds.search ? [] : proposals.next(width);
     if ((await race.advance("search", [...promoted, ...fresh], { room: room() })) === 0) return;
+  }
+}
+
+/** A front has many contenders, which the rounds leave half run. One at a time, so that each goes to the widest gap that is left. */
+async function fillFront(race: Race): Promise<void> {
+  const { search, confirmation } = race.problem.seeds;
+  // The present settings are confirmed too.
+  const kept = () =>
+    confirmation *
+    (1 + Math.min(finalistCount(race.problem), leaders(race).filter((one) => one !== race.present).length + 1));
+  for (
+    let [next] = contenders(race);
+    next !== undefined && race.left - kept() >= search - 1;
+    [next] = contenders(race)
+  ) {
+    if ((await race.advance("search", [next], { isAll: true })) === 0) return;
   }
 }
 

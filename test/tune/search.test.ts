@@ -100,8 +100,17 @@ describe("the search", { tags: "slow" }, () => {
   test("confirms points along the whole Pareto front", async () => {
     const costs = ([a, b]: Levels) => [1 + a!, 12 - a!].map((cost) => cost * (1 + Math.abs(b! - 2)));
     const { finalists } = await searchSettings(problemOf({ sizes: [12, 8], costs, budget: 300 }).problem, 1);
-    expect(finalists.map(({ levels }) => levels[1])).toEqual([2, 2, 2, 2, 2]);
+    expect(finalists.map(({ levels }) => levels[1])).toEqual(Array(7).fill(2));
     expect(finalists.map(({ levels }) => levels[0])).toEqual(expect.arrayContaining([0, 11]));
+  });
+
+  test("spreads over a front on a small budget, also where a setting has no effect", async () => {
+    const costs = ([a]: Levels) => [1 + a!, 12 - a!];
+    const { finalists } = await searchSettings(problemOf({ sizes: [12, 6], costs, budget: 120 }).problem, 1);
+    // The present settings are the other end.
+    const found = [...finalists.map(({ levels }) => levels[0]!).sort((a, b) => a - b), 11];
+    expect(found[0]).toBe(0);
+    expect(new Set(found).size).toBe(4);
   });
 });
 
