@@ -158,7 +158,10 @@ test.each<[App, RegExp]>([
     (node, host) => void host.after("2 s", () => node.id === 3 && JSON.parse("{")),
     /^app: node 3 at 2\.\d+ s: SyntaxError/,
   ],
-  [(async (node: GossipNode) => await node.ready()) as never, /is async, and would resume only after the run/],
+  [
+    (async (node: GossipNode) => await node.ready()) as never,
+    /is async, and would resume only after the run.*host\.after and host\.every/,
+  ],
 ])("an application that fails ends the run, with the node and the time", (app, message) => {
   expect(() => simulate(cluster(), { app })).toThrow(message);
 });

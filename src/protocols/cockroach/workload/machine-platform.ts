@@ -140,4 +140,4 @@ export class MachinePlatform implements Platform {
 const flushTime: Duration = 30 * millisecond;
 
 const noPromises =
-  "the application or one of its callbacks is async, and would resume only after the run; use node.ready().then(…), node.after and node.every";
+  "the application or one of its callbacks is async, and would resume only after the run; use node.ready().then(…), host.after and host.every";
