@@ -62,18 +62,15 @@ async function runRounds(race: Race, proposals: Proposals): Promise<void> {
   }
 }
 
-/** A front has many contenders, which the rounds leave half run. One at a time, so that each goes to the widest gap that is left. */
+/** The rounds leave many points of a front with too few seeds. They are completed one at a time, so that each fills the widest remaining gap. */
 async function fillFront(race: Race): Promise<void> {
   const { search, confirmation } = race.problem.seeds;
-  // The present settings are confirmed too.
-  const kept = () =>
-    confirmation *
-    (1 + Math.min(finalistCount(race.problem), leaders(race).filter((one) => one !== race.present).length + 1));
-  for (
-    let [next] = contenders(race);
-    next !== undefined && race.left - kept() >= search - 1;
-    [next] = contenders(race)
-  ) {
+  for (;;) {
+    const [next] = contenders(race);
+    const found = leaders(race).filter((one) => one !== race.present).length;
+    // Runs are reserved to confirm the present settings, the leaders, and this one.
+    const reserved = confirmation * (1 + Math.min(finalistCount(race.problem), found + 1));
+    if (next === undefined || race.left - reserved < search - 1) return;
     if ((await race.advance("search", [next], { isAll: true })) === 0) return;
   }
 }

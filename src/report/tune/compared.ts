@@ -37,7 +37,8 @@ export function comparedMetrics(
   });
 }
 
-function valuesIn(runs: readonly SweepRun[], name: string): number[] | null {
+/** Null unless every run has a value. */
+export function valuesIn(runs: readonly SweepRun[], name: string): number[] | null {
   const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
   return values.length > 0 && values.length === runs.length ? values : null;
 }

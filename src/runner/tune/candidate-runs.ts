@@ -95,10 +95,7 @@ export class CandidateRuns {
     const { space } = this.#plan;
     const scenario = space.scenarioAt(levels);
     if (space.settingsAt(levels).length === 0) return scenario;
-    const usual = this.of(
-      "search",
-      space.axes.map((axis) => axis.present),
-    );
+    const usual = this.of("search", space.presentPoint);
     const events = usual.reduce((most, run) => Math.max(most, "events" in run ? run.events : 0), 0);
     return {
       ...scenario,

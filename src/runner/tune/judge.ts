@@ -29,12 +29,7 @@ export function judgeCandidate(
   }
   const runs = finishedAmong(all);
   const scenario = space.scenarioAt(levels);
-  const usual = finishedAmong(
-    runsOf(
-      stage,
-      space.axes.map(({ present }) => present),
-    ),
-  );
+  const usual = finishedAmong(runsOf(stage, space.presentPoint));
   const judging = { missing: seeds[stage].length - runs.length, needsConfidence: stage === "confirmation" };
   const unranked = objectives.flatMap((objective) => lackOf(objective, runs));
   const requirements = [

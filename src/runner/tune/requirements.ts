@@ -5,6 +5,7 @@ import type { ExpectedValue } from "../../measure/measurements.ts";
 import { percentDown, tallyOf } from "../../report/run/tally.ts";
 import { type BoundVerdict, type MeasuredRun, type Verdict, verdictsOn } from "../../report/run/verdicts.ts";
 import type { SweepRun } from "../../report/sweep/sweep.ts";
+import { valuesIn } from "../../report/tune/compared.ts";
 import { leastShare, versionsToShow } from "../../report/tune/confidence.ts";
 import type { Requirement } from "../../report/tune/result.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
@@ -82,7 +83,7 @@ function confidenceInWords(share: number, runs: readonly MeasuredRun[]): string 
   const needed = versionsToShow(share);
   return tally.count < needed
     ? `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`
-    : `${shown}: too near the limit to show ${exactPercent(share)}, which a larger --confirm may`;
+    : `${shown}: too near the limit to show ${exactPercent(share)}, so try a larger --confirm`;
 }
 
 /** One standard deviation of a share of versions that is just at its limit: among few versions, one that is late says little. */
@@ -114,6 +115,6 @@ export function logRatio(amount: number, allowed: number): number {
 
 /** Null unless every run has a value. */
 export function meanIn(runs: readonly SweepRun[], name: string): number | null {
-  const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
-  return values.length === 0 || values.length < runs.length ? null : average(values);
+  const values = valuesIn(runs, name);
+  return values === null ? null : average(values);
 }

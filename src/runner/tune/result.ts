@@ -73,12 +73,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
   const { levels } = entrant;
   const settings = space.settingsAt(levels);
   const runs = finishedAmong(runsOf(stage, levels));
-  const usual = finishedAmong(
-    runsOf(
-      stage,
-      space.axes.map(({ present }) => present),
-    ),
-  );
+  const usual = finishedAmong(runsOf(stage, space.presentPoint));
   // Only the present settings get to the confirmation without having met the requirements before.
   const judgedOn = !entrant.search.meets && entrant.confirmation?.meets !== false ? "search" : stage;
   const { requirements, meets } = judgeCandidate(plan, runsOf, judgedOn, levels);

@@ -67,6 +67,8 @@ export interface TunedAxis {
 /** The settings that a search can try. A point has the index of a value for each axis, or -1 to leave that field as it is. */
 export interface TuningSpace {
   readonly axes: readonly TunedAxis[];
+  /** The point of the scenario as it is. */
+  readonly presentPoint: readonly number[];
   /** What a point changes, as `--set` takes it. */
   readonly settingsAt: (point: readonly number[]) => string[];
   /** Throws `ScenarioError` when its values do not go together, or with the expectations. */
@@ -94,6 +96,7 @@ export function tuningSpace(tuned: TunedScenario, options: TunableOptions): Tuni
       if (!isDeclared) checkLevels(axes, index, scenarioAt);
       return { ...rest, values: levels.map(({ text }) => text) };
     }),
+    presentPoint: axes.map(({ present }) => present),
     settingsAt: (point) => changes(point).map(({ path, text }) => `${path}=${text}`),
     scenarioAt,
   };
