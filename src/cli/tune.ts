@@ -15,16 +15,17 @@ export const tune: Command = {
     minimize: {
       type: "array",
       string: true,
-      describe: "The metric whose mean is to be least (default: tune.minimize); two metrics give a Pareto front",
+      describe:
+        "The metric to minimize, as a mean over seeds (default: tune.minimize); two metrics give a Pareto front",
     },
-    maximize: { type: "array", string: true, describe: "The same for a metric of which more is better" },
-    runs: { type: "string", describe: "The most runs, with those that confirm (default 300 for each metric)" },
+    maximize: { type: "array", string: true, describe: "The metric to maximize" },
+    runs: { type: "string", describe: "The budget of runs, including the confirmation (default 300 for each metric)" },
     seeds: {
       type: "string",
       describe: "Seeds of the search: how many, or a list such as 1,7,9 (default: the scenario's, at least 5)",
     },
     confirm: { type: "string", describe: "On how many new seeds to confirm the result (default: at least 10)" },
-    seed: { type: "string", describe: "Search elsewhere: the seed of the search itself (default 1)" },
+    seed: { type: "string", describe: "The random seed of the search itself (default 1)" },
     "dry-run": { type: "boolean", describe: "Print what varies and the estimated time, and search nothing" },
     ...executorOptions,
     set: setOption,

@@ -9,7 +9,7 @@ import type { NodeDescriptor } from "../wire/descriptors.ts";
  */
 export const announcingId = 0;
 
-/** FNV-1a of the name. As a stamp it is a moment of 2018. */
+/** FNV-1a of the name. As a stamp it lies in 2018, below any real one, so it hides no info. */
 export function announcementOf(policy: string): Stamp {
   let hash = 0x811c9dc5;
   for (let at = 0; at < policy.length; at++) hash = Math.imul(hash ^ policy.charCodeAt(at), 0x01000193);

@@ -64,7 +64,7 @@ const dialCauses = {
   forward: "named by a node that had no space (M2)",
   tighten: "the most distant node (M3)",
   call: "a call of the program",
-  policy: "its neighbour in the overlay that is fixed, or that its policy builds",
+  policy: "its neighbour in the fixed overlay, or a peer that its policy chose",
 } as const;
 
 function eventInWords(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {
