@@ -23,6 +23,7 @@ import {
 } from "../kernel/units.ts";
 import { nearestName, suggestion } from "./nearest-name.ts";
 import { type Notation, notations } from "./notation.ts";
+import { maxMistakes } from "./scenario-error.ts";
 import { show } from "./written.ts";
 
 /**
@@ -224,14 +225,38 @@ export const share = once(() => {
   );
 });
 
+/** The items of each list, which zod takes for unknown; for those who read the schema as data. */
+export const itemsOf = new WeakMap<z.ZodType, z.ZodType>();
+
+/** A list whose check stops at `maxMistakes`. `z.array` alone would collect them all, at a kilobyte each. */
 export function listOf<Item extends z.ZodType>(item: Item, what: string, min = 0) {
   const isItem = (input: unknown) => isMapping(input) && item.safeParse(input).success;
-  return z
-    .array(item, {
+  const written = z
+    .array(z.unknown() as z.ZodType<unknown> as z.ZodType<unknown, z.input<Item>>, {
       error: ({ input }) => found(what, input) + (isItem(input) ? "; a list with one item is written [{ … }]" : ""),
     })
     .min(min, { error: ({ input }) => `expected ${what} with at least ${min}, found ${(input as unknown[]).length}` });
+  itemsOf.set(written, item);
+  const batch = z.array(item);
+  return written.transform((values, context) => {
+    const items: z.output<Item>[] = [];
+    for (let first = 0; first < values.length && context.issues.length < maxMistakes; first += batchLength) {
+      const result = batch.safeParse(values.slice(first, first + batchLength), uncompiled);
+      if (result.success) items.push(...result.data);
+      for (const issue of result.error?.issues ?? []) {
+        const path = issue.path.with(0, first + Number(issue.path[0]));
+        context.issues.push({ ...issue, path, input: values } as z.core.$ZodRawIssue);
+      }
+    }
+    return items;
+  });
 }
+
+/** Items that are checked in one call, which costs more than a short item does. */
+const batchLength = 100;
+
+/** Most commands check one scenario, which takes less time than compiling the schema. */
+export const uncompiled = { jitless: true };
 
 /**
  * A mapping with these keys and no others. An issue about unknown keys has one line of message for each; `misplaced` says it of keys

@@ -1,18 +1,16 @@
 import type * as z from "zod";
 import { withPresentFields } from "../compat/old-scenario-fields.ts";
 import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
+import { uncompiled } from "./fields.ts";
 import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";
 import { sectionsWith } from "./outline.ts";
 import { Problems } from "./problems.ts";
 import { type Resolved, resolve } from "./resolve.ts";
 import type { Scenario } from "./scenario.ts";
-import { ScenarioError, throwMistakes } from "./scenario-error.ts";
+import { maxMistakes, ScenarioError, throwMistakes } from "./scenario-error.ts";
 import { type Declared, scenarioSchema } from "./schema.ts";
 import { misplacedLevels } from "./sweep/varied-field.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
-
-/** Most commands check one scenario, which takes less time than compiling the schema. */
-const uncompiled = { jitless: true };
 
 /**
  * Scenario text in, complete scenario out. Pure: files are read through `source.read` alone. Throws `ScenarioError`, which has a line
@@ -67,20 +65,18 @@ function checkFields(tree: WrittenMapping, read: (path: string) => string): Decl
   const unknown = issues.filter(isUnknownKeys).flatMap(({ keys, path }) => keys.map((key) => [...path, key]));
   const wrong = issues.filter((issue) => !isUnknownKeys(issue)).map(({ path }) => path);
   // Among so many, further mistakes would not be shown.
-  if (issues.length < 1000) problems.attempt(() => checkReferences(tree, read, { unknown, wrong }), null);
+  if (issues.length < maxMistakes) problems.attempt(() => checkReferences(tree, read, { unknown, wrong }), null);
   problems.throwIfAny();
   throw new Error("the schema refused a scenario without saying why");
 }
 
-/** Some 100,000 mistakes in one list overflow the stack of the library that collects them; those at the list's start are enough to report. */
+/** Some 100,000 mistakes, spread over many lists, overflow the stack of the library that collects them. */
 function parsedFields(tree: WrittenMapping): z.ZodSafeParseResult<Declared> {
   try {
     return scenarioSchema.safeParse(plainValue(tree), uncompiled);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const start = scenarioSchema.safeParse(plainValue(tree, 1000), uncompiled);
-    if (start.success) throw new ScenarioError(tree.place, "a long list has more mistakes than can be reported");
-    return start;
+    throw new ScenarioError(tree.place, "the lists have more mistakes than can be reported");
   }
 }
 

@@ -11,6 +11,8 @@ export interface Mistake {
   readonly problem: string;
 }
 
+/** The check of a list stops at this many mistakes. */
+export const maxMistakes = 1000;
 /** More lines than this are not read, and most likely have one cause. */
 const maxLines = 10;
 /** Characters of a line: values from a file may be of any length. */
@@ -33,7 +35,8 @@ export class ScenarioError extends Error {
     const mistakes = [{ place, problem }, ...others].map((one) => ({ ...one, problem: oneLine(one.problem) }));
     const lines = [...new Set(mistakes.map(lineOf))];
     const hidden = lines.length - maxLines;
-    const shown = hidden > 0 ? [...lines.slice(0, maxLines), `… and ${hidden} more`] : lines;
+    const more = `… and ${mistakes.length >= maxMistakes ? "at least " : ""}${hidden} more`;
+    const shown = hidden > 0 ? [...lines.slice(0, maxLines), more] : lines;
     super(shown.join("\n"));
     this.file = place.file;
     this.line = place.line;

@@ -47,16 +47,16 @@ export function placeOf(tree: Written, path: FieldPath): SourcePosition {
   return writtenAt(tree, path.slice(0, length))?.place ?? tree.place;
 }
 
-/** The tree as plain values, with at most `maxItems` of each list. Objects have no prototype, so that a key `__proto__` is a key like any other. */
-export function plainValue(node: Written, maxItems = Number.POSITIVE_INFINITY): unknown {
+/** The tree as plain values. Objects have no prototype, so that a key `__proto__` is a key like any other. */
+export function plainValue(node: Written): unknown {
   switch (node.kind) {
     case "scalar":
       return node.value;
     case "list":
-      return node.items.slice(0, maxItems).map((item) => plainValue(item, maxItems));
+      return node.items.map(plainValue);
     case "mapping": {
       const plain: Record<string, unknown> = Object.create(null);
-      for (const [key, { value }] of node.entries) plain[key] = plainValue(value, maxItems);
+      for (const [key, { value }] of node.entries) plain[key] = plainValue(value);
       return plain;
     }
     default:

@@ -12,6 +12,7 @@ test.each([
   ["publications", "workload:\n", "  - { key: abcde, from: 1, at: 1 s, size: 8 B }\n", ""],
   ["the shortest values", "sweep: { cluster.nodes: [", "1,", "1] }\n"],
   ["the shortest mappings", "workload: [", "{a: },", "{}]\n"],
+  ["empty mappings, each of which is a mistake", "faults: [", "{},", "{}]\n"],
 ])("reading 256 KiB of %s takes less than 300 MiB", (_, start, item, end) => {
   const room = 256 * 1024 - tiny.length - start.length - end.length;
   const folder = folderWith({ "large.yaml": tiny + start + item.repeat(Math.floor(room / item.length)) + end });

@@ -64,3 +64,14 @@ test("mistakes in single fields do not hide those in what refers to others", () 
     "x.yaml:5:44: faults.0.partition.0.0: there is no node 12; ids are 1 to 3",
   ]);
 });
+
+test("a long list has its mistakes in their places, and is checked only until there are a thousand", () => {
+  const found = (wrong: number) => {
+    const seeds = [...Array.from({ length: 250 }, (_, seed) => seed), ...Array(wrong).fill("x")];
+    const text = `name: x\nduration: 9 s\ncluster: { nodes: 3 }\nnetwork: { sites: { latency: 1 ms } }\nseeds:\n`;
+    return refusal(text + seeds.map((seed) => `- ${seed}\n`).join(""), { file: "x.yaml" }).split("\n");
+  };
+  expect(found(1)).toEqual(['x.yaml:256:3: seeds.250: expected a whole number from 0 to 4294967295, found "x"']);
+  expect(found(999).at(-1)).toBe("… and 989 more");
+  expect(found(5000).at(-1)).toBe("… and at least 1040 more");
+});
