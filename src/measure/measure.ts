@@ -59,7 +59,7 @@ export function measure(scenario: Scenario): {
   const bound = pathBound(scenario);
   const driver = driverOf(scenario);
   const own = ownProbes(scenario, driver, window);
-  const impact = impactProbes(scenario, window, driver.hasOverlay ? undefined : new ViewWatch(own.views));
+  const impact = impactProbes(scenario, window, driver.hasOverlay ? undefined : new ViewWatch(own.views, nodes));
   const dissemination = new DisseminationProbe({
     clusters,
     bound,

@@ -78,7 +78,7 @@ export class ViewsProbe implements Probe {
     this.#review(time, peer);
     const { from, to, hasNode } = this.#part;
     if (state === "alive" || time < from || time >= to || !hasNode(node)) return;
-    const isFalse = this.#isLive(peer);
+    const isFalse = this.isLive(peer);
     if (state === "suspect") this.#counts.suspicions++;
     if (state === "suspect" && isFalse) this.#counts.falseSuspicions++;
     if (state === "dead" && isFalse) this.#counts.falseDeaths++;
@@ -104,17 +104,13 @@ export class ViewsProbe implements Probe {
     return { connections: none, liveness: none, returned: summaryOf(this.#returns, isSplit), undetected };
   }
 
-  /** Until all had noticed that these nodes went down at that time. Null: not all did; undefined: none went down then. */
-  noticed(nodes: readonly number[], since: Time): Duration | null | undefined {
-    const deaths = this.#deaths.filter((death) => death.since === since && nodes.includes(death.node));
-    if (deaths.length === 0) return undefined;
-    return deaths.reduce<Duration | null>(
-      (most, { took }) => (most === null || took === null ? null : Math.max(most, took)),
-      0,
-    );
+  /** Whether `observer` is live, and sees `peer` alive or suspect. */
+  takesForMember(observer: number, peer: number): boolean {
+    const state = states[this.#views.get(observer)?.[peer] ?? 0];
+    return state !== undefined && isMemberState(state) && !this.#gone.has(observer);
   }
 
-  #isLive(node: number): boolean {
+  isLive(node: number): boolean {
     return this.#views.has(node) && !this.#gone.has(node);
   }
 
@@ -138,7 +134,7 @@ export class ViewsProbe implements Probe {
   #review(time: Time, subject: number): void {
     const change = this.#pending.size === 0 ? undefined : this.#pending.get(subject);
     if (change === undefined) return;
-    const due = this.#isLive(subject) ? this.#views.size - this.#gone.size - 1 : 0;
+    const due = this.isLive(subject) ? this.#views.size - this.#gone.size - 1 : 0;
     if (this.#believers[subject] !== due) return;
     change.took = time - change.since;
     this.#pending.delete(subject);

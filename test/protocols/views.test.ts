@@ -63,3 +63,29 @@ test("a death that nobody notices is a lower bound, not a missing value", () => 
   expect(metrics).toMatchObject({ "detection.dead.max": 50 * second, "detection.undetected": 1 });
   expect(censored).toContain("detection.dead.max");
 });
+
+const dead = (...peers: number[]) => peers.map((peer) => [20, peer, "dead"] as const);
+
+test.each([
+  // Node 3 does not run, so nodes 1 and 2 notice, at 21 s and 22 s.
+  ["pause: 3, for: 30 s", dead(3), 12],
+  ["pause: 3, for: 11.5 s", dead(3), null],
+  ["partition: [[1, 2], [3]], for: 30 s", dead(1, 2, 3), 13],
+  // Node 3 goes on taking node 2 for alive.
+  ["partition: [[1, 2], [3]], for: 30 s", dead(1, 3), null],
+  // Node 1 has seen node 3 alive again when node 2 sees it dead.
+  ["pause: 3, for: 30 s", [...dead(3), [20.5, 3, "alive"], [30, 3, "dead"]] as const, 22],
+  ["partition: [[1, 2], [3]], for: 30 s }, { at: 25 s, crash: 3", dead(3), 15],
+  ["slow: { node: 3, factor: x2 }, for: 30 s", [[20, 3, "suspect"]] as const, 11],
+  // Only node 3 itself is affected when it suspects node 2.
+  ["slow: { node: 3, factor: x2 }, for: 30 s", [[20, 2, "suspect"]] as const, 13],
+  ["slow: { node: 3, factor: x2 }, for: 5 s", [[20, 3, "suspect"]] as const, null],
+])("views tell when { at: 10 s, %s } is noticed (%#)", (fault, script, seconds) => {
+  const { detection } = metricsOf(`{ at: 10 s, ${fault} }`, [...script]).measurements.faults[0]!.impact!;
+  expect([detection.by, detection.time && Math.round(detection.time / second)]).toEqual(["views", seconds]);
+});
+
+test("a partition before anybody knows anybody is not said to be noticed", () => {
+  const { detection } = metricsOf("{ at: 0.5 s, partition: [[1, 2], [3]] }", []).measurements.faults[0]!.impact!;
+  expect(detection.by).toBe("nothing");
+});

@@ -32,7 +32,7 @@ export interface FaultDetection {
   readonly connections: number;
   /** Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the fault lasted. */
   readonly time: Duration | null;
-  /** Only without an overlay, and then `cutOff` is not measured. By `views`, `time` is until all saw its nodes dead. */
+  /** Only without an overlay, and then `cutOff` is not measured. By `views`, `time` is as `ViewWatch` defines it. */
   readonly by?: "views" | "nothing";
 }
 

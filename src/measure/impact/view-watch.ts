@@ -1,24 +1,107 @@
+import type { Duration, Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ViewsProbe } from "../views.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import type { Strike } from "./strike.ts";
 
-/** Takes the place of `OverlayWatch` for a protocol without lasting connections: a fault is noticed when all see its nodes dead. */
+/**
+ * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no running node takes a peer
+ * that it has lost for a member; any other with the first suspicion across it. Its probe must come after `views`.
+ */
 export class ViewWatch {
-  readonly probe: Probe = {};
+  readonly probe: Probe = {
+    viewChanged: (time, node, peer, state) => {
+      if (state === "suspect" || state === "dead") this.#suspected(time, node, peer);
+      this.#review(time);
+    },
+    nodeDown: (time) => this.#review(time),
+  };
   readonly #views: ViewsProbe | null;
+  readonly #nodes: readonly number[];
+  /** Of the strikes that views can tell of; null until they are noticed. */
+  readonly #times = new Map<Strike, Duration | null>();
+  readonly #severing = new Map<Strike, StaleViews>();
+  readonly #slowing = new Set<Strike>();
 
-  constructor(views: ViewsProbe | null) {
+  constructor(views: ViewsProbe | null, nodes: number) {
     this.#views = views;
+    this.#nodes = Array.from({ length: nodes }, (_, index) => index + 1);
   }
 
-  began(): void {}
+  began(strike: Strike): void {
+    if (this.#views === null) return;
+    const stale = new StaleViews(strike, this.#views, this.#nodes);
+    if (stale.remain()) {
+      this.#times.set(strike, null);
+      if (strike.action === "slows") this.#slowing.add(strike);
+      else this.#severing.set(strike, stale);
+    } else if (strike.effect.kind === "stop") {
+      // Its leave has reached everybody during the drain.
+      this.#times.set(strike, 0);
+    }
+    // Its nodes may have been the last not to notice an earlier fault.
+    this.#review(strike.from);
+  }
 
-  ended(): void {}
+  ended(_: Time, strike: Strike): void {
+    this.#severing.delete(strike);
+    this.#slowing.delete(strike);
+  }
 
-  of({ effect, from, action }: Strike): Pick<FaultImpact, "detection" | "cutOff"> {
-    const time = "nodes" in effect ? this.#views?.noticed(effect.nodes, from) : undefined;
+  of(strike: Strike): Pick<FaultImpact, "detection" | "cutOff"> {
+    const time = this.#times.get(strike);
     const by = time === undefined ? "nothing" : "views";
-    return { detection: { severs: action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
+    return { detection: { severs: strike.action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
+  }
+
+  #suspected(time: Time, node: number, peer: number): void {
+    if (!this.#views?.isLive(peer)) return;
+    for (const strike of this.#slowing) if (strike.hits(node, peer)) this.#noticed(time, strike);
+  }
+
+  #review(time: Time): void {
+    for (const [strike, stale] of this.#severing) if (!stale.remain()) this.#noticed(time, strike);
+  }
+
+  #noticed(time: Time, strike: Strike): void {
+    this.#times.set(strike, time - strike.from);
+    this.ended(time, strike);
+  }
+}
+
+type Pair = readonly [observer: number, peer: number];
+
+/** Whether some node still takes a peer beyond a fault for a member. A partition has too many pairs to store, so this follows one at a time. */
+class StaleViews {
+  readonly #strike: Strike;
+  readonly #views: ViewsProbe;
+  readonly #nodes: readonly number[];
+  #rest: Iterator<Pair, undefined> | undefined;
+  #witness: Pair | undefined;
+
+  constructor(strike: Strike, views: ViewsProbe, nodes: readonly number[]) {
+    this.#strike = strike;
+    this.#views = views;
+    this.#nodes = nodes;
+  }
+
+  remain(): boolean {
+    if (this.#witness !== undefined && this.#views.takesForMember(...this.#witness)) return true;
+    this.#witness = this.#rest?.next().value;
+    if (this.#witness !== undefined) return true;
+    // A pair that was passed over may have become stale since.
+    this.#rest = this.#pairs();
+    this.#witness = this.#rest.next().value;
+    return this.#witness !== undefined;
+  }
+
+  *#pairs(): Generator<Pair, undefined> {
+    const { effect, hits, action } = this.#strike;
+    const peers = "nodes" in effect ? effect.nodes : this.#nodes;
+    const stopped = new Set(action === "stops" ? peers : []);
+    for (const peer of peers)
+      for (const observer of this.#nodes)
+        if (this.#views.takesForMember(observer, peer) && !stopped.has(observer) && hits(observer, peer))
+          yield [observer, peer];
   }
 }

@@ -41,7 +41,8 @@ function detectionInWords(all: readonly Struck[]): string {
   const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
   const missed = hit.length - times.length;
   if (times.length === 0) {
-    if (!hit.some(({ impact }) => impact.detection.severs)) return "not noticed (no connection broke)";
+    const sign = hit.some(({ impact }) => impact.detection.by === "views") ? "no suspicion" : "no connection broke";
+    if (!hit.some(({ impact }) => impact.detection.severs)) return `not noticed (${sign})`;
     return `not noticed by all peers ${hit.every(({ to }) => to === null) ? "before the run ended" : "while it lasted"}`;
   }
   const longest = formatDuration(times.reduce((a, b) => Math.max(a, b)));
