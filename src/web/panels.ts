@@ -2,6 +2,7 @@ import { microsecond } from "../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import { type ColumnName, messageKinds } from "../measure/recording/recording.ts";
 import type { Series, TimePanel } from "./charts.ts";
+import { kindGroups } from "./kind-groups.ts";
 import {
   components,
   membershipSeries,
@@ -107,23 +108,34 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
 
 function componentSeries(model: ReportedModel): Series[] {
   const shown = components.filter((name) => model.run.hasOverlay || name === "infos" || name === "envelope");
+  const labels: Record<string, string> = model.run.hasOverlay
+    ? { stamps: "high-water stamps" }
+    : { envelope: "everything else" };
   return shown.map((name, colour) => ({
-    label: name === "stamps" ? "high-water stamps" : name,
+    label: labels[name] ?? name,
     colour,
     points: () => trafficSeries(model, [name]),
   }));
 }
 
+/** A colour for each kind; where there are too many, the smallest are drawn as one. */
 function kindSeries({ run }: ReportedModel): Series[] {
-  const { kinds = messageKinds } = run.header;
-  return kinds.map((kind, index) => {
-    const points = () => {
-      const ofKind = run.column("kindBytes").filter((_, place) => place % kinds.length === index);
-      return ratesOf(ofKind, run.header.frame);
-    };
-    // Kinds beyond the palette share its last colour, which is grey.
-    return { label: kind, colour: Math.min(index, categoryCount - 1), points };
-  });
+  const { kinds = messageKinds, frame } = run.header;
+  const bytes = run.column("kindBytes");
+  const totals = kinds.map(() => 0);
+  for (const [place, some] of bytes.entries()) {
+    const kind = place % kinds.length;
+    totals[kind] = (totals[kind] ?? 0) + some;
+  }
+  return kindGroups(kinds, totals, categoryCount).map(({ label, members }, colour) => ({
+    label,
+    colour,
+    points() {
+      const inFrame = (_: unknown, index: number) =>
+        members.reduce((sum, kind) => sum + (bytes[index * kinds.length + kind] ?? 0), 0);
+      return ratesOf(Float64Array.from({ length: bytes.length / kinds.length }, inFrame), frame);
+    },
+  }));
 }
 
 function connectionSeries({ run }: ReportedModel) {

@@ -57,7 +57,7 @@ function readTheme(): Theme {
 }
 
 /** Colours that can be told apart. */
-export const categoryCount = 6;
+export const categoryCount = 9;
 
 export const scaleSteps = 32;
 

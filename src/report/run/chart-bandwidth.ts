@@ -1,6 +1,7 @@
 import type { Curve, Panel, Picture, Point } from "../../charts/picture.ts";
 import { colours } from "../../charts/style.ts";
 import { formatBytes, formatDuration } from "../../kernel/units.ts";
+import type { BytesMeasurement } from "../../measure/measurements.ts";
 import { type ByteRates, byteRates, peakOf, protobufRates, stepWidth } from "./byte-rates.ts";
 import { timeAxis } from "./chart-membership.ts";
 import { faultBands, headingOf, markAt, measurementsOf, runConditions } from "./chart-parts.ts";
@@ -24,7 +25,7 @@ export function bandwidthPictures(report: Report): Picture[] {
       ...(runs.length > 1 ? [`mean of ${runs.length} seeds`] : []),
       `steps of ${formatDuration(width)}`,
       `payload peak ${formatBytes(peakOf(protobuf))}/s, all nodes together`,
-      ...(onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? [heldBack] : []),
+      ...(onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? [whyLess(report)] : []),
     ];
     const panel: Panel = {
       x: timeAxis,
@@ -51,8 +52,17 @@ export function bandwidthPictures(report: Report): Picture[] {
   return isDwarfed ? [whole, draw("bandwidth-steady", "bytes per second once settled", from)] : [whole];
 }
 
-/** Protobuf bytes count when a node sends them, those on the wire when they leave. */
-const heldBack = "less on the wire: messages wait for a cut or slow link";
+/** Payload counts as a node sends it, the wire what leaves. Compression is known only in sum, and only for the measured window. */
+function whyLess(report: Report): string {
+  const mayCompress = measurementsOf(report).some(
+    ({ bytes }) => bytes.wire.compression < 0 || bytes.total < sumOfPayload(bytes.perSecond),
+  );
+  return `less on the wire: ${mayCompress ? "payload counts before compression and queueing" : "messages were queued, or never left"}`;
+}
+
+function sumOfPayload({ infos, stamps, identity, envelope }: BytesMeasurement["perSecond"]): number {
+  return [infos, stamps, identity, envelope].flat().reduce((sum, bytes) => sum + bytes, 0);
+}
 
 function curvesOf({ wire, infos, stamps, identity, envelope }: ByteRates, hasStamps: boolean): Curve[] {
   const look = { colour: colours.ink };
