@@ -22,16 +22,15 @@ const grouped = (...groups) => ["cluster.nodes=", "cluster.placement=", `cluster
 /** @type {(site: string, nodes: number) => string} */
 const group = (site, nodes) => `{ name: in-${site}, nodes: ${nodes}, site: ${site} }`;
 
+const thirteen = ["network.sites=", "network.sites.rtt=scenarios/data/ibm-cloud-regions-rtt-2026-08.csv"];
+const oneSite = ["cluster.placement=", "network.sites=", "network.sites.latency=0.25 ms"];
 const cut = "for: 10 s, partition: [[europe], [east, west]]";
 
 /** @type {Record<string, Case>} */
 export const cases = {
   "three-regions": variant([], { seeds: 10 }),
-  "thirteen-regions": variant(
-    ["cluster.nodes=195", "network.sites=", "network.sites.rtt=scenarios/data/ibm-cloud-regions-rtt-2026-08.csv"],
-    { window: [15, 25], until: 26 },
-  ),
-  "one-site": variant(["cluster.nodes=100", "cluster.placement=", "network.sites=", "network.sites.latency=0.25 ms"], {
+  "thirteen-regions": variant(["cluster.nodes=195", ...thirteen], { window: [15, 25], until: 26 }),
+  "one-site": variant(["cluster.nodes=100", ...oneSite], {
     window: [15, 25],
     until: 26,
     seeds: 10,
@@ -52,5 +51,15 @@ export const cases = {
   "several-join-addresses": variant(["cluster.join={ nodes: [1, 21, 41] }"]),
   "no-locality": variant(["cluster.locality="]),
   churn: faulty("until: 40 s, churn: { every: 2 s, down: 5 s }", { until: 50, seeds: 3 }),
+  "thirty-nodes": variant(["cluster.nodes=30"]),
+  "small-regions": variant(["cluster.nodes=39", ...thirteen]),
+  "regions-of-one": variant(["cluster.nodes=13", ...thirteen]),
+  "low-ids-join-late": variant([
+    ...grouped("{ name: late, nodes: 3, site: even, startDelay: 25 s }", "{ name: early, nodes: 57, site: even }"),
+    "cluster.join={ nodes: [4] }",
+  ]),
+  "one-way-cut": faulty("partition: { from: 2, to: 1 }", { seeds: 3 }),
+  "clock-ahead": faulty("clock: { node: 21, offset: 5 s }", { seeds: 3 }),
+  "uplink-cut": variant([...oneSite, "faults=[{ at: 20 s, partition: [[1], [2]] }]"], { until: 43 }),
   "three-nodes": variant(["cluster.nodes=3"]),
 };

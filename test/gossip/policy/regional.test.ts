@@ -143,6 +143,30 @@ describe("choosing peers", () => {
     ]);
   });
 
+  test("R3: without other regions, a stand-in links to each branch that has not come to it", () => {
+    expect(overlayOf(regions(15), 6).otherBranches().map(ids)).toEqual([
+      [10, 11, 12, 13],
+      [14, 15],
+    ]);
+    const node = member(regions(12), 2);
+    node.link(4);
+    const before = [node.peersAfter(2400), node.peersAfter(599)];
+    expect([...before, node.peersAfter(1), node.peersAfter(300)]).toEqual(["n1", "n1", "n1 n3 n5", "n1 n3 n10 n5"]);
+    const bridge = node.link(10);
+    expect([0, 60_000].map((time) => node.peersAfter(time) + node.policy.keeps!(bridge))).toEqual([
+      "n1 n5true",
+      "n1 n5true",
+    ]);
+  });
+
+  test("R3: a root that no other region reaches dials past the children that stay away", () => {
+    const [alone, inMesh] = [member(regions(12), 1), member(regions(12, 1), 1)];
+    alone.link(2);
+    inMesh.link(13);
+    expect([alone.peersAfter(2399), alone.peersAfter(1)]).toEqual(["", "n10"]);
+    expect([inMesh.peersAfter(0), inMesh.peersAfter(5000)]).toEqual(["", ""]);
+  });
+
   test("R3: congestion does not make a node dial everybody", () => {
     const dialling = member(regions(12), 12);
     expect(Array.from({ length: 12 }, () => dialling.peersAfter(2400)).at(-1)).toBe("n3 n10 n11 n1 n2 n4 n5 n6");

@@ -2,14 +2,14 @@ import type { Tier } from "../../wire/descriptors.ts";
 import type { KnownNode } from "../policy.ts";
 
 /** The traffic of a full mesh grows with the square of this. */
-const maxRegions = 24;
+export const maxRegions = 24;
 
 /** A root also serves all other regions. */
 const rootFanoutInMesh = 2;
 
 /**
  * The overlay that every member computes from the same descriptors: a tree in each region, in the order of node ids, and a full mesh of the roots.
- * A member links only to lower ids of its region, so even members that disagree form no cycle there.
+ * A member's uplink has a lower id of its region, so even members that disagree form no cycle there.
  *
  * Rules: R1, R2.
  */
@@ -23,6 +23,7 @@ export class RegionalOverlay {
   readonly #ids = new Map<string, number>();
   readonly #fanout: number;
   readonly #rootFanout: number;
+  #branches: (readonly KnownNode[])[] | null = null;
 
   /** `members` ascend by id, and `own` is one of them. */
   constructor(members: readonly KnownNode[], own: KnownNode, fanout: number) {
@@ -64,6 +65,23 @@ export class RegionalOverlay {
     for (let rank = 0; rank < this.rank; rank++) if (!named.has(rank)) yield this.#home[rank] as KnownNode;
   }
 
+  /** The subtrees under the region's root, less the one that this node is in: of each, the members that rank after it. */
+  otherBranches(): readonly (readonly KnownNode[])[] {
+    if (this.#branches !== null) return this.#branches;
+    const own = this.#branchOf(this.rank);
+    const branches = new Map<number, KnownNode[]>();
+    for (const [rank, member] of this.#home.entries()) {
+      const head = this.#branchOf(rank);
+      if (rank > this.rank && head !== own) addTo(branches, head, member);
+    }
+    this.#branches = [...branches.values()];
+    return this.#branches;
+  }
+
+  #branchOf(rank: number): number {
+    return rank <= this.#rootFanout ? rank : this.#branchOf(this.#parentOf(rank));
+  }
+
   #parentOf(rank: number): number {
     return rank <= this.#rootFanout ? 0 : 1 + Math.floor((rank - this.#rootFanout - 1) / this.#fanout);
   }
@@ -73,15 +91,18 @@ export class RegionalOverlay {
   }
 }
 
-function regionsOf(members: readonly KnownNode[]): (readonly KnownNode[])[] {
-  const regions = new Map<string, KnownNode[]>();
-  for (const member of members) {
-    const name = regionOf(member.locality);
-    const region = regions.get(name);
-    if (region === undefined) regions.set(name, [member]);
-    else region.push(member);
-  }
+export function regionsOf<Member extends Pick<KnownNode, "locality">>(
+  members: readonly Member[],
+): (readonly Member[])[] {
+  const regions = new Map<string, Member[]>();
+  for (const member of members) addTo(regions, regionOf(member.locality), member);
   return regions.size > maxRegions ? [members] : [...regions.values()];
+}
+
+function addTo<Key, Member>(groups: Map<Key, Member[]>, key: Key, member: Member): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [member]);
+  else group.push(member);
 }
 
 /** The tiers down to `region`, or else the first one. Nodes without a locality are one region. */

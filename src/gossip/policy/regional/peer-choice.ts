@@ -25,7 +25,7 @@ export class PeerChoice {
   addresses: string[] = [];
   /** The ids of the chosen peers. */
   readonly chosen = new Set<number>();
-  /** These, and better candidates that are silent. */
+  /** These, better candidates that are silent, and a root's peers in its tree's branches. */
   readonly wanted = new Set<number>();
   /** No member above the node answers. */
   isRoot = false;
@@ -34,6 +34,8 @@ export class PeerChoice {
   readonly #timeout: number;
   #attempts = new Map<string, Attempt>();
   #earlier = new Map<string, Attempt>();
+  /** For the branches to which a root has no link, by their place. */
+  #apartSince = new Map<number, number>();
   #links: readonly LinkFacts[] = [];
   #now = 0;
 
@@ -54,6 +56,30 @@ export class PeerChoice {
     // What has taken out a root may have taken out others.
     const found = this.isRoot ? overlay.abroad.map((region) => this.#choose(region, overlay.rank > 0)) : [uplink];
     this.isComplete = found.every((outcome) => outcome === "linked");
+    const earlier = this.#apartSince;
+    this.#apartSince = new Map();
+    if (this.isRoot && !found.includes("linked")) this.#bridge(overlay, earlier);
+  }
+
+  /**
+   * Those above a stand-in may be alive and merely out of its reach, and so may a root's children. Another region would join the parts; without
+   * one, the node links to each branch of its own tree that does not come to it.
+   */
+  #bridge(overlay: RegionalOverlay, earlier: ReadonlyMap<number, number>): void {
+    const peers = new Set(this.#links.map(({ peerId }) => peerId));
+    const isStandIn = overlay.rank > 0;
+    for (const [index, branch] of overlay.otherBranches().entries()) {
+      const linked = branch.find(({ nodeId }) => peers.has(nodeId));
+      if (linked !== undefined) {
+        this.wanted.add(linked.nodeId);
+        continue;
+      }
+      const since = earlier.get(index) ?? this.#now;
+      this.#apartSince.set(index, since);
+      // A root's own children dial it when they can.
+      if (this.#now - since >= this.#timeout * (isStandIn ? 0.5 : 2))
+        this.#choose(isStandIn ? branch : branch.slice(1), true);
+    }
   }
 
   failed(address: string, now: number): void {
