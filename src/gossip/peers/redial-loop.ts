@@ -7,6 +7,8 @@ export interface RedialNode {
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly policy: Policy;
+  readonly address: string;
+  readonly server: { isConnected(address: string): boolean };
   isDialled(address: string): boolean;
   dial(address: string, cause: DialCause): void;
 }
@@ -41,12 +43,18 @@ export class RedialLoop implements Loops {
     const due: string[] = [];
     this.#named = named.filter((address) => before.includes(address) || !this.#isTooSoon(address));
     for (const address of this.#isPausing ? this.#named.filter((own) => !before.includes(own)) : named)
-      if (!node.isDialled(address) && !due.includes(address)) due.push(address);
+      if (this.#isMissing(address) && !due.includes(address)) due.push(address);
     if (due.length > 0 && !this.#isPausing) this.#beginRound();
     for (const address of due) {
       this.#dialledAt?.set(address, node.environment.elapsed());
       node.dial(address, "policy");
     }
+  }
+
+  /** A stream carries infos both ways. Of two between the same nodes one would be closed as redundant, and dialled again for ever. */
+  #isMissing(address: string): boolean {
+    const node = this.#node;
+    return address !== node.address && !node.isDialled(address) && !node.server.isConnected(address);
   }
 
   #beginRound(): void {

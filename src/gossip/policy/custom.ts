@@ -1,3 +1,4 @@
+import { CustomFacts, frozen } from "./custom-facts.ts";
 import type { LinkFacts, LinkPolicy } from "./link-policy.ts";
 import type { NodeFacts, Policy, PolicyFactory } from "./policy.ts";
 import { shippedPolicy } from "./shipped.ts";
@@ -10,7 +11,7 @@ import { shippedPolicy } from "./shipped.ts";
 export interface GossipPolicy<Options = PolicyOptions> {
   /** Announced to other nodes: letters, digits, dots and hyphens. Change it when the meaning of its stamps or heartbeats changes. */
   readonly name: string;
-  /** Called for each life of each node, while only `node.options` can be read. What the result leaves out is decided as shipped. */
+  /** Called for each life of each node, while only `node.options`, `elapsed` and `uniform` can be read. What the result leaves out is decided as shipped. */
   start(node: NodeFacts, options: Options): Partial<Omit<Policy, "name">>;
 }
 
@@ -33,7 +34,8 @@ export type PolicyFailure = (error: unknown, node: NodeFacts) => void;
 /** What a member may be, or a method may answer. */
 type Check = readonly [expected: string, fits: (answer: unknown, node: NodeFacts) => boolean];
 
-const anything: Check = ["anything", () => true];
+/** What an async method throws would be lost, or end the process. */
+const nothing: Check = ["at once", (answer) => !(answer instanceof Promise)];
 const boolean: Check = ["true or false", (answer) => typeof answer === "boolean"];
 const time: Check = ["a time in nanoseconds", (answer) => typeof answer === "number" && !Number.isNaN(answer)];
 const span: Check = ["nanoseconds, 0 or more", (answer) => Number.isFinite(answer) && Number(answer) >= 0];
@@ -55,7 +57,7 @@ const nodeChecks = {
     (answer) => Object(answer).outgoing >= 1 && Object(answer).incoming >= 1,
   ],
   keeps: boolean,
-  hungUp: anything,
+  hungUp: nothing,
   link: ["an object with dueAt(info)", (answer) => typeof Object(answer).dueAt === "function"],
 } satisfies Record<Exclude<keyof Policy, "name" | keyof typeof spans>, Check>;
 
@@ -64,7 +66,7 @@ const spans = { reviewInterval: span, longestWait: span };
 const linkChecks = {
   dueAt: time,
   goesAlong: boolean,
-  overdue: anything,
+  overdue: nothing,
   stamps: ['"changed", "unimplied" or "none"', (answer) => ["changed", "unimplied", "none"].includes(String(answer))],
   heartbeatAt: time,
 } satisfies Record<keyof LinkPolicy, Check>;
@@ -74,17 +76,47 @@ const atOnce: LinkPolicy = { dueAt: ({ since }) => since };
 /** A user's policy for the core, with every answer checked. */
 export function customPolicy(given: GossipPolicy, options: PolicyOptions, failed: PolicyFailure): PolicyFactory {
   return (node) => {
+    const facts = new CustomFacts(node);
     const guard = new Guard(node, failed);
-    const own = guard.attempt(() => checkedMembers(given.start(node, options))) ?? {};
+    const start = () => checkedMembers(handled(given.start(facts.node, options)), given);
+    const own = guard.attempt(() => facts.whileBuilding(start)) ?? {};
     const policy = guard.over(shippedPolicy(node), own, nodeChecks);
-    const { link } = policy;
-    const guardedLink = (facts: LinkFacts) => guard.over(atOnce, link?.(facts) ?? {}, linkChecks);
+    const { link, keeps, limits, shortcut } = policy;
+    const guardedLink = (of: LinkFacts) => guard.over(atOnce, link?.(facts.link(of)) ?? {}, linkChecks, frozen);
     const numbers = Object.keys(spans).map((name) => [name, Reflect.get(own, name)]);
-    return { ...policy, ...Object.fromEntries(numbers), ...(link && { link: guardedLink }), name: given.name };
+    return {
+      ...policy,
+      ...Object.fromEntries(numbers),
+      ...(link && { link: guardedLink }),
+      ...(keeps && { keeps: (of: LinkFacts) => keeps(facts.link(of)) }),
+      ...(Reflect.get(own, "shortcut") !== undefined && { shortcut: paced(shortcut, node) }),
+      limits: (known: number) => (known === 0 ? facts.whileBuilding(() => limits(0)) : limits(known)),
+      name: given.name,
+    };
   };
 }
 
-function checkedMembers(own: unknown): object {
+const shortcutPause = 100_000_000;
+
+/** Every dial brings messages, and every message asks for a shortcut: an answer that stays the same would dial without end. */
+function paced(shortcut: Policy["shortcut"], node: NodeFacts): Policy["shortcut"] {
+  let notBefore = Number.NEGATIVE_INFINITY;
+  return () => {
+    const address = node.elapsed() < notBefore ? null : shortcut();
+    if (address === null || address === node.addressOf(node.nodeId()) || node.isDialled(address)) return null;
+    if (node.admitted().some((peer) => peer.address === address)) return null;
+    notBefore = node.elapsed() + shortcutPause;
+    return address;
+  };
+}
+
+/** A promise is reported as a wrong answer; its rejection must not end the process as well. */
+function handled(answer: unknown): unknown {
+  if (answer instanceof Promise) answer.catch(() => {});
+  return answer;
+}
+
+function checkedMembers(own: unknown, given: GossipPolicy): object {
   if (typeof own !== "object" || own === null || "then" in own)
     throw new TypeError(`start: expected an object with the policy's methods, found ${shown(own)}`);
   for (const [name, [expected, fits]] of Object.entries(spans)) {
@@ -92,6 +124,8 @@ function checkedMembers(own: unknown): object {
     if (value !== undefined && !fits(value, undefined as never))
       throw new TypeError(`${name}: expected ${expected}, found ${shown(value)}`);
   }
+  const stray = Object.keys({ ...nodeChecks, ...spans }).find((name) => name in given && !(name in own));
+  if (stray !== undefined) throw new TypeError(`${stray}: belongs in the object that start returns, not beside start`);
   return own;
 }
 
@@ -113,14 +147,19 @@ class Guard {
     }
   }
 
-  /** The methods of `own`, checked; and where it has none or one fails, those of `usual`. */
-  over<Methods extends object>(usual: Methods, own: object, checks: Readonly<Record<string, Check>>): Methods {
+  /** The methods of `own`, checked; and where it has none or one fails, those of `usual`. Their arguments go through `handed`. */
+  over<Methods extends object>(
+    usual: Methods,
+    own: object,
+    checks: Readonly<Record<string, Check>>,
+    handed = (value: unknown) => value,
+  ): Methods {
     this.attempt(() => checkNames(own, Object.keys(checks)));
     const methods = Object.entries(checks).flatMap(([name, check]) => {
       const [fallback, method] = [usual, own].map((owner) => boundMethod(owner, name));
       if (method === undefined) return fallback === undefined ? [] : [[name, fallback]];
       const checked = (...values: unknown[]) => {
-        const result = this.attempt(() => [this.#checked(name, method(...values), check)]);
+        const result = this.attempt(() => [this.#checked(name, handled(method(...values.map(handed))), check)]);
         return result === undefined ? fallback?.(...values) : result[0];
       };
       return [[name, checked]];

@@ -16,7 +16,7 @@ export interface Policy {
   readonly reviewInterval?: number;
   /** No info waits longer on a link; at most and by default 10 s. */
   readonly longestWait?: number;
-  /** Addresses to stay connected to. The core dials a new one at once, and again after each failure. */
+  /** Addresses to stay connected to, by a link in either direction. The core dials a new one at once, and again after each failure. */
   peers(): readonly string[];
   /** Whether the bootstrap loop should dial the next of the addresses that the node was given or has learned. */
   bootstraps(): boolean;
@@ -24,7 +24,7 @@ export interface Policy {
   bootstrapsAt?(address: string): boolean;
   /** Whether to dial the address that a full server has named instead of itself. */
   followsForward(address: string): boolean;
-  /** An address to dial once, or null. Asked after nearly every message. */
+  /** An address to dial once, or null. Asked after nearly every message; a user's policy not within 100 ms of its last dial. */
   shortcut(): string | null;
   /** The id of a dialled peer to hang up on, or null. Asked once per cull interval. */
   cull(): number | null;
@@ -47,7 +47,7 @@ export function longestWaitOf(policy: Policy): number {
   return policy.link === undefined ? 0 : Math.min(policy.longestWait ?? longestWait, longestWait);
 }
 
-/** Makes the policy of one node. It and `limits` are called while the node is being built, when only `options` can be read. */
+/** Makes the policy of one node. It and `limits` are called while the node is being built, when only `options`, `elapsed` and `uniform` can be read. */
 export type PolicyFactory = (node: NodeFacts) => Policy;
 
 export interface Peer {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { checkedPolicy, customPolicy } from "../../../src/gossip/policy/custom.ts";
-import type { LinkFacts } from "../../../src/gossip/policy/link-policy.ts";
+import type { LinkFacts, WaitingInfo } from "../../../src/gossip/policy/link-policy.ts";
 import type { NodeFacts, Policy } from "../../../src/gossip/policy/policy.ts";
 import { parseLocality } from "../../../src/gossip/wire/locality.ts";
 import { nodeInfo } from "../conversation.ts";
 import { addressOf, second, TestNode } from "../support.ts";
-import { clientOf, current } from "./support.ts";
+import { clientOf, current, ms } from "./support.ts";
 
 const admitted = { peerId: 2, address: "b" };
 const info = { key: "k", origin: 1, from: 0, since: 7 };
@@ -13,7 +13,15 @@ const info = { key: "k", origin: 1, from: 0, since: 7 };
 /** The checked form of these members, and the messages of its failures. */
 function guarded(own: unknown) {
   const failures: string[] = [];
-  const facts = { options: current, admitted: () => [admitted], hasIncomingSpace: () => true } as unknown as NodeFacts;
+  const facts = {
+    options: current,
+    admitted: () => [admitted],
+    hasIncomingSpace: () => true,
+    elapsed: () => 0,
+    nodeId: () => 1,
+    addressOf: () => "own:1",
+    isDialled: (address: string) => address === "dialled:1",
+  } as unknown as NodeFacts;
   const given = { name: "own", start: () => own as Partial<Policy> };
   const policy = customPolicy(given, {}, (error) => failures.push((error as Error).message))(facts);
   return { policy, failures };
@@ -40,7 +48,7 @@ test.each([
   ["cull", [null, 3], ["3", undefined]],
   ["admit", ["accept", "reject", { forwardTo: admitted }], [true, { forwardTo: { peerId: 9, address: "x" } }]],
   ["limits", [{ outgoing: 1, incoming: 1 }], [{ outgoing: 0, incoming: 1 }, { outgoing: 1, incoming: 0 }, null]],
-  ["hungUp", [undefined, 1], []],
+  ["hungUp", [undefined, 1], [Promise.resolve()]],
   ["dueAt", [0, -1, Number.POSITIVE_INFINITY], [Number.NaN, "1 s", undefined]],
   ["stamps", ["changed", "unimplied", "none"], ["all"]],
 ])("P5: the answers of %s are checked", (method, right: unknown[], wrong: unknown[]) => {
@@ -76,6 +84,57 @@ test.each([
   [{ admits() {}, count: 0, cull: undefined }, "unknown method admits; expected peers, bootstraps, "],
 ])("P5: a start that returns %j is a mistake", (own, message) => {
   expect(guarded(own).failures).toEqual([expect.stringContaining(message)]);
+});
+
+test("P5: a method beside start is a mistake, and so is asking about a node that is being built", () => {
+  const failuresOf = (given: object) => {
+    const failures: string[] = [];
+    const policy = customPolicy({ name: "own", start: () => ({}), ...given }, {}, (error) => failures.push(`${error}`));
+    new TestNode({ options: current, policy });
+    return failures[0];
+  };
+  expect(failuresOf({ admit: () => "reject" })).toMatch(/admit: belongs in the object that start returns/);
+  expect(failuresOf({ start: (node: NodeFacts) => node.nodes() })).toMatch(/node\.nodes\(\) has no answer yet/);
+  expect(failuresOf({ start: (node: NodeFacts) => ({ limits: () => node.links() }) })).toMatch(
+    /node\.links\(\) has no/,
+  );
+  expect(failuresOf({ start: () => Promise.reject(new Error("unheard")) })).toMatch(/found a promise/);
+  expect(failuresOf({ start: (node: NodeFacts) => ({ since: node.elapsed() + node.uniform() }) })).toBeUndefined();
+});
+
+test("P5: a shortcut is dialled only where there is no connection, and at most every 100 ms", () => {
+  const toward = (address: string) => guarded({ shortcut: () => address }).policy;
+  expect(["own:1", "dialled:1", "b"].map((address) => toward(address).shortcut())).toEqual([null, null, null]);
+  let now = 0;
+  const facts = { options: current, elapsed: () => now, nodeId: () => 1, addressOf: () => null };
+  const node = { ...facts, isDialled: () => false, admitted: () => [] } as unknown as NodeFacts;
+  const policy = customPolicy({ name: "own", start: () => ({ shortcut: () => "a:1" }) }, {}, () => {})(node);
+  const answers = [0, 99 * ms, 100 * ms].map((time) => {
+    now = time;
+    return policy.shortcut();
+  });
+  expect(answers).toEqual(["a:1", null, "a:1"]);
+});
+
+test("P5: a policy cannot change what it is shown", () => {
+  let facts!: NodeFacts;
+  const seen = new Set<LinkFacts>();
+  const infos: WaitingInfo[] = [];
+  const start = (node: NodeFacts) => {
+    facts = node;
+    return { link: (link: LinkFacts) => seen.add(link) && { dueAt: (info: WaitingInfo) => infos.push(info) } };
+  };
+  const node = new TestNode({ options: current, policy: customPolicy({ name: "test", start }, {}, () => {}) });
+  clientOf(node, 2).send({ delta: [nodeInfo(2)] });
+  node.describe(1, addressOf(1));
+  node.environment.settle();
+  for (const list of [facts.links(), facts.admitted(), facts.nodeOf(2)!.locality]) (list as unknown[]).push(0);
+  expect([facts.links(), facts.admitted(), facts.nodeOf(2)!.locality].map(({ length }) => length)).toEqual([1, 1, 0]);
+  const [link] = facts.links();
+  expect(seen.has(link!)).toBe(true);
+  expect(() => Object.assign(link!, { isShared: false })).toThrow("link.isShared: a link is read-only");
+  expect([facts.options, facts.admitted()[0], infos[0] ?? {}].map(Object.isFrozen)).toEqual([true, true, true]);
+  expect(Object.isFrozen(current)).toBe(false);
 });
 
 test("P1: a policy has a plain name that is not taken", () => {

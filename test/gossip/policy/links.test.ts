@@ -250,3 +250,17 @@ test("P5: a policy that names a peer anew after each failure dials it at most te
   expect(node.environment.dialled.length).toBeGreaterThanOrEqual(8);
   expect(node.environment.dialled.length).toBeLessThanOrEqual(10);
 });
+
+test("P5: a node dials neither itself nor a peer that has dialled it, until that link ends", () => {
+  let peers: string[] = [];
+  const node = nodeWith({ bootstraps: () => false, peers: () => peers });
+  node.gossip.start([]);
+  const caller = clientOf(node, 2);
+  peers = [1, 2, 3].map(addressOf);
+  node.environment.advance(1000 * ms);
+  const dialled = () => node.environment.dialled.map(({ address }) => address);
+  expect(dialled()).toEqual([addressOf(3)]);
+  caller.stream.handler.closed(null);
+  node.environment.advance(1000 * ms);
+  expect(dialled()).toEqual([addressOf(3), addressOf(2)]);
+});
