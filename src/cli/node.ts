@@ -1,4 +1,5 @@
 import type { NodeRequest } from "../commands/node/node-request.ts";
+import { readTuning } from "../commands/node/read-tuning.ts";
 import { UserError } from "../files/user-error.ts";
 import { type Release, releaseNames } from "../gossip/releases/versions.ts";
 import type { Tier } from "../gossip/wire/descriptors.ts";
@@ -25,6 +26,11 @@ export const node: Command = {
     },
     preset: { type: "string", describe: `Release whose protocol it speaks (default "${defaultRelease}")` },
     policy: { type: "string", describe: 'Whom it dials, and when it sends: "shipped" (the default) or "regional"' },
+    set: {
+      type: "array",
+      string: true,
+      describe: "An option as tune prints it: protocol.rootDelay=20ms; may be repeated",
+    },
     locality: { type: "string", describe: "Where the node is, such as region=eu,zone=a" },
     imitate: {
       type: "boolean",
@@ -61,13 +67,15 @@ function readRequest(given: Arguments): NodeRequest {
       `--listen ${formatAddress(listen)}: say where other nodes find this one with --advertise HOST:PORT`,
     );
   }
+  const policy = readPolicy(given.text("policy") ?? "shipped");
   return {
     listen,
     advertise,
     join: given.list("join").map((text) => formatAddress(readAddress("--join", text))),
     nodeId: readId(given.text("id")),
     release: readRelease(given.text("preset") ?? defaultRelease),
-    policy: readPolicy(given.text("policy") ?? "shipped"),
+    policy,
+    tuning: readTuning(given.list("set"), policy),
     locality: readLocality(given.text("locality") ?? ""),
     imitates: given.flag("imitate"),
     http,

@@ -6,6 +6,7 @@ import type { StartOptions } from "./start-options.ts";
 
 export type * from "../app/policy-types.ts";
 export * from "../app/public.ts";
+export type { ProtocolTuning } from "./protocol-options.ts";
 export type { StartOptions };
 
 /** A node on a real network. */

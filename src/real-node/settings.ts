@@ -15,6 +15,7 @@ import type { Credentials } from "../grpc/credentials.ts";
 import type { Log } from "../grpc/log.ts";
 import { identityProblem, readNodeCredentials } from "./certificates.ts";
 import { type RealPolicy, realPolicyOf } from "./policy.ts";
+import { tuningOf } from "./protocol-options.ts";
 import type { StartOptions } from "./start-options.ts";
 
 export interface RealNodeSettings {
@@ -42,7 +43,7 @@ export interface RealNodeSettings {
 
 const names = [
   ...["listen", "advertise", "join", "id", "cluster", "addressFile", "failureTimeout", "preset"],
-  ...["policy", "locality", "tls", "certsDir", "insecure", "log"],
+  ...["protocol", "policy", "policyOptions", "locality", "tls", "certsDir", "insecure", "log"],
 ];
 
 /** Checks the options and fills in the defaults. Each error begins with the name of its option. */
@@ -56,6 +57,7 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
       ? defaultFailureTimeout
       : durationOfSpan("failureTimeout", failureTimeout, leastFailureTimeout),
   );
+  const tuning = tuningOf(options.protocol ?? {}, options.policy);
   const credentials = credentialsOf(options);
   return {
     ...placeOf(options, credentials !== null),
@@ -64,9 +66,9 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
     id: idOf(options.id),
     clusterId: clusterIdFrom(options.cluster),
     release,
-    protocol: protocolOf(release, timing),
+    protocol: { ...protocolOf(release, timing), ...tuning },
     timing,
-    policy: realPolicyOf(options.policy ?? "shipped"),
+    policy: realPolicyOf(options.policy ?? "shipped", tuning, options.policyOptions),
     locality: localityOf(options.locality ?? ""),
     credentials,
     addressFile: addressFile === undefined ? null : textOf("addressFile", addressFile),

@@ -1,5 +1,6 @@
 import type { TimeSpan } from "../app/interface.ts";
-import type { GossipPolicy } from "../gossip/policy/custom.ts";
+import type { GossipPolicy, PolicyOptions } from "../gossip/policy/custom.ts";
+import type { ProtocolTuning } from "./protocol-options.ts";
 
 export interface StartOptions {
   /** `HOST:PORT`; port 0 is any free one. By default `127.0.0.1:0`. Beyond loopback it needs `tls`, `certsDir` or `insecure`. */
@@ -18,8 +19,12 @@ export interface StartOptions {
   readonly failureTimeout?: TimeSpan;
   /** The release of the protocol, as `protocol.preset` in a scenario; by default `cockroach-25.4`. */
   readonly preset?: string;
+  /** Options that differ from the preset's, as `gossipsim tune` finds them: `{ rootDelay: "20 ms", treeFanout: 3 }`. */
+  readonly protocol?: ProtocolTuning;
   /** Whom the node dials and admits, and when it sends; by default `shipped`. What an own policy throws is an `error` event, and the shipped one decides instead. */
   readonly policy?: "shipped" | "regional" | GossipPolicy;
+  /** For the `start` of an own policy. */
+  readonly policyOptions?: PolicyOptions;
   /** Where the node is, such as `region=eu,zone=a`. Policies read it. */
   readonly locality?: string;
   /** Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised host. */

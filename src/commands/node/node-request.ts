@@ -5,6 +5,7 @@ import type { Tier } from "../../gossip/wire/descriptors.ts";
 import type { HostPort } from "../../grpc/address.ts";
 import type { Random } from "../../kernel/random.ts";
 import { realPolicyOf } from "../../real-node/policy.ts";
+import type { TunedOptions } from "../../real-node/protocol-options.ts";
 import type { RealNodeSettings } from "../../real-node/settings.ts";
 import { isImitationCluster, nextFreeId } from "./imitation.ts";
 
@@ -18,6 +19,7 @@ export interface NodeRequest {
   readonly nodeId: number | null;
   readonly release: Release;
   readonly policy: "shipped" | "regional";
+  readonly tuning: TunedOptions;
   readonly locality: readonly Tier[];
   /** Whether it publishes made-up stores and liveness records even among other nodes than its own kind. */
   readonly imitates: boolean;
@@ -45,8 +47,8 @@ export function settingsOfRequest(request: NodeRequest, random: Random): Omit<Re
     id: nodeId ?? (founds ? 1 : chooseId),
     clusterId: founds ? newUuid(random.fork("cluster id")) : new Uint8Array(16),
     release,
-    protocol: releases[release],
-    policy: realPolicyOf(request.policy),
+    protocol: { ...releases[release], ...request.tuning },
+    policy: realPolicyOf(request.policy, request.tuning),
     timing: { ...timingOf(defaultFailureTimeout), sentinelTtl: backgrounds[release].sentinelTtl },
     locality,
     addressFile: null,

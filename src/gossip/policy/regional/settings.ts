@@ -17,3 +17,10 @@ export const regionalDefaults: RegionalSettings = {
   treeFanout: 4,
   linkTimeout: 900_000_000,
 };
+
+/** The least and the most of each. */
+export const regionalRanges = {
+  rootDelay: [0, 1_000_000_000],
+  treeFanout: [2, 16],
+  linkTimeout: [100_000_000, 10_000_000_000],
+} as const satisfies Record<keyof RegionalSettings, readonly [number, number]>;

@@ -1,7 +1,6 @@
 import type * as z from "zod";
 import type { RegionalSettings } from "../../../gossip/policy/regional/settings.ts";
-import { regionalDefaults } from "../../../gossip/policy/regional/settings.ts";
-import { millisecond, second } from "../../../kernel/time.ts";
+import { regionalDefaults, regionalRanges } from "../../../gossip/policy/regional/settings.ts";
 import { exactDuration } from "../../../kernel/units.ts";
 import { enumOf, filePath, isMapping, mapping, oneOf, whole } from "../../../scenario/fields.ts";
 import { durationWithin, moduleOptions } from "../../../scenario/protocol/option-fields.ts";
@@ -24,15 +23,15 @@ export const policyField = oneOf({ name: policyName(), module: policyModule }, (
   .describe("Whom nodes dial and admit, and when they send (policies.md). By default `shipped`.");
 
 export const regionalFields = {
-  rootDelay: durationWithin(0, second)
+  rootDelay: durationWithin(...regionalRanges.rootDelay)
     .exactOptional()
     .describe(
       `With \`policy: regional\`: the least time between two deltas from a root into its region. By default ${exactDuration(regionalDefaults.rootDelay)}.`,
     ),
-  treeFanout: whole(2, 16)
+  treeFanout: whole(...regionalRanges.treeFanout)
     .exactOptional()
     .describe(`With \`policy: regional\`: children of a node. By default ${regionalDefaults.treeFanout}.`),
-  linkTimeout: durationWithin(100 * millisecond, 10 * second)
+  linkTimeout: durationWithin(...regionalRanges.linkTimeout)
     .exactOptional()
     .describe(
       `With \`policy: regional\`: after how long a silent peer is bypassed. By default ${exactDuration(regionalDefaults.linkTimeout)}.`,
