@@ -20,6 +20,7 @@ import { detectionValues, spreadTimeValues } from "./metric-values.ts";
 import { nodesAtEndProbe } from "./nodes-at-end.ts";
 import { ownProbes } from "./own-probes.ts";
 import { everything, measuredPart } from "./part.ts";
+import { policyConductProbe } from "./policy-conduct.ts";
 import { processorsProbe } from "./processors.ts";
 import { reachProbe } from "./reach.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
@@ -70,6 +71,7 @@ export function measure(scenario: Scenario): {
     },
   });
   const nodesAtEnd = nodesAtEndProbe(scenario);
+  const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
   const reach = reachProbe(scenario);
   const processors = processorsProbe({ nodes });
   const expectations = measureExpectations(scenario, bound);
@@ -103,6 +105,7 @@ export function measure(scenario: Scenario): {
       faults,
       ...impact.probes,
       nodesAtEnd,
+      ...(conduct === null ? [] : [conduct]),
       digest,
       rest,
       ...restricted(window, windowed),
@@ -131,6 +134,7 @@ export function measure(scenario: Scenario): {
         endTime,
         nodes,
         nodesAtEnd: nodesAtEnd.measurement(),
+        ...(conduct && { policy: conduct.measurement() }),
         membership: record.membership,
         settled: {
           time: settledAt(phases),

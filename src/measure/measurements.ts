@@ -2,6 +2,7 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { BrokenInvariant } from "../simulation/traced.ts";
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
+import type { PolicyConduct } from "./policy-conduct.ts";
 import type { Summary } from "./statistics.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
@@ -11,6 +12,8 @@ export interface Measurements {
   readonly nodes: number;
   /** Absent from reports of release 0.1.0. */
   readonly nodesAtEnd?: NodesAtEnd;
+  /** Only under a user's policy. */
+  readonly policy?: PolicyConduct;
   readonly membership: MembershipMeasurement;
   readonly settled: SettledMeasurement;
   /** Whether at the end some live nodes of a cluster have no path of working connections to the others. */

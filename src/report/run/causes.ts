@@ -2,7 +2,8 @@ import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { countOf } from "../format.ts";
-import { lacksSentinel, longerRun, obstacleOf } from "./obstacles.ts";
+import { lacksSentinel, livePartsOf, longerRun, obstacleOf } from "./obstacles.ts";
+import { policyAtWork, searchesForSentinel } from "./policy-causes.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
@@ -51,10 +52,12 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const disturbed = faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);
   if (endTime - disturbed <= settle + (faults.length > 0 ? 2 * scenario.network.keepalive.silence : 0))
     return `the run ended before they had been quiet for ${formatDuration(settle)}; ${longerRun(run, scenario)}`;
-  if (lacksSentinel(run, scenario))
+  if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
     return "no node publishes the sentinel, so all go on looking for peers; a `workload` with `use` publishes it";
   if (scenario.network.loss >= 0.05)
     return `${formatPercent(scenario.network.loss)} of all packets are lost (\`network.loss\`)`;
+  const ofPolicy = policyAtWork(run, scenario, livePartsOf(run) > 1);
+  if (ofPolicy !== null) return ofPolicy;
   const changes = (["refused", "forwarded", "tightened", "culled", "failed"] as const).map((name) => ({
     name,
     count: connections[name],

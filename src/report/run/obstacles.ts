@@ -6,6 +6,7 @@ import type { FaultMeasurement, Measurements } from "../../measure/measurements.
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
+import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
 /** A cause that the run gives evidence for, with the setting behind it; null without evidence. */
@@ -19,6 +20,7 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
     lastingCut,
     slowPaths,
     lossyPaths,
+    apartByPolicy,
     noSentinel,
     lateStart,
     overload,
@@ -31,7 +33,10 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
     const found = obstacle(run, scenario);
     if (found !== null) return found;
   }
-  return `all live nodes were connected when the run ended at ${formatDuration(run.endTime)}; ${longerRun(run, scenario)}`;
+  const connected = `all live nodes were connected when the run ended at ${formatDuration(run.endTime)}`;
+  if (run.policy === undefined) return `${connected}; ${longerRun(run, scenario)}`;
+  const holding = `${connected}; the policy holds infos back (\`dueAt\`, \`longestWait\`), or the run needs a longer \`duration\``;
+  return policyAtWork(run, scenario, false) ?? holding;
 }
 
 function obstacleWithoutOverlay(run: Measurements, scenario: ReportedScenario): string {
@@ -122,6 +127,14 @@ function lossyPaths(_: Measurements, { network: { loss, limits } }: ReportedScen
     : null;
 }
 
+function apartByPolicy(run: Measurements, scenario: ReportedScenario) {
+  const parts = livePartsOf(run);
+  if (run.policy === undefined || parts <= 1 || run.nodesAtEnd?.allStarted === false) return null;
+  const idle = "no node is dialling any other (the policy's `peers`, `bootstraps`, `bootstrapsAt`)";
+  const why = policyAtWork(run, scenario, true) ?? (policyStoppedDialling(run, scenario) ? idle : null);
+  return why === null ? null : `at the end the connections form ${parts} separate parts; ${why}`;
+}
+
 function noSentinel(run: Measurements, scenario: ReportedScenario) {
   return lacksSentinel(run, scenario) && run.nodesAtEnd?.withoutId !== 0 && run.nodesAtEnd?.allStarted !== false
     ? "no node publishes the sentinel, by which nodes know that they are connected; a `workload` with `use` publishes it"
@@ -176,15 +189,21 @@ function overload({ processors, bytes, endTime }: Measurements, { network }: Rep
 }
 
 function splitOverlay(run: Measurements, scenario: ReportedScenario) {
-  const { connections, nodes, nodesAtEnd } = run;
-  const parts = partsOf(connections.overlay.edges, nodes) - (nodesAtEnd?.down ?? 0);
+  const { connections } = run;
+  const parts = livePartsOf(run);
   if (parts <= 1) return null;
   const what = `at the end the connections form ${parts} separate parts, after ${countOf(connections.failed, "failed dial")}`;
   const { join, start, overlay } = scenario.cluster;
+  if (run.policy !== undefined)
+    return `${what}; the policy has not joined them (\`peers\`, \`bootstraps\`), or needs a longer \`duration\``;
   if (connections.failed > 0 && start.listen === "at-start")
     return `${what}; nodes dial peers that have not started, unless ${startTogether} is set`;
   const mayBeApart = overlay === undefined && join.kind === "random";
   return `${what}; ${mayBeApart ? "name more nodes in `cluster.join`, or " : ""}${longerRun(run, scenario)}`;
+}
+
+export function livePartsOf({ connections, nodes, nodesAtEnd }: Measurements): number {
+  return partsOf(connections.overlay.edges, nodes) - (nodesAtEnd?.down ?? 0);
 }
 
 function partsOf(connections: readonly (readonly [number, number])[], nodes: number): number {

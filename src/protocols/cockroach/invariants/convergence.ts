@@ -1,4 +1,5 @@
 import { present } from "../../../kernel/assert.ts";
+import { formatDuration } from "../../../kernel/units.ts";
 import type { CockroachProbe } from "../probe.ts";
 import { type RecoveryDeadline, spread } from "../scenario/recovery.ts";
 import type { Ledger, LedgerEntry, NodeRecord, StreamDirection } from "./ledger.ts";
@@ -10,17 +11,20 @@ const pause = 500_000_000;
 /**
  * Demands that at some moment from `from` on everything is as it should be: streams connect all live nodes, each of them holds the
  * descriptor of each, and of every key the newest value that was published `spread` ago or earlier, unless a slow connection still carries it.
- * It need not last: a cull may part the cluster again, and that heals too, within `wayBack` (M4, #133381).
+ * It need not last: a cull may part the cluster again, and that heals too, within `wayBack` (M4, #133381). Another policy may part it
+ * at any time and for good, so there the run must not end apart for longer than that.
  */
 export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline): CockroachProbe {
   const culls: { readonly time: number; readonly from: number; readonly to: number }[] = [];
   let next = from;
   let missing: string | null = "nothing happened";
+  let togetherAt = from;
 
   const look = (time: number) => {
-    if (missing === null || time < next) return;
+    if (time < next) return;
     next = time + pause;
-    missing = whatIsMissing(ledger, time);
+    if (missing !== null) missing = whatIsMissing(ledger, time);
+    if (!hasOtherPolicy(ledger) || partsOf(ledger).length <= 1) togetherAt = time;
   };
 
   /** Whether a stream between two of the remaining parts was culled a moment ago. */
@@ -32,6 +36,8 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
 
   return {
     connection(time, from, event) {
+      // A quiet cluster may have had no message for long.
+      if (event.type === "culled" && missing === null) look(time);
       // Only the shipped policy is known to cull a bridge; any other has no such excuse.
       if (event.type === "culled" && ledger.nodes.get(from)?.state.policyName === null)
         culls.push({ time, from, to: event.peerId });
@@ -41,8 +47,14 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
       next = time;
       look(time);
       if (missing !== null && !isJustCulled(time)) throw new Violation("convergence", missing);
+      if (missing === null && time - togetherAt > wayBack)
+        throw new Violation("convergence", `${whatIsMissing(ledger, time)} since ${formatDuration(togetherAt)}`);
     },
   };
+}
+
+function hasOtherPolicy({ nodes }: Ledger): boolean {
+  return [...nodes.values()].some(({ state }) => state.policyName !== null);
 }
 
 function partsOf({ nodes, streams }: Ledger): number[][] {
