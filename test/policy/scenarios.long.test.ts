@@ -1,7 +1,17 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { InfoStore } from "../../src/gossip/store/infostore.ts";
-import { type GossipPolicy, loadScenario, metricOf, parseScenario, simulate } from "../../src/index.ts";
+import {
+  type GossipPolicy,
+  loadScenario,
+  metricOf,
+  type NodeFacts,
+  type Policy,
+  parseScenario,
+  simulate,
+} from "../../src/index.ts";
 import { Gossip } from "../../src/real-node/index.ts";
+import { causesOf } from "../../src/report/run/causes.ts";
+import { buildReport } from "../../src/report/run/report.ts";
 import { triedCost } from "../../src/runner/trial.ts";
 import fc, { cases } from "../property.ts";
 
@@ -27,6 +37,18 @@ describe("the regional policy", () => {
   ])("delays nothing by more than 2.5 s when %s", (_, fault) => {
     const run = simulate(regions(`faults=[{ at: 8 s, ${fault} }]`, "measure={ from: 7 s, to: 14 s }"));
     expect(metricOf(run, "dissemination.t100.max")).toBeLessThan(2.5e9);
+  });
+
+  test("holds one region together while a root and its eldest child cannot reach each other", () => {
+    const set = ["cluster.nodes=9", "cluster.placement=east", "faults=[{ at: 3 s, partition: [[1], [2]] }]"];
+    expect(
+      metricOf(simulate(regions(...set, "measure={ from: 2 s, to: 15 s }")), "dissemination.t100.max"),
+    ).toBeLessThan(2e9);
+  });
+
+  test("stops dialling in a cluster without a sentinel", () => {
+    const { metrics } = simulate(regions("cluster.nodes=9", "workload=[]", "measure={ from: 8 s, to: 18 s }"));
+    expect([metrics["membership.share"], metrics["connections.opened"]]).toEqual([1, 0]);
   });
 
   test("keeps the invariants while nodes get their ids, and these notice an info that overtakes another", () => {
@@ -98,6 +120,28 @@ describe("a scenario", () => {
     expect(regions("cluster.locality=").remarks.join()).toMatch(/takes all sites for one region/);
     expect(regions("protocol.policy=", "protocol.treeFanout=3").remarks.join()).toMatch(/"treeFanout" does nothing/);
   });
+
+  test.each([
+    [[], /^$/],
+    [['cluster.locality="cloud=a,dc={site}"'], /takes "west" and "europe" for one region, though .* takes 160 ms/],
+    [['cluster.locality="host={node}"'], /for one region, .* tells up to 24 regions apart/],
+    [
+      ['cluster.locality="host={node}"', "cluster.nodes=20"],
+      /^with 20 nodes in 20 regions, .* more bytes than it saves$/,
+    ],
+    [
+      ["protocol.linkTimeout=200ms"],
+      /"linkTimeout" \(200 ms\) is less than 1.5 times the longest round trip \(160 ms\)/,
+    ],
+    [["workload=[]"], /"sentinel", so the regional policy cannot fall back on searching for it/],
+    [["workload=[]", "protocol.policy=custom"], /never stop dialling, unless the policy's `bootstraps` decides/],
+    [
+      ["workload=[]", "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: shipped, nodes: 1 } }]"],
+      /so nodes with the shipped policy take themselves for cut off/,
+    ],
+  ])("with %j remarks what holds for its policies", (set, remark) => {
+    expect(regions(...set).remarks.join()).toMatch(remark);
+  });
 });
 
 describe("a user's policy", () => {
@@ -145,6 +189,26 @@ describe("a user's policy", () => {
     ["export default { name: 'own', async start() {} }", /start: expected an object .* found a promise/],
   ])("is refused if its module is %s", (source, message) => {
     expect(() => simulate(withModule(source), { allowCode: true })).toThrow(message);
+  });
+
+  test.each<[string, (node: NodeFacts) => Partial<Policy>, RegExp]>([
+    ["rejects all", () => ({ admit: () => "reject" }), /5 separate parts; the policy rejected \d+ callers \(`admit`\)/],
+    ["keeps no link", () => ({ keeps: () => false }), /separate parts; the policy closed \d+ connections/],
+    ["never dials", () => ({ bootstraps: () => false }), /no node is dialling any other \(the policy's `peers`/],
+    ["names ids", () => ({ peers: () => ["3"] }), /never settled: the policy dials "3", which is no node's address/],
+    ["holds all", () => ({ link: () => ({ dueAt: () => 1e15 }) }), /never settled: the sentinel expires .*`dueAt`/],
+    ["crowds a node", (node) => ({ shortcut: () => node.addressOf(1) }), /dials nodes that are full, .*`limits`/],
+  ])("that %s is named as the cause", (_, start, cause) => {
+    const scenario = regions("cluster.nodes=5", "cluster.placement=east", "protocol.policy=", "duration=12s");
+    const run = simulate(scenario, { policy: { name: "own", start } });
+    expect(causesOf(buildReport(scenario, [run])).join(" ")).toMatch(cause);
+  });
+
+  test("that parts the cluster for good after it has converged does not pass", () => {
+    const set = ["cluster.nodes=3", "protocol.policy=", "duration=100s", "expect={ invariants: converge }"];
+    const start = (node: NodeFacts) => ({ keeps: () => node.elapsed() < 50e9, bootstraps: () => node.elapsed() < 3e9 });
+    const { invariants } = simulate(regions(...set), { policy: { name: "late", start } }).measurements;
+    expect(invariants?.text).toMatch(/no streams connect .* since (49|50)/);
   });
 
   test("on a real node: a failed start rejects, and a later error is reported while gossip goes on", async () => {

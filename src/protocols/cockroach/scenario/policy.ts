@@ -1,4 +1,3 @@
-import { regionalDefaults } from "../../../gossip/policy/regional/settings.ts";
 import { moduleAt } from "../../../scenario/module-code.ts";
 import type { ScenarioReading } from "../../../scenario/protocol/rules.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -34,19 +33,4 @@ export function completePolicy(scenario: Scenario, { policy }: DeclaredRelease, 
   const named = { at: [...at, "module"], name: policy.module, example: "./policy.mjs" };
   const module = problems.attempt(() => moduleAt(named, reading.readFileAt, reading.context), null);
   return { ...scenario, customPolicy: { module, options: policy.options ?? {} } };
-}
-
-export function policyRemarks(scenario: Scenario): string[] {
-  const { cluster, groupReleases } = scenario;
-  if (!policiesOf(scenario).has("regional")) {
-    const settings = [cockroachSettings(scenario), ...groupReleases.map(({ protocol }) => protocol)];
-    const idle = Object.keys(regionalDefaults).filter((name) => settings.some((own) => name in own));
-    return idle.map((name) => `"${name}" does nothing without \`policy: regional\``);
-  }
-  const hasLocality = cluster.locality.length > 0 || cluster.groupLocalities !== undefined;
-  return hasLocality || cluster.nodes.every(({ site }) => site === cluster.nodes[0]?.site)
-    ? []
-    : [
-        'nodes have no locality, so the regional policy takes all sites for one region; try `cluster.locality: "region={site}"`',
-      ];
 }

@@ -8,7 +8,8 @@ import { fitsAny } from "../../../scenario/workload/published-keys.ts";
 import { show } from "../../../scenario/written.ts";
 import { idleOptions } from "./idle-options.ts";
 import { workloadKeys } from "./keys.ts";
-import { policyRemarks } from "./policy.ts";
+import { longestRoundTrip } from "./longest-round-trip.ts";
+import { policyRemarks, withoutSentinel } from "./policy-remarks.ts";
 import { cockroachSettings } from "./settings.ts";
 
 export function cockroachRemarks(scenario: Scenario): string[] {
@@ -35,9 +36,7 @@ function idleBackground({ workload, groupReleases }: Scenario): string[] {
 /** Nodes without the sentinel are stalled for good (protocol rule Q1). */
 function noSentinel(scenario: Scenario): string[] {
   if (scenario.cluster.overlay !== undefined || fitsAny("sentinel", workloadKeys(scenario))) return [];
-  return [
-    'nobody publishes "sentinel", so nodes take themselves for cut off and never stop dialling; `use` publishes it',
-  ];
+  return [`nobody publishes "sentinel", so ${withoutSentinel(scenario)}; \`use\` publishes it`];
 }
 
 /** An overlay in several parts, and settings that a fixed overlay ignores or is slow with. */
@@ -106,16 +105,9 @@ function strandedNodes(scenario: Scenario): string[] {
 
 /** Time limits that no packet can keep. */
 function slowPaths({ network, cluster }: Scenario): string[] {
-  const { latency, sites, connectTimeout, keepalive } = network;
-  const used = new Set(cluster.nodes.map(({ site }) => site));
-  let longest = { time: 0, from: 0, to: 0 };
-  for (const from of used) {
-    for (const to of used) {
-      const time = (latency[from * sites.length + to] ?? 0) + (latency[to * sites.length + from] ?? 0);
-      if (time > longest.time) longest = { time, from, to };
-    }
-  }
-  const { time, from, to } = longest;
+  const { sites, connectTimeout, keepalive } = network;
+  const used = cluster.nodes.map(({ site }) => site);
+  const { time, from, to } = longestRoundTrip(network, used);
   const path = `a round trip between ${show(sites[from])} and ${show(sites[to])} takes ${formatDuration(time)}`;
   if (time >= connectTimeout) {
     return [`${path}, longer than network.connectTimeout (${formatDuration(connectTimeout)}): no connection comes up`];
