@@ -1,6 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
+export const v8Flags = ["--max-old-space-size=16384", "--max-semi-space-size=32", "--heap-growing-percent=100"];
+if (process.versions.node.startsWith("20.")) v8Flags.push("--interrupt-budget=135000");
+
 /** Runs case.mjs in a process of its own, with V8 set as the command line sets it for its threads (src/cli/tune-v8.ts, worker-simulator.ts). */
 export function runCase(kind, nodes, seconds, processors = "busy") {
   return runNode("case.mjs", kind, nodes, seconds, processors);
@@ -9,9 +12,7 @@ export function runCase(kind, nodes, seconds, processors = "busy") {
 /** Runs a script beside this one that prints one line of JSON. */
 export function runNode(script, ...args) {
   const path = fileURLToPath(new URL(script, import.meta.url));
-  const flags = ["--max-old-space-size=16384", "--max-semi-space-size=32", "--heap-growing-percent=100"];
-  if (process.versions.node.startsWith("20.")) flags.push("--interrupt-budget=135000");
-  const output = execFileSync(process.execPath, [...flags, path, ...args.map(String)], {
+  const output = execFileSync(process.execPath, [...v8Flags, path, ...args.map(String)], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],
   });
