@@ -2,12 +2,13 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pageTemplate } from "../files/page-template.ts";
 import { readTextFile, sizeLimit } from "../files/read-file.ts";
-import { readReport } from "../files/read-report.ts";
+import { damagedReport, readReport } from "../files/read-report.ts";
 import { writeReportFile } from "../files/report-file.ts";
 import { readPicture } from "../files/report-parts.ts";
 import { UserError } from "../files/user-error.ts";
 import { renderPage } from "../report/html/page.ts";
 import { runPage } from "../report/html/run-page.ts";
+import type { Report } from "../report/run/report.ts";
 import type { Io } from "../runner/io.ts";
 import { openFile } from "./open-file.ts";
 import { readRecording } from "./read-recording.ts";
@@ -32,10 +33,20 @@ export async function viewReport({ report: shown, open, quiet }: ViewRequest, io
   const page = join(folder, "report.html");
   const shownPage = join(shown.endsWith(".json") ? dirname(shown) : shown, "report.html");
   const options = { recording: readRecording(path, shown), pictures, command };
-  writeReportFile(page, shownPage, renderPage(pageTemplate(), runPage(report, options)));
+  writeReportFile(page, shownPage, renderPage(pageTemplate(), pageOf(report, options, shown)));
   if (!quiet) io.out(`${shownPage}\n`);
   if (open) await openFile(page, io);
   return 0;
+}
+
+/** The page shows all of a report, of which `readReport` checks only what is compared. */
+function pageOf(report: Report, options: Parameters<typeof runPage>[1], shown: string): ReturnType<typeof runPage> {
+  try {
+    return runPage(report, options);
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    throw damagedReport(shown, `: a part is missing or of the wrong type (${error.message.slice(0, 100)})`);
+  }
 }
 
 const otherReports = [

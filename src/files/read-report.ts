@@ -16,8 +16,7 @@ export function readReport(path: string, shown: string): Report {
   const found = /^\s*\{\s*"format":\s*"([^"]{0,60})"/.exec(text)?.[1];
   if (found === undefined) throw new UserError(`${shown}: not a gossipsim report`);
   if (found !== format && found !== oldReportFormat) throw new UserError(`${shown}: ${otherFormat(found)}`);
-  const damaged = (where: string) =>
-    new UserError(`${shown}: the report is damaged${where}; "gossipsim run" recreates it`);
+  const damaged = (where: string) => damagedReport(shown, where);
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -34,6 +33,11 @@ export function readReport(path: string, shown: string): Report {
   for (const run of report.runs) restoreInfinity(run.metrics as Record<string, unknown>, () => infinite);
   restoreSettings(report.scenario);
   return report;
+}
+
+/** `detail` continues the sentence that says so. */
+export function damagedReport(shown: string, detail: string): UserError {
+  return new UserError(`${shown}: the report is damaged${detail}; "gossipsim run" recreates it`);
 }
 
 function textOf(path: string, shown: string): string {
@@ -95,6 +99,8 @@ const measurements = z.looseObject({
     series: z.array(z.looseObject({ time, share: z.number().min(0).max(1) })).max(maxItems),
   }),
   settled: z.looseObject({ time: timeOrNull }),
+  dissemination: z.looseObject({ cdf: z.array(z.looseObject({ time, share: z.number() })).max(maxItems) }),
+  faults: z.array(z.looseObject({ from: time, to: timeOrNull, words: z.string() })),
   bytes: z.looseObject({
     sentPerNode: series,
     receivedPerNode: series,
@@ -124,11 +130,13 @@ const reportSchema = z.looseObject({
     name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,99}$/),
     description: z.string(),
     cluster: z.looseObject({ nodes: z.int().min(1) }),
+    protocol: z.looseObject({}),
   }),
   runs: z
     .array(run)
     .min(1)
     .max(maxRuns)
     .refine((runs) => new Set(runs.map((one) => one.seed)).size === runs.length),
+  verdicts: z.array(z.looseObject({ subject: z.string(), met: z.boolean(), finding: z.string() })),
   failed: z.array(z.looseObject({ seed })).optional(),
 });

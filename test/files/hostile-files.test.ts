@@ -72,6 +72,26 @@ describe("hostile files", () => {
     );
   });
 
+  test.each([
+    ["compare", "verdicts", " at verdicts;"],
+    ["compare", "faults", " at runs.0.measurements.faults;"],
+    ["view", "network", ": a part is missing or of the wrong type"],
+  ])("%s says that a report without its %s is damaged", async (command, name, detail) => {
+    const folder = await project(["run", "tiny.yaml", ...plain]);
+    const text = readFileSync(join(folder, "reports/tiny/report.json"), "utf8");
+    const bad = JSON.parse(text, (key, value) => (key === name ? null : value));
+    writeFileSync(join(folder, "bad.json"), JSON.stringify(bad));
+    const { code, err } = await gossipsim(folder, [
+      command,
+      "bad.json",
+      ...(command === "view" ? [] : ["reports/tiny"]),
+    ]);
+    expect({ code, err }).toEqual({
+      code: 2,
+      err: expect.stringContaining(`bad.json: the report is damaged${detail}`),
+    });
+  });
+
   test("a recording.bin", async () => {
     const folder = await project(["run", "tiny.yaml", "--no-charts"]);
     const file = join(folder, "reports/tiny/recording.bin");
