@@ -176,7 +176,7 @@ describe("a user's policy", () => {
     ["admits: () => true", /unknown method admits; expected peers, /],
     ["peers: []", /peers: expected a function/],
     ["reviewInterval: '1 s'", /reviewInterval: expected nanoseconds/],
-    ["cull: setTimeout(() => {})", /own\.mjs:2: .*setTimeout waits for the real clock/],
+    ["cull: setTimeout(() => {})", /own\.mjs:2: .*setTimeout waits for the real clock; use reviewInterval/],
   ])("with %s ends the run with its place", (member, message) => {
     const scenario = withModule(`export default { name: "own", start: () => ({\n${member} }) };`);
     expect(() => simulate(scenario, { allowCode: true })).toThrow(message);

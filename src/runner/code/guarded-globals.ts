@@ -2,15 +2,24 @@ import type { Globals } from "./module-graph.ts";
 
 type Fail = (error: Error) => void;
 
+/** What a module is told to use instead. */
+export interface Substitutes {
+  readonly timer: string;
+  readonly clock: string;
+  readonly dice: string;
+}
+
+const ofHost: Substitutes = { timer: "host.after or host.every", clock: "host.now()", dice: "host.random()" };
+
 /** What a module sees in place of the globals by which it could leave virtual time. `isStrict`: even reading the real clock fails. */
-export function guardedGlobals(fail: Fail, isStrict: boolean): Globals {
+export function guardedGlobals(fail: Fail, isStrict: boolean, instead = ofHost): Globals {
   const timer = (name: string) => () => {
-    fail(new Error(`${name} waits for the real clock; use host.after or host.every`));
+    fail(new Error(`${name} waits for the real clock; use ${instead.timer}`));
   };
   const timers = Object.fromEntries(["setTimeout", "setInterval", "setImmediate"].map((name) => [name, timer(name)]));
   if (!isStrict) return timers;
-  const clock = (name: string) => fail(new Error(`${name} reads the real clock; use host.now()`));
-  const dice = (name: string) => fail(new Error(`${name} does not follow the seed; use host.random()`));
+  const clock = (name: string) => fail(new Error(`${name} reads the real clock; use ${instead.clock}`));
+  const dice = (name: string) => fail(new Error(`${name} does not follow the seed; use ${instead.dice}`));
   return {
     ...timers,
     Date: watchedDate(clock),

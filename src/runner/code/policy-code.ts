@@ -24,10 +24,12 @@ export function withRunnablePolicy(scenario: Scenario, given?: GossipPolicy): Sc
   }
 }
 
+const substitutes = { timer: "reviewInterval or dueAt", clock: "node.elapsed()", dice: "node.uniform()" };
+
 function loaderOf({ module, isStrict }: CustomPolicy): () => GossipPolicy {
   if (module === null)
     throw new Error('"custom" needs protocol.policy.module, or runs from code: simulate(scenario, { policy })');
   const expected = 'a policy as the default export: export default { name: "…", start(node) { … } }';
-  const load = exportLoader(module, isStrict === true, expected);
+  const load = exportLoader(module, isStrict === true, expected, substitutes);
   return () => checkedPolicy(load());
 }
