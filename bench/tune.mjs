@@ -23,6 +23,8 @@ const { values: options } = parseArgs({
   options: {
     grids: { type: "string", default: all.join() },
     searches: { type: "string", default: "10" },
+    // The budget of a search, in place of a fifth of the grid's runs.
+    runs: { type: "string" },
     // A folder for the runs, to try a change of the search without simulating again. Empty it after any other change.
     keep: { type: "string" },
     check: { type: "boolean", default: false },
@@ -78,7 +80,8 @@ function landscape(name, runs) {
     axes,
     objectives: 1,
     seeds,
-    budget: Math.floor((points.length * seeds.search) / 5),
+    budget:
+      options.runs === undefined ? Math.floor((points.length * seeds.search) / 5) : wholeNumber("runs", options.runs),
     isValid: () => true,
     assess: async (stage, requests) => requests.map(({ levels, seeds }) => judge(stage, levels, seeds)),
   };

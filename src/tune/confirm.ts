@@ -59,7 +59,7 @@ async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Propos
   const risks = proposer.risks();
   const riskOf = ({ levels }: Entrant) => (levels.includes(offGrid) ? 1 : risks(levels).mean);
   while (race.left >= confirmation) {
-    const open = openByScore(race);
+    const open = unlikeFailures(failed, openByScore(race));
     const roomy = withRoomFor(last, open);
     // Near the end a result matters more than the last few percent.
     const isBold = !isLastTry && failed.length < 3;
@@ -68,6 +68,21 @@ async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Propos
     await race.finish("search", [next.levels]);
   }
   return null;
+}
+
+/** The levels that two failures have in common are their likely cause. Leaves out the candidates that have them too, unless no others are left. */
+function unlikeFailures(failed: readonly Entrant[], open: Entrant[]): Entrant[] {
+  const causes = failed
+    .flatMap((a, index) => failed.slice(0, index).map((b) => commonLevels(a, b)))
+    .filter((cause) => cause.length > 0);
+  const unlike = open.filter(({ levels }) =>
+    causes.every((cause) => cause.some(([axis, level]) => levels[axis] !== level)),
+  );
+  return unlike.length > 0 ? unlike : open;
+}
+
+function commonLevels(a: Entrant, b: Entrant): [axis: number, level: number][] {
+  return [...a.levels.entries()].filter(([axis, level]) => b.levels[axis] === level);
 }
 
 /** One that was near a limit and then a little beyond it has shown how much room other seeds need. None if it has not. */

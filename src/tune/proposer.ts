@@ -66,6 +66,15 @@ export class Proposer {
     return this.#excess.fit(data, this.#race.candidates.length);
   }
 
+  /** Predicts the probability that settings meet the requirements. */
+  chances(): (levels: Levels) => number {
+    const risks = this.risks();
+    return (levels) => {
+      const { mean, deviation } = risks(levels);
+      return normalBelow(-mean / deviation);
+    };
+  }
+
   #predicted(standings: Standings): Guess[] {
     const race = this.#race;
     const observed = observedIn(race);

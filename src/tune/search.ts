@@ -33,7 +33,7 @@ export async function searchSettings(
   const random = new Random(`tune/${seed}`);
   const proposer = new Proposer(race, random);
   await runRounds(race, proposalsFor?.(race, random) ?? proposer);
-  if (problem.objectives > 1) await fillFront(race);
+  await (problem.objectives > 1 ? fillFront(race) : settleContenders(race, proposer));
   if (leaders(race).length === 0) await settleNearest(race);
   const found = leaders(race);
   const [best] = found;
@@ -72,6 +72,35 @@ async function fillFront(race: Race): Promise<void> {
     const reserved = confirmation * (1 + Math.min(finalistCount(race.problem), found + 1));
     if (next === undefined || race.left - reserved < search - 1) return;
     if ((await race.advance("search", [next], { isAll: true })) === 0) return;
+  }
+}
+
+/** The share of the objective for which a contender gets runs that were reserved for further finalists. */
+const worthReserve = 0.05;
+
+/**
+ * Where the cheapest settings fail in few seeds only, they use up the rounds, and sound ones are left with one seed. Those that promise a clear gain are
+ * completed, by gain times the probability of meeting the requirements.
+ */
+async function settleContenders(race: Race, proposer: Proposer): Promise<void> {
+  for (;;) {
+    const [leader] = leaders(race);
+    const gainOf = (one: Entrant) => {
+      if (leader === undefined) return 1;
+      const cost = present(meanCosts(leader, one.search.seeds)[0]);
+      return (cost - present(meanCosts(one)[0])) / Math.abs(cost);
+    };
+    const open = race.candidates.filter(
+      (one) => !race.isComplete(one) && one.search.meets && gainOf(one) > worthReserve,
+    );
+    if (open.length === 0) return;
+    const chanceOf = proposer.chances();
+    const rate = (one: Entrant) => gainOf(one) * chanceOf(one.levels);
+    const next = open.reduce((a, b) => (rate(b) > rate(a) ? b : a));
+    // The present settings and one finalist are confirmed in any case; with a gain in hand, a second try is worth more than a larger gain.
+    const confirmed = leader === undefined || leader === race.present ? 2 : 3;
+    const room = race.left - confirmed * race.problem.seeds.confirmation;
+    if ((await race.advance("search", [next.levels], { room, isAll: true })) === 0) return;
   }
 }
 

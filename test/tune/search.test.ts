@@ -9,7 +9,7 @@ interface Landscape {
   sizes: number[];
   costs: (levels: Levels) => number[];
   /** Positive beyond the limit. */
-  excess?: (levels: Levels, stage: SearchStage) => number;
+  excess?: (levels: Levels, stage: SearchStage, seeds: number) => number;
   isValid?: (levels: Levels) => boolean;
   budget: number;
 }
@@ -27,7 +27,7 @@ function problemOf({ sizes, costs, excess = () => -1, isValid = () => true, budg
       requests.map(({ levels, seeds }) => {
         const names = Array.from({ length: seeds }, (_, seed) => `${stage} ${levels} ${seed}`);
         for (const name of names) runs.add(name);
-        const over = excess(levels, stage);
+        const over = excess(levels, stage, seeds);
         return {
           costs: costs(levels).map((cost) => names.map((name) => cost * (0.99 + 0.02 * new Random(name).uniform()))),
           meets: over <= 0,
@@ -72,12 +72,30 @@ describe("the search", { tags: "slow" }, () => {
   });
 
   test("retreats to a safer finalist when new seeds are harder", async () => {
-    const excess = (levels: Levels, stage: SearchStage) => box.excess!(levels, stage) + (stage === "search" ? 0 : 0.25);
+    const excess = (levels: Levels, stage: SearchStage) =>
+      box.excess!(levels, stage, 1) + (stage === "search" ? 0 : 0.25);
     const { race, finalists } = await searchSettings(problemOf({ ...box, excess, budget: 250 }).problem, 1);
     expect(finalists.length).toBeGreaterThan(1);
     expect(finalists.map((one) => race.isConfirmed(one))).toEqual(finalists.map((one) => one === finalists.at(-1)));
     // The best that passes costs 28.
     expect(box.costs(finalists.at(-1)!.levels)[0]).toBeLessThanOrEqual(31);
+  });
+
+  test("completes sound candidates when the cheapest fail only on their last seeds", async () => {
+    const costs = ([a, b]: Levels) => [(1 + a!) * (100 + b!)];
+    const excess = ([a]: Levels, _: SearchStage, seeds: number) => (a === 0 && seeds > 2 ? 2 : -1);
+    const { race, finalists } = await searchSettings(
+      problemOf({ sizes: [4, 12], costs, excess, budget: 100 }).problem,
+      1,
+    );
+    expect(finalists.map((one) => [one.levels[0], race.isConfirmed(one)])).toEqual([[1, true]]);
+  });
+
+  test("after two finalists have failed, leaves what they have in common", async () => {
+    const costs = ([a, b]: Levels) => [(1 + a!) * (10 + b!)];
+    const excess = ([a]: Levels, stage: SearchStage) => (a === 0 && stage === "confirmation" ? 2 : -1);
+    const { finalists } = await searchSettings(problemOf({ sizes: [4, 9], costs, excess, budget: 150 }).problem, 1);
+    expect(finalists.map(({ levels }) => levels[0])).toEqual([0, 0, 1]);
   });
 
   test("puts back a setting that does not matter", async () => {
