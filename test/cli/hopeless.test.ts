@@ -44,6 +44,24 @@ describe("a run that needs several times the machine's memory", () => {
     expect(started).toEqual(["run"]);
   });
 
+  it.for([
+    [["verify"], /^gossipsim: small: a run takes .* this machine has .*; it is unlikely to finish\n/],
+    [["explore", "--runs", "1"], /^gossipsim: small: a run takes .* this machine has .*; it is unlikely to finish\n/],
+    [
+      ["sweep", "--set", "cluster.nodes=2", "--set", "sweep.cluster.nodes=[2, 50000]", "--dry-run"],
+      /\ntoo large +1 run with cluster.nodes=50000: a run takes .* this machine has /,
+    ],
+  ] as const)("gets a warning from %j", { tags: "slow" }, async ([[command, ...options], warning]) => {
+    const fail = () => Promise.reject(new Error("not in this test"));
+    const estimate = async () => ({ milliseconds: 1, found: "measured" }) as const;
+    const simulator = { ...createInlineSimulator(), estimate, explain: fail };
+    const folder = folderWith({ "small.yaml": text(50_000) });
+    const { out, err } = await gossipsim(folder, [command, "small.yaml", ...options], {
+      createSimulator: async () => simulator,
+    });
+    expect(err + out).toMatch(warning);
+  });
+
   it("is judged by the machine", () => {
     const scenario = scenarioOf(5000);
     expect(() => refuseHopeless([scenario], 2 * gibibyte)).toThrow("this machine has 2");

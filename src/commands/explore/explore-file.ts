@@ -7,6 +7,7 @@ import { readSource } from "../../files/load-scenario.ts";
 import { UserError } from "../../files/user-error.ts";
 import { Random } from "../../kernel/random.ts";
 import { exitCode } from "../../runner/exit-code.ts";
+import { warnIfHopeless } from "../../runner/hopeless.ts";
 import type { Io } from "../../runner/io.ts";
 import type { Simulator } from "../../runner/simulator.ts";
 import type { ScenarioSource } from "../../scenario/layers.ts";
@@ -30,6 +31,7 @@ export async function exploreFile(
   const { source, space } = readFile(file, request.overrides, io);
   const goal = goalOf(space);
   const folder = folderFor(request, space.scenario.name);
+  if (!request.quiet) warnIfHopeless(space.scenario, io);
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
     const runs = await search(space, goal, trials, request, io);
     const asWritten = worstOf(runs.filter(isAsWritten));

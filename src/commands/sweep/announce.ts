@@ -3,7 +3,7 @@ import { visibleText } from "../../report/safe-text.ts";
 import { levelsInWords } from "../../report/sweep/words.ts";
 import type { SweepEstimate } from "../../runner/sweep/estimate.ts";
 import type { Executor } from "../../runner/sweep/executor.ts";
-import type { SeededStudy } from "../../runner/sweep/plan.ts";
+import type { Plan, SeededStudy } from "../../runner/sweep/plan.ts";
 import { timeInWords } from "../../runner/sweep/time-words.ts";
 
 /** The size of a sweep, a row for each axis, then `rows`: each a name and a text. */
@@ -18,6 +18,14 @@ export function announce(
   return visibleText(
     [`${study.scenario.name}: ${size}`, ...all.map(([name, text]) => name.padEnd(width) + text), ""].join("\n"),
   );
+}
+
+/** A row for the runs, one for each of `points`, that this machine is too small for. The sweep goes on, since the other points are still of use. */
+export function hopelessRows({ study, hopeless }: Plan, points: readonly number[]): [name: string, text: string][] {
+  const [first, ...more] = points.filter((point) => hopeless.has(point));
+  if (first === undefined) return [];
+  const which = `${countOf(more.length + 1, "run")}${more.every((point) => point === first) ? "" : ", such as those"}`;
+  return [["too large", `${which} with ${study.settingsAt(first).join(", ")}: ${hopeless.get(first)}`]];
 }
 
 /** `12 runs, about 18 s on 1 thread`: `seeds` runs of each point. The time is left out when there is no estimate. */

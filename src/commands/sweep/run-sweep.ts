@@ -13,7 +13,7 @@ import { isOlderJournal } from "../../runner/sweep/older-journals.ts";
 import { withJournals } from "../../runner/sweep/open-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../runner/sweep/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../runner/sweep/sweep-journal.ts";
-import { announce, runsInWords } from "./announce.ts";
+import { announce, hopelessRows, runsInWords } from "./announce.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 import { isInShard, type Shard } from "./shard.ts";
 
@@ -64,6 +64,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       ...(older === null ? [] : [["older", olderInWords(older, journal)] as const]),
       ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
       ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
+      ...(options.executor.kind === "threads" ? hopelessRows(plan, points) : []),
       ["to do", missing.length === 0 ? "nothing" : runsInWords(points, { seeds: 1, estimate }, executor)],
     ]);
     if (dryRun) {

@@ -13,6 +13,7 @@ import { visibleText } from "../../report/safe-text.ts";
 import { codeOption } from "../../runner/command-lines.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import type { EventsQuestion } from "../../runner/explain.ts";
+import { warnIfHopeless } from "../../runner/hopeless.ts";
 import type { Io } from "../../runner/io.ts";
 import { createProgress } from "../../runner/progress.ts";
 import { shellCommand } from "../../runner/shell-command.ts";
@@ -57,6 +58,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   if (first === undefined) throw new UserError(...problems);
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
+  if (!request.quiet) warnIfHopeless(scenario, io);
   if (events !== null) return printEvents({ scenario, seed, events, json: request.json }, simulator, io);
 
   const other = against === null ? null : readOther(against, { scenario, seed }, io);

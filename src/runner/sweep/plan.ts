@@ -6,6 +6,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import type { Study } from "../../scenario/sweep/study.ts";
 import { codeOption, runCommand, sweepCommand } from "../command-lines.ts";
+import { whyHopeless } from "../hopeless.ts";
 import { runKeys } from "./run-key.ts";
 import { readWithDigest } from "./source-digest.ts";
 
@@ -25,6 +26,8 @@ export interface SeededStudy {
 export interface Plan extends SeededStudy {
   /** Each point once for each seed, grouped by seed, so that the first runs cover the whole grid. */
   readonly runs: readonly PlannedRun[];
+  /** The points that need far more memory than this machine has, with what they need. */
+  readonly hopeless: ReadonlyMap<number, string>;
 }
 
 export interface PlannedRun {
@@ -60,14 +63,18 @@ export function loadSweep(
  */
 export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
+  const hopeless = new Map<number, string>();
   for (const point of sweep.study.sweep.points.keys()) {
-    keys.push(runKeys(expectingScenarioOf(sweep.study, point)));
+    const scenario = expectingScenarioOf(sweep.study, point);
+    keys.push(runKeys(scenario));
+    const why = whyHopeless(scenario);
+    if (why !== null) hopeless.set(point, why);
     if (point % pointsPerTurn !== 0) continue;
     await setImmediate();
     interrupted.throwIfAborted();
   }
   const runs = sweep.seeds.flatMap((seed) => keys.map((keyFor, point) => ({ point, seed, key: keyFor(seed) })));
-  return { ...sweep, runs };
+  return { ...sweep, runs, hopeless };
 }
 
 /** Points resolved between two checks for an interrupt. */
