@@ -109,6 +109,40 @@ describe("tune", () => {
     expect(out).toMatch(/beware: 3 of 3 versions did not reach every node\n.*\n +--set protocol.options.reach=1\n/);
   });
 
+  test.each([
+    "dissemination.t50: { max: 1 s }",
+    "dissemination.t100: { max: 1 s, nodes: [2] }",
+    "dissemination.delivered: { min: 100 %, nodes: [2] }",
+  ])("nor does %s, and the summary names the safeguard", async (limit) => {
+    const folder = starFolder(`tune: { protocol.options.reach: [1, 2] }\nexpect: { ${limit} }`);
+    const { out } = await gossipsim(folder, [...tuneStar, ...least]);
+    expect(out).toMatch(/ruled out 1 candidate that looked better: dissemination\.delivered\n +keep the present/);
+  });
+
+  test("does not save bytes by leaving versions under way when the run ends", async () => {
+    // Node 3 lacks the version for less than a second, so it is not yet lost.
+    const late = "workload=[{ key: k, size: 8 B, from: 1, at: 2.5 s }]";
+    const kept = await tuned(starFolder("tune: { protocol.options.reach: [1, 2] }"), ...least, "--set", late);
+    expect(kept).toMatchObject({
+      outcome: "unchanged",
+      candidates: [{}, { safeguards: ["versions under way at the end"] }],
+    });
+    const block = "tune: { protocol.options.delay: [700 ms] }";
+    const none = await tuned(starFolder(block), ...least, "--set", late, "--set", "protocol.options.delay=600 ms");
+    expect(none).toMatchObject({ code: 1, outcome: "infeasible" });
+    // A limit on time allows some, with a warning.
+    const steady = "workload=[{ key: k, size: 8 B, from: 1, at: 200 ms, every: 200 ms }]";
+    const limited = starFolder(`${block}\nexpect: { dissemination.t100: { max: 1 s } }`);
+    expect((await tuned(limited, ...least, "--set", steady)).recommended[0].loss).toMatch(/^2\d.* were under way/);
+  });
+
+  test("sets each field once, and skips a cluster that cannot fit into memory", async () => {
+    const { recommended } = await tuned(starFolder(), ...least, "--set", "protocol.options.copies=2");
+    expect(recommended[0].set.match(/copies=\d/g)).toEqual(["copies=1"]);
+    const { skipped } = await tuned(folderWith({ "s.yaml": `${tiny}tune: { cluster.nodes: [2, 50000] }` }), ...least);
+    expect(skipped).toMatchObject([{ kind: "abandoned", reason: expect.stringContaining("this machine has") }]);
+  });
+
   test("never ranks a censored time, and maximizes what is better high", async () => {
     const block = "tune: { protocol.options.reach: [0, 1, 2] }\nexpect: { dissemination.incomplete: { max: 1 } }";
     const timed = await tuned(starFolder(block), "--minimize", "dissemination.t100");

@@ -24,7 +24,7 @@ export async function announceTuning(
   const rows = [
     ...space.axes.map(
       ({ path, values, presentValue }) =>
-        [path, `${values.join(", ")}${presentValue === null ? "" : ` (now ${presentValue})`}`] as const,
+        [path, `${listed(values)}${presentValue === null ? "" : ` (now ${presentValue})`}`] as const,
     ),
     ["seeds", `${countOf(seeds.search.length, "seed")} to search, and ${seeds.confirmation.length} others to confirm`],
     ["to do", `at most ${runsInWords([0], { seeds: budget, estimate }, executor)}`],
@@ -33,4 +33,11 @@ export async function announceTuning(
   const aim = aimInWords(objectives.map(({ metric, direction }) => ({ metric: metric.name, direction })));
   const lines = rows.flatMap(([name, text]) => hanging(name.padEnd(column), text, width));
   return visibleText([`${scenario.name}: searching for the ${aim}`, ...lines, ""].join("\n"));
+}
+
+const mostListed = 50;
+
+function listed(values: readonly string[]): string {
+  if (values.length <= mostListed) return values.join(", ");
+  return `${values.slice(0, 5).join(", ")}, …, ${values.at(-1)}: ${countOf(values.length, "value")}`;
 }

@@ -41,12 +41,13 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
   const { dryRun, quiet } = options;
   const folder = `${options.out}/${scenario.name}-tune`;
   checkReportFolder(resolve(io.cwd, folder), folder);
-  if (!options.yes && options.executor.kind === "threads") refuseHopeless([scenario]);
+  const skipsHopeless = !options.yes && options.executor.kind === "threads";
+  if (skipsHopeless) refuseHopeless([scenario]);
   const work = { study: presentStudy(scenario), seed: present(seeds.search[0]), runs: budget, quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
     if (dryRun) return exitCode.ok;
-    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet }, io);
+    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsHopeless }, io);
     await writeTuning(result, folder, options, io);
     const isMet = result.outcome === "tuned" || result.outcome === "unchanged";
     return Math.max(code, isMet ? exitCode.ok : exitCode.violated);
@@ -56,11 +57,16 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
 interface SearchOptions {
   readonly executor: Executor;
   readonly journal: string;
+  readonly skipsHopeless: boolean;
   readonly quiet: boolean;
 }
 
 /** `code` is what the failures of runs ask for. */
-async function search(plan: TuningPlan, { executor: { runner }, journal, quiet }: SearchOptions, io: Io) {
+async function search(
+  plan: TuningPlan,
+  { executor: { runner }, journal, quiet, skipsHopeless }: SearchOptions,
+  io: Io,
+) {
   const progress = tuningProgress(plan.budget, quiet, io);
   let code: number = exitCode.ok;
   // Settings on which a user's module throws are a result of the search. A defect of ours is not.
@@ -74,7 +80,8 @@ async function search(plan: TuningPlan, { executor: { runner }, journal, quiet }
     );
   };
   try {
-    const means = { runner, interrupted: io.interrupted, tick: progress.tick, onRun: progress.onRun, onFailure };
+    const { tick, onRun } = progress;
+    const means = { runner, interrupted: io.interrupted, tick, onRun, onFailure, skipsHopeless };
     const result = await withJournal(journal, io.cwd, (opened) => tuneScenario(plan, { ...means, journal: opened }));
     return { result, code };
   } finally {

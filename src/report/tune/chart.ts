@@ -68,7 +68,7 @@ function triedCurves(
   const triangle = { colour: "rgba(150, 150, 150, 0.6)", shape: { style: "triangle", turn: 0 } } as const;
   return [
     { label: "fails a requirement", points: where(false), kind: "dots", look: triangle, radius: 4 },
-    { label: "meets them", points: where(true), kind: "dots", look: { colour: colours.one }, radius: 4 },
+    { label: "meets the requirements", points: where(true), kind: "dots", look: { colour: colours.one }, radius: 4 },
   ];
 }
 
@@ -76,7 +76,7 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
   const isExact = usual.metrics.slice(0, objectives.length).every(({ mean, censored }) => mean !== null && !censored);
   const look = { colour: colours.second, shape: { style: "rectRot", turn: 0 } } as const;
   return {
-    label: `present settings${usual.meets ? "" : " (not confirmed)"}`,
+    label: `present settings${usual.meets ? "" : " (fail a requirement)"}`,
     points: isExact ? [point] : [],
     kind: "dots",
     look,

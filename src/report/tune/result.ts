@@ -67,6 +67,8 @@ export interface Requirement {
   readonly finding: string;
   /** It is no part of `expect`, and keeps the search from a broken cluster. */
   readonly isImplied?: true;
+  /** It is no part of `expect`: an objective has no exact value. */
+  readonly isUnranked?: true;
 }
 
 export interface ComparedMetric {
@@ -98,13 +100,15 @@ export interface TriedCandidate {
   readonly foundAt: number;
   readonly seeds: number;
   readonly meets: boolean;
+  /** Those that it fails, if it meets everything else. */
+  readonly safeguards: readonly string[];
   /** Of the objectives; null without exact values. */
   readonly means: readonly number[] | null;
 }
 
 export interface SkippedCandidate {
   readonly settings: readonly string[];
-  /** `invalid`: its values do not go together. `abandoned`: its run was far longer than one with the present settings. */
+  /** `invalid`: its values do not go together. `abandoned`: its run was far longer than one with the present settings, or would not fit into memory. */
   readonly kind: "invalid" | "failed" | "abandoned";
   readonly reason: string;
 }

@@ -1,9 +1,9 @@
 import { present } from "../../kernel/assert.ts";
 import { formatCount } from "../../kernel/units.ts";
-import { countOf } from "../format.ts";
+import { absentMetric, countOf } from "../format.ts";
 import { hanging, wrap } from "../text-layout.ts";
 import { alignedTable } from "../text-table.ts";
-import type { Requirement, TunedSettings, TuningResult } from "./result.ts";
+import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { aimInWords, changesInWords, comparedMeanInWords, intervalInWords, shortPath } from "./words.ts";
 
 /** Plain text of `width` columns, but for tables and the lines to copy. Ends with a newline. */
@@ -18,6 +18,7 @@ export function tuningTerminal(result: TuningResult, width: number): string {
     `tried ${tried} in ${countOf(runs.done, "run")}, ${formatCount(complete)} on all ${countOf(seeds.search.length, "seed")}`,
   );
   skipped(result, text);
+  guarded(result, text);
   if (objectives.length === 1) for (const one of result.rejected) text.say(rejectedInWords(one));
   else if (result.rejected.length > 0) text.say(droppedInWords(result));
   if (result.outcome !== "infeasible" && !result.present.meets)
@@ -56,7 +57,7 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
   },
   unchanged({ present: usual, objectives }, text) {
     const values = objectives.map(({ metric }, index) => `${metric} ${comparedMeanInWords(usual.metrics[index])}`);
-    text.say(`keep the present settings (${values.join(", ")}): nothing better was confirmed. On ${newSeeds(usual)}:`);
+    text.say(`keep the present settings (${values.join(", ")}): nothing better was confirmed on ${newSeeds(usual)}`);
     standing(usual, text);
   },
   unconfirmed(_, text) {
@@ -66,10 +67,7 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
   },
   infeasible(result, text) {
     const nearest = present(result.nearest ?? undefined);
-    const isOwn = nearest.requirements.every(({ met, isImplied }) => met || isImplied);
-    const verdict = isOwn
-      ? "NO SETTINGS tried give a working cluster that meets expect"
-      : "NO SETTINGS tried meet expect";
+    const verdict = `NO SETTINGS tried ${whatNoneDoes(nearest)}`;
     text.say(
       `${verdict}. The nearest, on ${countOf(nearest.seeds.length, "seed")}: ${changesInWords(nearest.settings)}`,
     );
@@ -79,9 +77,41 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
   },
 };
 
+function whatNoneDoes({ requirements }: TunedSettings): string {
+  const unmet = requirements.filter(({ met }) => !met);
+  if (unmet.some(isExpected)) return "meet expect";
+  const meeting = requirements.some(isExpected) ? " that meets expect" : "";
+  return unmet.some(({ isImplied }) => isImplied)
+    ? `give a working cluster${meeting}`
+    : `give a result${meeting} with an exact value; a longer duration may`;
+}
+
+function isExpected({ isImplied, isUnranked }: Requirement): boolean {
+  return !isImplied && !isUnranked;
+}
+
+/** A safeguard that decides the result must not be silent: the user may be willing to lose what it guards. */
+function guarded({ objectives, recommended, present: usual, candidates, nearest }: TuningResult, text: Text): void {
+  if (nearest !== null) return;
+  const chosen = (recommended.length > 0 ? recommended : [usual]).map(({ settings }) => settings.join());
+  const results = candidates.filter(({ settings }) => chosen.includes(settings.join()));
+  const beats = ({ means }: TriedCandidate, other: TriedCandidate) =>
+    objectives.some(({ direction }, index) => {
+      const more = Number(means?.[index]) - Number(other.means?.[index]);
+      return direction === "minimize" ? more < 0 : more > 0;
+    });
+  const better = candidates.filter((one) => one.safeguards.length > 0 && results.every((other) => beats(one, other)));
+  if (better.length === 0) return;
+  const names = [...new Set(better.flatMap(({ safeguards }) => safeguards))].join(", ");
+  text.say(`safeguards ruled out ${countOf(better.length, "candidate")} that looked better: ${names}`);
+}
+
 function winner({ recommended, present: usual, axes }: TuningResult, text: Text): void {
   const best = present(recommended[0]);
-  const before = (name: string) => comparedMeanInWords(usual.metrics.find((metric) => metric.name === name));
+  const before = (name: string) => {
+    const metric = usual.metrics.find((one) => one.name === name);
+    return metric === undefined ? absentMetric(name) : comparedMeanInWords(metric);
+  };
   text.say(`confirmed on ${newSeeds(best)}; means, and their change with its 95 % interval:`);
   text.show(
     alignedTable("lrrl", [
@@ -142,7 +172,7 @@ function standing(one: TunedSettings, text: Text): void {
 function impliedOnly({ requirements }: TunedSettings, text: Text): void {
   if (requirements.some(({ isImplied }) => !isImplied)) return;
   const names = requirements.map(({ subject }) => subject).join(", ");
-  text.say(`the scenario has no expect, so no time is limited${names === "" ? "" : `; no worse than now: ${names}`}`);
+  text.say(`the scenario has no expect, so no time is limited${names === "" ? "" : `; safeguards: ${names}`}`);
 }
 
 function newSeeds({ seeds }: TunedSettings): string {

@@ -15,7 +15,7 @@ export function aimInWords(
 export function comparedMeanInWords(metric: ComparedMetric | undefined): string {
   if (metric === undefined) return "–";
   const words = metricInWords(metric, metric.mean, metric.censored);
-  return metric.missing === 0 ? words : `${words} in ${countOf(metric.missing, "seed")}`;
+  return metric.missing === 0 ? words : `${words === "–" ? "no value" : words} in ${countOf(metric.missing, "seed")}`;
 }
 
 /** `−31.2 % (−33 % to −29.4 %)`; empty without a change. */

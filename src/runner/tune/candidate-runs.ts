@@ -17,6 +17,8 @@ export interface TuningMeans {
     readonly writer: JournalWriter<TuningEntry>;
   };
   readonly interrupted: AbortSignal;
+  /** Skips candidates that need several times the memory of this machine. */
+  readonly skipsHopeless: boolean;
   /** Called often. */
   readonly tick?: () => void;
   readonly onRun?: (stage: SearchStage, from: "journal" | "runner") => void;

@@ -57,7 +57,7 @@ function lackOf({ metric: { name } }: Objective, runs: readonly SweepRun[]): Jud
   const run = runs.find((one) => (one.metrics[name] ?? null) === null || isCensored(one, name));
   if (run === undefined) return [];
   const finding = isCensored(run, name) ? "not over when the run ended" : "no value";
-  return [unmet(name, `${finding} (seed ${run.seed}), so it cannot be ranked`, far)];
+  return [{ ...unmet(name, `${finding} (seed ${run.seed}), so it cannot be ranked`, far), isUnranked: true }];
 }
 
 function unmet(subject: string, finding: string, excess: number): Judged {

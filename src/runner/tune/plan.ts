@@ -59,6 +59,11 @@ export function planTuning(file: string, request: TuningRequest, source: Source)
     throw new UserError(`${scenario.name}: expected at least ${least} runs for ${seeds}, found ${budget}`);
   }
   const own = request.overrides.filter((override) => !/^tune[.=]/.test(override));
+  const pathOf = (setting: string) => setting.slice(0, setting.indexOf("="));
+  const withOwn = (settings: readonly string[]) => [
+    ...own.filter((override) => !settings.some((setting) => pathOf(setting) === pathOf(override))),
+    ...settings,
+  ];
   return {
     scenario,
     space: tuningSpace(tuned, tunableOptionsOf(scenario, named)),
@@ -66,8 +71,8 @@ export function planTuning(file: string, request: TuningRequest, source: Source)
     seeds: { search, confirmation: unusedSeeds(search, firstConfirming, confirm) },
     budget,
     seed: request.seed,
-    setLine: (settings) => shellCommand([...own, ...settings].flatMap((setting) => ["--set", setting])),
-    commandFor: (settings, seeds) => runCommand(file, seeds, [...own, ...settings], ...codeOption(source)),
+    setLine: (settings) => shellCommand(withOwn(settings).flatMap((setting) => ["--set", setting])),
+    commandFor: (settings, seeds) => runCommand(file, seeds, withOwn(settings), ...codeOption(source)),
   };
 }
 

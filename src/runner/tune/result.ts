@@ -3,6 +3,7 @@ import { lossInWords } from "../../report/compare/delivery-gap.ts";
 import { paretoFront } from "../../report/sweep/pareto-front.ts";
 import { comparedMetrics } from "../../report/tune/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../../report/tune/result.ts";
+import { underWayInWords } from "../../report/tune/under-way.ts";
 import type { Levels, SearchStage } from "../../tune/problem.ts";
 import type { Entrant } from "../../tune/race.ts";
 import type { Searched } from "../../tune/search.ts";
@@ -12,9 +13,9 @@ import { configurationFor } from "./declared.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
 
-export interface Invalid {
+/** A candidate that was skipped before its first run. */
+export interface Unrun extends Omit<SkippedCandidate, "settings"> {
   readonly levels: Levels;
-  readonly reason: string;
 }
 
 /** What a finished search has found. */
@@ -22,7 +23,7 @@ export function tuningResult(
   plan: TuningPlan,
   searched: Searched,
   runsOf: RunsOf,
-  invalid: readonly Invalid[],
+  unrun: readonly Unrun[],
 ): TuningResult {
   const { scenario, space, objectives, seeds, budget } = plan;
   const { race, finalists, nearest } = searched;
@@ -55,14 +56,11 @@ export function tuningResult(
       foundAt: one.foundAt,
       seeds: one.search.seeds,
       meets: one.search.meets,
+      safeguards: safeguardsAgainst(one, plan, runsOf),
       means: one.search.costs === null ? null : meanCosts(one).map((cost, index) => signOf(plan, index) * cost),
     })),
     skipped: [
-      ...invalid.map(({ levels, reason }) => ({
-        settings: space.settingsAt(levels),
-        kind: "invalid" as const,
-        reason,
-      })),
+      ...unrun.map(({ levels, kind, reason }) => ({ settings: space.settingsAt(levels), kind, reason })),
       ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf)),
     ],
   };
@@ -90,13 +88,19 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
     seeds,
     meets,
     requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
-    loss: lossInWords(runs),
+    loss: lossInWords(runs) ?? underWayInWords(runs, usual),
     metrics: comparedMetrics(
       objectives.map(({ metric }) => metric.name),
       runs,
       usual,
     ),
   };
+}
+
+function safeguardsAgainst({ levels, search }: Entrant, plan: TuningPlan, runsOf: RunsOf): string[] {
+  if (search.meets) return [];
+  const unmet = judgeCandidate(plan, runsOf, "search", levels).requirements.filter(({ met }) => !met);
+  return unmet.every(({ isImplied }) => isImplied) ? unmet.map(({ subject }) => subject) : [];
 }
 
 function signOf({ objectives }: TuningPlan, objective: number): number {

@@ -5,17 +5,18 @@ import { suggestion } from "../../scenario/nearest-name.ts";
 import { mistakeAt } from "../../scenario/tune/space.ts";
 import type { Problem } from "../../tune/problem.ts";
 import { searchSettings } from "../../tune/search.ts";
+import { whyHopeless } from "../hopeless.ts";
 import { CandidateRuns, finishedAmong, type TuningMeans } from "./candidate-runs.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
-import { type Invalid, tuningResult } from "./result.ts";
+import { tuningResult, type Unrun } from "./result.ts";
 
 /** Searches, and confirms what it finds. Rejects as `CandidateRuns.run` does, and with `UserError` if an objective is not measured. */
 export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promise<TuningResult> {
   const { space, seeds, objectives, budget } = plan;
   const runs = new CandidateRuns(plan, means);
   const runsOf: RunsOf = (stage, levels) => runs.of(stage, levels);
-  const invalid: Invalid[] = [];
+  const unrun: Unrun[] = [];
   let isFirst = true;
   const problem: Problem = {
     axes: space.axes.map(({ values, isOrdered, present }) => ({ size: values.length, isOrdered, present })),
@@ -23,8 +24,9 @@ export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promis
     seeds: { search: seeds.search.length, confirmation: seeds.confirmation.length },
     budget,
     isValid(levels) {
-      const reason = mistakeAt(levels, space.scenarioAt);
-      if (reason !== null) invalid.push({ levels, reason });
+      const mistake = mistakeAt(levels, space.scenarioAt);
+      const reason = mistake ?? (means.skipsHopeless ? whyHopeless(space.scenarioAt(levels)) : null);
+      if (reason !== null) unrun.push({ levels, reason, kind: mistake === null ? "abandoned" : "invalid" });
       return reason === null;
     },
     async assess(stage, requests) {
@@ -34,7 +36,7 @@ export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promis
       return requests.map(({ levels }) => judgeCandidate(plan, runsOf, stage, levels));
     },
   };
-  return tuningResult(plan, await searchSettings(problem, plan.seed), runsOf, invalid);
+  return tuningResult(plan, await searchSettings(problem, plan.seed), runsOf, unrun);
 }
 
 /** Other settings may complete what the present ones never do, but they bring no fault, and no workload. */
