@@ -228,8 +228,11 @@ export const share = once(() => {
 /** The items of each list, which zod takes for unknown; for those who read the schema as data. */
 export const itemsOf = new WeakMap<z.ZodType, z.ZodType>();
 
+/** Declarations name this type instead of spelling out its items, which TypeScript cannot always do validly. */
+export interface ListOf<Item extends z.ZodType> extends z.ZodType<z.output<Item>[], z.input<Item>[]> {}
+
 /** A list whose check stops at `maxMistakes`. `z.array` alone would collect them all, at a kilobyte each. */
-export function listOf<Item extends z.ZodType>(item: Item, what: string, min = 0) {
+export function listOf<Item extends z.ZodType>(item: Item, what: string, min = 0): ListOf<Item> {
   const isItem = (input: unknown) => isMapping(input) && item.safeParse(input).success;
   const written = z
     .array(z.unknown() as z.ZodType<unknown> as z.ZodType<unknown, z.input<Item>>, {
