@@ -90,7 +90,7 @@ const outline = z.looseObject({
   workload: z.array(section),
   faults: z.array(section),
   measure: section,
-  expect: z.array(section),
+  expect: z.array(z.looseObject({ metric: z.string(), scope: section })),
 });
 
 function hashOf(text: string): string {
