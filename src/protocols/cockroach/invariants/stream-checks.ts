@@ -25,6 +25,8 @@ const aForward = "a forward";
 /** Checks the messages on each stream: V3, V4, V7, L1 to L4, S6, S7, and that none is lost, duplicated or reordered. */
 export class StreamChecks {
   readonly #ledger: Ledger;
+  /** When the last Request arrived that a refused client had sent before it learned of that. */
+  readonly #drainedAt = new WeakMap<StreamRecord, number>();
 
   constructor(ledger: Ledger) {
     this.#ledger = ledger;
@@ -70,6 +72,7 @@ export class StreamChecks {
     );
     direction.received++;
     direction.receivedAt = time;
+    if (end.side === 1 && sent.time < (stream.mustEnd?.since ?? 0)) this.#drainedAt.set(stream, time);
     if (message.delta.length > 0) direction.deliveredUntil = sent.time;
     const from = end.side === 0 ? stream.listener : stream.dialler;
     const handling = { message, sentAt: sent.time, from, isRequest: isRequest(message) };
@@ -134,15 +137,23 @@ export class StreamChecks {
     }
   }
 
-  #checkEnded(time: number, { mustEnd, ends, ...rest }: StreamRecord): void {
-    const dialler = this.#ledger.nodes.get(rest.dialler);
-    const since = Math.max(mustEnd?.since ?? 0, dialler?.resumedAt ?? 0);
+  /** A refused client's last batch (L6) may have to wait for the write quota, until its earlier Requests have arrived. */
+  #heldUntil(time: number, stream: StreamRecord, node: NodeRecord | undefined): number {
+    const { mustEnd, directions } = stream;
+    if (mustEnd?.why !== aForward || (node?.state.options.batchDelay ?? 0) === 0) return 0;
+    return (directions[0].inFlight[0]?.time ?? time) < mustEnd.since ? time : (this.#drainedAt.get(stream) ?? 0);
+  }
+
+  #checkEnded(time: number, stream: StreamRecord): void {
+    const { mustEnd, ends } = stream;
+    const dialler = this.#ledger.nodes.get(stream.dialler);
+    const since = Math.max(mustEnd?.since ?? 0, dialler?.resumedAt ?? 0, this.#heldUntil(time, stream, dialler));
     must(
       mustEnd === null ||
         time - since < (dialler?.grace ?? 0) + (dialler?.state.options.batchDelay ?? 0) ||
         ends[0]?.isOpen !== true,
       "hangs up",
-      () => `node ${rest.dialler} keeps its stream to node ${rest.listener}, which is ${mustEnd?.why} (L2)`,
+      () => `node ${stream.dialler} keeps its stream to node ${stream.listener}, which is ${mustEnd?.why} (L2)`,
     );
   }
 
@@ -151,7 +162,7 @@ export class StreamChecks {
     const { options } = node.state;
     // A refused client may send its infos before it learns of that (B.15): here, at the moment at which it does,
     // or when the batch that it was waiting for is due (L6).
-    const since = Math.max(stream.mustEnd?.since ?? time, node.resumedAt);
+    const since = Math.max(stream.mustEnd?.since ?? time, node.resumedAt, this.#heldUntil(time, stream, node));
     const mayFinish = stream.mustEnd?.why === aForward && options.batchDelay > 0;
     must(
       stream.mustEnd === null ||
