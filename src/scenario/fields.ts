@@ -225,10 +225,10 @@ export const share = once(() => {
   );
 });
 
-/** The items of each list, which zod takes for unknown; for those who read the schema as data. */
+/** The item schema of each list, for the outline: zod itself sees only a list of unknown values. */
 export const itemsOf = new WeakMap<z.ZodType, z.ZodType>();
 
-/** Declarations name this type instead of spelling out its items, which TypeScript cannot always do validly. */
+/** An interface, so that .d.ts files refer to it by name: expanded, items with a catch-all key do not compile. */
 export interface ListOf<Item extends z.ZodType> extends z.ZodType<z.output<Item>[], z.input<Item>[]> {}
 
 /** A list whose check stops at `maxMistakes`. `z.array` alone would collect them all, at a kilobyte each. */
@@ -255,7 +255,7 @@ export function listOf<Item extends z.ZodType>(item: Item, what: string, min = 0
   });
 }
 
-/** Items that are checked in one call, which costs more than a short item does. */
+/** Items are checked in batches, because a call to zod costs more than checking a short item. */
 const batchLength = 100;
 
 /** Most commands check one scenario, which takes less time than compiling the schema. */

@@ -83,7 +83,7 @@ function whatNoneDoes({ requirements }: TunedSettings): string {
   const meeting = requirements.some(isExpected) ? " that meets expect" : "";
   return unmet.some(({ isImplied }) => isImplied)
     ? `give a working cluster${meeting}`
-    : `give a result${meeting} with an exact value; a longer duration may`;
+    : `give a result${meeting} with an exact value; try a longer duration`;
 }
 
 function isExpected({ isImplied, isUnranked }: Requirement): boolean {
