@@ -270,9 +270,10 @@ function prefixed(prefixes: Record<string, number>, unit: string, size: number):
 }
 
 function parseQuantity(text: string, units: Units): number {
-  const [, digits, unit] = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)\s*(.*)$/u.exec(text.trim()) ?? [];
-  if (digits === undefined || unit === undefined || unit === "") {
-    const hint = digits === undefined ? "" : didYouMean(...withLikelyUnits(digits, units));
+  const [digits] = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?/.exec(text.trim()) ?? [];
+  const unit = text.trim().slice(digits?.length).trimStart();
+  if (digits === undefined || unit === "" || unit.includes("\n")) {
+    const hint = digits === undefined || unit !== "" ? "" : didYouMean(...withLikelyUnits(digits, units));
     throw new QuantityError(`expected ${units.expected}, found ${quoted(text)}${hint}`);
   }
   const factor = units.factors.get(unit);

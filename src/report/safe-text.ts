@@ -75,7 +75,7 @@ export function codeSpans(text: string): string[] {
 export function inertOutput(text: string): string {
   return text
     .replace(/[^\P{Cc}\n\t]/gu, escaped)
-    .replace(/^([^\S\n]*):(?=:)/gm, (_, indent: string) => indent + escaped(":"))
+    .replace(/^([^\S\n\r\u2028\u2029]*):(?=:)/gm, (_, indent: string) => indent + escaped(":"))
     .replace(/#(?=#(?:vso)?\[)/gi, escaped);
 }
 

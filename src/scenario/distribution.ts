@@ -54,7 +54,7 @@ export function drawn<Quantity>(
 /** Suggests a distribution for a range written as `1-4 KiB`. */
 function rangeIn(text: string): string | null {
   const [, min, minUnit, max, unit] =
-    /^\s*(\d+(?:\.\d+)?)\s*([a-zµμ]*)\s*(?:-|–|\.\.\.?|to)\s*(\d+(?:\.\d+)?)\s*([a-zµμ]+)\s*$/iu.exec(text) ?? [];
+    /^\s*(\d+(?:\.\d+)?)(?:\s*([a-zµμ]+))?\s*(?:-|–|\.\.\.?|to)\s*(\d+(?:\.\d+)?)\s*([a-zµμ]+)\s*$/iu.exec(text) ?? [];
   return unit === undefined ? null : `{ kind: uniform, min: ${min} ${minUnit || unit}, max: ${max} ${unit} }`;
 }
 

@@ -33,9 +33,9 @@ export function parseGraphFile(file: string, original: string): WrittenGraph {
 /** Formats that people have graphs in, by how they begin, and what reads them in networkx. */
 const others: readonly (readonly [RegExp, string, string | null])[] = [
   [/^topology:?\s*\(/i, "a BRITE topology", null],
-  [/^(?:strict\s+)?(?:di)?graph\s*[\w"]*\s*\{/i, "a Graphviz (DOT) file", "nx.nx_pydot.read_dot(file)"],
+  [/^(?:strict\s+)?(?:di)?graph\s*(?:[\w"]+\s*)?\{/i, "a Graphviz (DOT) file", "nx.nx_pydot.read_dot(file)"],
   [/^\*vertices/i, "a Pajek file", "nx.read_pajek(file)"],
   [/^(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*-->\s*)?<gexf/i, "a GEXF file", "nx.read_gexf(file)"],
   [/^[{[]/, "JSON", "nx.node_link_graph(json.load(open(file)))"],
-  [/^[\w.-]+[ \t,;]+[\w.-]+(?:[ \t,;]+[^\n]*)?(?:\n|$)/, "a list of edges", "nx.read_edgelist(file)"],
+  [/^[\w.-]+[ \t,;]+[\w.-]+(?:[ \t,;\n]|$)/, "a list of edges", "nx.read_edgelist(file)"],
 ];
