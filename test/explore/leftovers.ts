@@ -42,8 +42,6 @@ const started: Time = 5e9;
 export function expectNothingGoesOn(world: RandomWorld): void {
   const end = endOf(world);
   const aftermathOf = (dead: Scenario) => {
-    const starts = new Map<number, Time>();
-    const probe: Probe = { nodeUp: (time, node) => starts.has(node) || starts.set(node, time) };
     const shared = new Set<Records>();
     const code = cockroachCode(dead, {
       network: {},
@@ -52,7 +50,14 @@ export function expectNothingGoesOn(world: RandomWorld): void {
         return new CockroachNode(host, options);
       },
     });
-    const { scheduler } = begin(dead, { seed: 1, wire: world.wire, probes: [probe] }, code);
+    const { scheduler, world: running } = begin(dead, { seed: 1, wire: world.wire, probes: [] }, code);
+    // A probe's `nodeUp` would not do: a node may listen long before it starts, and its workload waits for the start.
+    const starts = new Map<number, Time>();
+    const nodeStarted = running.nodeStarted.bind(running);
+    running.nodeStarted = (node) => {
+      if (!starts.has(node)) starts.set(node, scheduler.now);
+      nodeStarted(node);
+    };
     scheduler.run(end + 10 * minute);
     const before = scheduler.executed;
     scheduler.run(end + 20 * minute);
