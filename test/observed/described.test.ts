@@ -108,6 +108,9 @@ describe("the release", () => {
   test.each([
     ["v25.2.5", { preset: "cockroach-24.3", batchDelay: 0 }],
     ["v25.2.9", { preset: "cockroach-24.3", batchDelay: 1e7 }],
+    ["v24.3.0", { stallInterval: 2e9 }],
+    ["v24.3", { stallInterval: 1e9 }],
+    ["v23.2", { stallInterval: 2e9, dialBreaker: "probe" }],
     ["v23.2.16", { stallInterval: 2e9, dialBreaker: "probe" }],
     ["v23.2.17", { stallInterval: 1e9 }],
     ["v22.2.2", { clientsInterval: Number.POSITIVE_INFINITY }],
@@ -120,6 +123,13 @@ describe("the release", () => {
     const { protocol, groupReleases, workload } = imported(status(["v24.1.9"], ["v24.1.8"], ["v24.1.7"]));
     expect([protocol.stallInterval, groupReleases[0]?.protocol.stallInterval]).toEqual([1e9, 2e9]);
     expect(workload).toMatchObject([{ sentinelTtl: 3e9 }]);
+  });
+
+  test("is called assumed where its patch is unknown and matters", () => {
+    expect(imported(status(["v24.3"])).text).toContain(
+      "# assumed: v24.3 gossips as its preset does; its patches differ",
+    );
+    for (const tag of ["v24.3.2", "v22.1"]) expect(imported(status([tag])).text).not.toContain("patches differ");
   });
 
   test("is called assumed where it is newer than the presets, or unknown", () => {

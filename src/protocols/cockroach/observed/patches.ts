@@ -26,15 +26,27 @@ const patches: readonly Patch[] = [
   { builds: { "25.2": [6] }, protocol: { batchDelay: "10 ms" } },
 ];
 
-/** How the build with this tag, such as "v25.2.9", differs from its preset. A tag without a patch counts as the first of its release. */
+/** How the build with this tag, such as "v25.2.9", differs from its preset. A tag without a patch gets what all patches of its release have. */
 export function patchedIn(buildTag: string): Patched {
-  const [, release = "", patch = 0] = /^v?(\d{1,3}\.\d{1,2})(?:\.(\d{1,3}))?/.exec(buildTag) ?? [];
+  const { release, patch } = numbersOf(buildTag);
   const own = patches.filter(({ builds }) => {
     const [from = Number.POSITIVE_INFINITY, until = Number.POSITIVE_INFINITY] = builds[release] ?? [];
-    return from <= Number(patch) && Number(patch) < until;
+    return patch === null ? from === 0 && until === Number.POSITIVE_INFINITY : from <= patch && patch < until;
   });
   return {
     protocol: Object.assign({}, ...own.map(({ protocol }) => protocol)),
     background: Object.assign({}, ...own.map(({ background }) => background)),
   };
+}
+
+/** Whether the tag names no patch, although the patches of its release differ. */
+export function lacksPatch(buildTag: string): boolean {
+  const { release, patch } = numbersOf(buildTag);
+  const ranges = patches.flatMap(({ builds }) => builds[release] ?? []);
+  return patch === null && ranges.some((bound) => bound !== 0);
+}
+
+function numbersOf(buildTag: string): { readonly release: string; readonly patch: number | null } {
+  const [, release = "", patch] = /^v?(\d{1,3}\.\d{1,2})(?:\.(\d{1,3}))?/.exec(buildTag) ?? [];
+  return { release, patch: patch === undefined ? null : Number(patch) };
 }

@@ -1,9 +1,9 @@
 import { type Release, releaseNames, releases } from "../../../gossip/releases/versions.ts";
 import { exactDuration } from "../../../kernel/units.ts";
 import { presetOptions } from "../scenario/preset-options.ts";
-import type { ObservedCluster } from "./cluster.ts";
+import type { ObservedCluster, ObservedNode } from "./cluster.ts";
 import { nodesInWords } from "./live-nodes.ts";
-import { type Patched, patchedIn } from "./patches.ts";
+import { lacksPatch, type Patched, patchedIn } from "./patches.ts";
 import { newerThanKnown, releaseByTimers, releaseOf } from "./release.ts";
 import { comment, inline } from "./yaml-text.ts";
 
@@ -28,10 +28,9 @@ export function softwareOf(cluster: ObservedCluster): ClusterSoftware {
   const named = cluster.nodes.map((node) => {
     const release = releaseOf(node);
     if (release === null) return null;
-    const { buildTag: tag, version } = node;
-    const patched = patchedIn(tag || `${version?.major}.${version?.minor}`);
+    const patched = patchedIn(buildOf(node));
     const key = JSON.stringify([release, patched]);
-    const known = alike.get(key) ?? { build: { release, tag, ...patched }, count: 0 };
+    const known = alike.get(key) ?? { build: { release, tag: node.buildTag, ...patched }, count: 0 };
     alike.set(key, known);
     known.count++;
     return known.build;
@@ -47,14 +46,20 @@ export function softwareOf(cluster: ObservedCluster): ClusterSoftware {
         ? "the newest release; the source names none"
         : "the nodes' release, which the source does not name; its timers fit the infos best";
   const newer = [...new Set(cluster.nodes.flatMap((node) => newerThanKnown(node) ?? []))];
+  const unpatched = [...new Set(cluster.nodes.map(buildOf))].filter(lacksPatch);
   return {
     usual,
     builds: named.map((build) => build ?? usual),
     assumptions: [
       ...(unnamed.length === 0 ? [] : [guess]),
       ...newer.map((number) => `${number} gossips as ${releaseNames[0]} does; it is newer than every preset`),
+      ...unpatched.map((build) => `${build} gossips as its preset does; its patches differ, and the source names none`),
     ],
   };
+}
+
+function buildOf({ buildTag, version }: ObservedNode): string {
+  return buildTag || `${version?.major}.${version?.minor}`;
 }
 
 /** The lines below `protocol:`. */
