@@ -140,7 +140,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
       const [known, all, open] = [formatPercent(share), infos + stamps + identity + envelope, String(connections)];
       await page.evaluate(`location.replace("#t=${second}s")`);
       await expect
-        .poll(shown, { timeout: 30_000, message: `at ${second} s` })
+        .poll(shown, { message: `at ${second} s` })
         .toEqual([known, `${formatBytes(all)}/s`, open, known, `${formatBytes(infos)}/s`, open, open]);
     }
     expect(rows.at(-1)?.slice(7, 9)).toEqual([metrics["membership.share"], metrics["overlay.edges"]]);

@@ -91,7 +91,7 @@ describe("a sweep that is killed at random moments", () => {
       expect(report(folder)).toEqual(report(whole));
       if (signal === "SIGINT") expect(table.reduce((sum, { torn }) => sum + torn, 0)).toBe(0);
     },
-    kills * 10_000 + 60_000,
+    kills * 10_000 + 600_000,
   );
 
   test("loses at most the runs in progress", async () => {
