@@ -235,7 +235,7 @@ export interface BytesMeasurement {
     /** Packets that were lost and sent again, with all that is in them. */
     readonly retransmitted: number;
   };
-  /** Protobuf bytes over the whole run, by node. */
+  /** Protobuf bytes in the measured window, by node. */
   readonly sentPerNode: readonly number[];
   readonly receivedPerNode: readonly number[];
   /** Over the nodes: protobuf bytes sent, and received. */

@@ -151,7 +151,7 @@ export class Inspector {
           `${formatPercent(run.busyShare(node, time))} busy, backlog ${formatDuration(run.backlogOf(node, time))}`,
         ],
         ["sends", `${formatBytes(run.sendingRate(node, time))}/s`],
-        ["whole run", `${total("sentPerNode")} sent, ${total("receivedPerNode")} received`],
+        [data.header.measuredSpan, `${total("sentPerNode")} sent, ${total("receivedPerNode")} received`],
       ]),
       ...this.#history(view, node),
       ...(run.hasOverlay ? [make("h4", {}, `Connections (${links.length})`)] : []),

@@ -36,6 +36,15 @@ describe("the charts of a run", () => {
     expect(files(madeReport("regions"))).toContain("bandwidth-steady");
   });
 
+  it("label totals with the measured window", () => {
+    const whole = madeReport("regions");
+    const measure = { ...whole.scenario.measure, from: 20 * second, to: 40 * second };
+    const windowed = { ...whole, scenario: { ...whole.scenario, measure } };
+    expect(pictureOf(windowed, "bytes-per-node").panels[0]!.y.title).toBe("payload, from 20 s to 40 s");
+    const { panels } = comparisonPicture(whole, windowed, { a: "a", b: "b" });
+    expect(panels.at(-1)!.y.title).toBe("whole run / from 20 s to 40 s");
+  });
+
   it("stack the components up to the total bytes", () => {
     const report = madeReport("regions");
     const { perSecond } = report.runs[0]!.measurements.bytes;

@@ -7,6 +7,7 @@ import { arrivalCurve, delayAxis } from "../run/chart-dissemination.ts";
 import { membershipCurve, shareAxis, timeAxis } from "../run/chart-membership.ts";
 import { faultBands, markAt, measurementsOf, medianCurve, runConditions } from "../run/chart-parts.ts";
 import type { Report } from "../run/report.ts";
+import { measuredSpanInWords } from "../run/rows.ts";
 import { settingsDifferences } from "./settings-difference.ts";
 
 /**
@@ -19,13 +20,14 @@ export function comparisonPicture(a: Report, b: Report, names: { readonly a: str
     { label: labels[0], runs: measurementsOf(a), look: { colour: colours.first }, width: 4 },
     { label: labels[1], runs: measurementsOf(b), look: { colour: colours.second, dash: [7, 5] }, width: 2 },
   ];
+  const span = measuredSpanInWords(a.scenario, b.scenario);
   const [ofA, ofB] = [runConditions(a), runConditions(b)];
   return {
     file: "comparison",
     title: "membership, dissemination and bytes of both",
     heading,
     notes: [ofA === ofB ? ofA : `${ofA}  /  ${ofB}`],
-    panels: [membershipPanel(sides), disseminationPanel(sides), ratePanel(sides), componentPanel(sides)],
+    panels: [membershipPanel(sides), disseminationPanel(sides), ratePanel(sides), componentPanel(sides, span)],
     columns: 2,
   };
 }
@@ -107,7 +109,7 @@ const allParts: readonly { readonly name: string; readonly of: (bytes: Measureme
   { name: "transport", of: ({ wire }) => wire.total - wire.protobuf },
 ];
 
-function componentPanel(sides: readonly Side[]): Panel {
+function componentPanel(sides: readonly Side[], span: string): Panel {
   // Protocols with parts of their own have neither stamps nor identity.
   const hasOwnParts = sides.every(({ runs }) => runs.every(({ protocol }) => protocol !== undefined));
   const parts = allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
@@ -122,7 +124,7 @@ function componentPanel(sides: readonly Side[]): Panel {
       "",
       parts.map(({ name }) => name),
     ),
-    y: { title: "whole run", quantity: "B" },
+    y: { title: span, quantity: "B" },
     curves: bars,
   };
 }

@@ -3,6 +3,7 @@ import { isMeant } from "../../metrics/meaning.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
+import { measuredSpanInWords } from "../run/rows.ts";
 import { type DeliveryGap, deliveredLessInWords, deliveryGapOf, lossInWords } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 
@@ -134,6 +135,7 @@ export function warningsInWords({ sides }: SideBySide): string[] {
 }
 
 /** What the figures are, for a reader who sees only their titles. */
-export function figuresNote({ seeds }: SideBySide): string {
-  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are payload bytes of the whole run.`;
+export function figuresNote({ seeds, sides }: SideBySide): string {
+  const span = measuredSpanInWords(...sides.map(({ report }) => report.scenario));
+  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are payload bytes (${span}).`;
 }

@@ -1,5 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { ReportedRun } from "../run/report.ts";
+import type { Report, ReportedRun } from "../run/report.ts";
+import { measuredSpanInWords } from "../run/rows.ts";
 import { packData } from "./page.ts";
 
 /** What the page's script needs of a report beside the recording. */
@@ -14,12 +15,18 @@ export interface RunData {
   readonly settledTime: Time | null;
   /** Of the series of bytes. */
   readonly bin: Duration;
+  /** What the bytes by node cover, in words. */
+  readonly measuredSpan: string;
 }
 
 /** Columns: protobuf bytes of each component by bin, all bytes on the wire by bin, bytes sent and received by node. */
 export type RunDataColumn = "infos" | "stamps" | "identity" | "envelope" | "wire" | "sentPerNode" | "receivedPerNode";
 
-export function packRunData(name: string, { seed, measurements }: ReportedRun): Uint8Array {
+export function packRunData(
+  name: string,
+  { seed, measurements }: ReportedRun,
+  scenario: Report["scenario"],
+): Uint8Array {
   const { membership, settled, bytes, endTime } = measurements;
   const { bin, infos, stamps, identity, envelope, wire } = bytes.perSecond;
   const header: RunData = {
@@ -31,6 +38,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun): 
     membership: membership.series,
     settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
+    measuredSpan: measuredSpanInWords(scenario),
   };
   const columns: Record<RunDataColumn, readonly number[]> = {
     infos,

@@ -45,7 +45,9 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
   const [lag, late] = [lagInWords(first), lateRunsInWords(report)];
   const cause = causesOf(report).at(-1) ?? null;
   const data = new Map<string, Uint8Array>(
-    recording === null ? [] : [["run", packRunData(scenario.name, first)], ...recordingBlocks("recording", recording)],
+    recording === null
+      ? []
+      : [["run", packRunData(scenario.name, first, scenario)], ...recordingBlocks("recording", recording)],
   );
   return {
     title: scenario.name,

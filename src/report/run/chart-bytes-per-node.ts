@@ -5,6 +5,7 @@ import { formatBytes } from "../../kernel/units.ts";
 import { median } from "../../measure/statistics.ts";
 import { headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
+import { measuredSpanInWords } from "./rows.ts";
 
 /** Up to this many nodes each has a bar of its own under its id; more are drawn as curves from the busiest down. */
 const nodesAsBars = 40;
@@ -40,7 +41,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
         x: isById
           ? namesAxis("node", ids, 1)
           : { title: "number of nodes that sent at least this much", quantity: "count" },
-        y: { title: "payload, whole run", quantity: "B" },
+        y: { title: `payload, ${measuredSpanInWords(report.scenario)}`, quantity: "B" },
         curves: [
           curve("sent", sent, colours.first),
           curve("received", received, isById ? colours.third : colours.second),

@@ -20,6 +20,12 @@ export function windowInWords({ measure: { from, to } }: Report["scenario"]): st
   return `from ${formatDuration(from ?? 0)} to ${to === undefined ? "the end" : formatDuration(to)}`;
 }
 
+/** What the totals of these scenarios cover: "whole run", "from 20 s to 40 s", or each of them where they differ. */
+export function measuredSpanInWords(...scenarios: readonly Report["scenario"][]): string {
+  const spans = scenarios.map((scenario) => windowInWords(scenario) ?? "whole run");
+  return (new Set(spans).size === 1 ? spans.slice(0, 1) : spans).join(" / ");
+}
+
 /** "1 min", or "4 s to 9 s" where runs stopped at different times. */
 export function lengthOfRuns({ runs }: Report): string {
   const ends = runs.map((run) => run.measurements.endTime);

@@ -43,7 +43,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     ...expectations(report.verdicts),
     ...faults(report),
     "## Result",
-    window === null ? "" : `Measured ${window}; the charts show the whole run.`,
+    window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
     ...refusalsOf(report).map((refusal) => `**Refused:** ${plain(refusal)}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, scenario)),
