@@ -76,6 +76,13 @@ describe("when membership never completes, the last line and explain name cause 
       "cluster: { nodes: 4 }\nfaults: [{ at: 0 s, partition: [[1, 2], [3, 4]] }]",
       "lasted until the end; `faults.0.for`",
     ],
+    [
+      // Node 1 is not up when node 4 dials it, and with its own sentinel node 4 sees no reason to dial again.
+      `cluster: { start: { ids: at-start }, groups: [{ name: a, nodes: 3, startDelay: 500 ms }, { name: b, nodes: 1 }] }
+workload: [{ key: sentinel, from: 4, every: 1 s, ttl: 3 s, size: 8 B }]
+faults: [{ at: 8 s, crash: [2] }]`,
+      "(node 4) had not joined before the first fault",
+    ],
     ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "name more nodes in `cluster.join`"],
     [
       "cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }",

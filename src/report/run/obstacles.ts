@@ -154,6 +154,8 @@ function strandedByFault(run: Measurements, scenario: ReportedScenario) {
   const fault = run.faults.findLast(({ impact }) => impact?.cutOff?.atEnd.length);
   if (fault === undefined || (fault.to === null && fault.impact?.detection.severs === false)) return null;
   const who = namesOf(scenario).nodes(fault.impact?.cutOff?.atEnd ?? []);
+  const split = predatesFaults(run, fault) ? splitOverlay(run, scenario) : null;
+  if (split !== null) return `${who} had not joined before the first fault; ${split}`;
   const what = `${who} stayed cut off after the ${fault.words}`;
   const since = run.endTime - (fault.to ?? fault.from);
   if (fault.to === null && scenario.cluster.overlay !== undefined)
@@ -161,6 +163,17 @@ function strandedByFault(run: Measurements, scenario: ReportedScenario) {
   if (fault.to === null && (since >= patience || run.nodesAtEnd?.withoutId))
     return `${what}, with no live address to dial; name more nodes in \`cluster.join\``;
   return `${what}, and the run ended ${formatDuration(since)} later; ${longerRun(run, scenario)}`;
+}
+
+/** While a cluster is still forming, membership grows at least this often: nodes redial every second or two. */
+const standstill = 3 * second;
+
+/** Whether the nodes that are cut off after `fault` were so when it struck, in a cluster that had stopped forming. */
+function predatesFaults({ faults, membership, endTime }: Measurements, { from, impact }: FaultMeasurement): boolean {
+  const isFirst = faults.every((other) => other.from >= from);
+  const last = membership.series.findLast(({ time }) => time < from);
+  const hadStalled = membership.time === null && last !== undefined && from - last.time >= standstill;
+  return isFirst && hadStalled && (impact?.cutOff?.longest ?? 0) >= endTime - from;
 }
 
 const startTogether = "`cluster.start: { listen: early, ids: at-start }`";
