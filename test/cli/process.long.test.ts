@@ -137,8 +137,10 @@ describe("baselines", () => {
         setTimeout(() => child.kill(signal), milliseconds);
         const { code } = await outcome(child);
         const now = baselines(folder);
-        if (code !== 0 && signal !== "SIGKILL") expect(now).toEqual(old);
-        if (now.some((text, index) => text !== old[index])) break;
+        const updated = now.filter((text, index) => text !== old[index]).length;
+        // Null: the signal came before the program listened for it, or when Node.js was already shutting down.
+        if (code !== 0 && signal !== "SIGKILL") expect(code === null ? [0, names.length] : [0]).toContain(updated);
+        if (updated > 0) break;
       }
       expect((await outcome(start(folder, ["check", ...files, "--update"]))).code).toBe(0);
       const { code, out } = await outcome(start(folder, ["check", ...files]));

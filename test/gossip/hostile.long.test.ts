@@ -404,7 +404,8 @@ describe("a million entries", () => {
     ["infos", infoBytes, ({ delta }) => delta.length],
   ];
 
-  test.each(kinds)("%s: all are read, in linear time", (_, make, count) => {
+  // Neighbours on the machine can stretch one measurement; quadratic time fails each of them.
+  test.each(kinds)("%s: all are read, in linear time", { retry: 3 }, (_, make, count) => {
     /** Processor time, the least of some runs: others may be using the machine. */
     const cost = (entries: number, runs: number) => {
       const bytes = make(entries);

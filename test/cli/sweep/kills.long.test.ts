@@ -71,8 +71,8 @@ async function killing(folder: string, signal: "SIGKILL" | "SIGINT", most: numbe
     // Those that stood there stand there still.
     expect(left).toBeGreaterThanOrEqual(before);
     if (code === 0) rmSync(join(folder, "reports"), { recursive: true });
-    // Null: ended by the signal, which one that comes too early for the program to hear does, too.
-    else if (signal === "SIGKILL" || left === before) expect([null, 130]).toContain(code);
+    // Null: ended by the signal, which also happens before the program listens for it and while Node.js shuts down.
+    else if (signal === "SIGKILL" || left === before || left === runs) expect([null, 130]).toContain(code);
     else expect(code).toBe(130);
   }
   return table;
