@@ -1,0 +1,3 @@
+import { regionalWorlds } from "./worlds.ts";
+
+regionalWorlds(0);
