@@ -165,3 +165,35 @@
   code: keys[parent]! < key
   to: keys[parent]! <= key
   why: No two keys are equal.
+- file: src/gossip/store/callbacks.ts
+  code: apart.length === 0
+  to: "false"
+  why: Sharing one empty list only saves memory.
+- file: src/gossip/store/infostore.ts
+  code: index < 0
+  to: "false"
+  why: Where nothing has expired, nothing is dropped; returning early saves time.
+- file: src/gossip/store/key-table.ts
+  code: key.index >= 0 && this.#byIndex[key.index] === key && this.#references[key.index]! > 0
+  to: "false"
+  why: The lookup by text finds the same key, more slowly.
+- file: src/gossip/store/key-table.ts
+  code: key.index >= 0
+  to: "true"
+  why: No key is at a negative index; the check only keeps the array access fast.
+- file: src/gossip/store/key-table.ts
+  code: key.index >= 0
+  to: key.index > 0
+  why: The lookup by text finds the same key, more slowly.
+- file: src/gossip/store/key-table.ts
+  code: key.index >= 0
+  to: key.index < 0
+  why: The lookup by text finds the same key, more slowly.
+- file: src/gossip/store/peer-view.ts
+  code: kind === "request-first"
+  to: "true"
+  why: A message without an identity does not show the one that is kept with it.
+- file: src/gossip/store/policy-link.ts
+  code: this.#pacing?.policy
+  to: this.#pacing.policy
+  why: Only the compiler needs the check, since a link without pacing makes no pass.

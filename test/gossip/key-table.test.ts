@@ -18,6 +18,15 @@ test("a table forgets a key with its last reference, and reuses its indices", ()
   expect(table.retain(key).index).not.toBe(key.index);
 });
 
+test("a forgotten key that is retained again gets an index that no other key will have", () => {
+  const table = new KeyTable();
+  const key = table.retain(new Key("a"));
+  table.release(key.index);
+  const again = table.retain(key);
+  expect(table.find("a")).toBe(again);
+  expect(table.retain(new Key("b")).index).not.toBe(again.index);
+});
+
 test("a permanent table keeps each key and its index", () => {
   const table = new KeyTable({ isPermanent: true });
   const key = table.retain(new Key("a"));

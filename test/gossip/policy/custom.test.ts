@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { checkedPolicy, customPolicy } from "../../../src/gossip/policy/custom.ts";
+import { CustomFacts } from "../../../src/gossip/policy/custom-facts.ts";
 import type { LinkFacts, WaitingInfo } from "../../../src/gossip/policy/link-policy.ts";
 import type { NodeFacts, Policy } from "../../../src/gossip/policy/policy.ts";
 import { parseLocality } from "../../../src/gossip/wire/locality.ts";
@@ -114,6 +115,21 @@ test("P5: a shortcut is dialled only where there is no connection, and at most e
     return policy.shortcut();
   });
   expect(answers).toEqual(["a:1", null, "a:1"]);
+});
+
+test("P5: without a shortcut of its own, a policy takes the shipped ones, which need no pause", () => {
+  const distant = { mostHops: () => 9, mostDistant: () => ({ nodeId: 2, hops: 9 }), hasOutgoingSpace: () => true };
+  const facts = { options: current, elapsed: () => 0, nodeId: () => 1, addressOf, isDialled: () => false };
+  const node = { ...facts, ...distant, admitted: () => [] } as unknown as NodeFacts;
+  const policy = customPolicy({ name: "own", start: () => ({}) }, {}, () => {})(node);
+  expect([policy.shortcut(), policy.shortcut()]).toEqual([addressOf(2), addressOf(2)]);
+});
+
+test("P5: a policy gets a copy of each tier of a locality", () => {
+  const known = { nodeId: 2, address: "b", locality: [{ key: "region", value: "eu" }], policy: null };
+  const { node } = new CustomFacts({ options: current, nodes: () => [known] } as unknown as NodeFacts);
+  expect(node.nodes()).toEqual([known]);
+  expect(node.nodes()[0]!.locality[0]).not.toBe(known.locality[0]);
 });
 
 test("P5: a policy cannot change what it is shown", () => {

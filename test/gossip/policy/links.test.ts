@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import type { LinkPolicy, StampChoice, WaitingInfo } from "../../../src/gossip/policy/link-policy.ts";
+import { PeerViews } from "../../../src/gossip/store/peer-view.ts";
+import { emptyDelta } from "../../../src/gossip/store/records/info-table.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
+import type { Request } from "../../../src/gossip/wire/messages.ts";
 import fc, { cases } from "../../property.ts";
 import { responseFrom } from "../conversation.ts";
 import { addressOf, second, TestNode } from "../support.ts";
@@ -168,6 +171,23 @@ test.each([
   const { peer, clock } = relay({ ...waits(0), heartbeatAt: () => 0 }, announced);
   clock.advance(second);
   expect(peer.keys()).toEqual(Array(count).fill(""));
+});
+
+test("P4: a heartbeat goes at the time that the policy names", () => {
+  const node = pacedBy((link) => ({ ...waits(0), heartbeatAt: () => link.sentAt + 300 * ms }));
+  const peer = clientOf(node, 2);
+  node.environment.advance(299 * ms);
+  expect(peer.keys()).toEqual([]);
+  node.environment.advance(ms);
+  expect(peer.keys()).toEqual([""]);
+});
+
+test("P1: a first request with an announcement can be read without its sender", () => {
+  const { records, gossip } = new TestNode({ options: current });
+  const identity = { address: addressOf(1), clusterId: new Uint8Array(16) };
+  const views = new PeerViews({ store: gossip.store, records, identity, options: current });
+  const message = views.composeWith(announcing("test"), "request-first", emptyDelta);
+  expect(records.view<Request>(message, null).identity).toEqual(identity);
 });
 
 test("P1, P4: a client announces its policy once, and states its identity once on a shared link", () => {
