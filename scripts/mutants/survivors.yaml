@@ -189,10 +189,6 @@
   code: key.index >= 0
   to: key.index < 0
   why: The lookup by text finds the same key, more slowly.
-- file: src/gossip/store/peer-view.ts
-  code: kind === "request-first"
-  to: "true"
-  why: A message without an identity does not show the one that is kept with it.
 - file: src/gossip/store/policy-link.ts
   code: this.#pacing?.policy
   to: this.#pacing.policy

@@ -182,12 +182,14 @@ test("P4: a heartbeat goes at the time that the policy names", () => {
   expect(peer.keys()).toEqual([""]);
 });
 
-test("P1: a first request with an announcement can be read without its sender", () => {
+test("P1: only the first request keeps the identity, which can be read without its sender", () => {
   const { records, gossip } = new TestNode({ options: current });
   const identity = { address: addressOf(1), clusterId: new Uint8Array(16) };
   const views = new PeerViews({ store: gossip.store, records, identity, options: current });
   const message = views.composeWith(announcing("test"), "request-first", emptyDelta);
   expect(records.view<Request>(message, null).identity).toEqual(identity);
+  const later = views.composeWith([], "request-delta", emptyDelta);
+  expect(records.messages.addressesOf(later).identity).toBeNull();
 });
 
 test("P1, P4: a client announces its policy once, and states its identity once on a shared link", () => {
