@@ -1,3 +1,3 @@
-import { regionalWorlds } from "./worlds.ts";
+import { worlds } from "../explore/worlds.ts";
 
-regionalWorlds(0);
+worlds(0, "regional");

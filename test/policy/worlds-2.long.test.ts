@@ -1,3 +1,3 @@
-import { regionalWorlds } from "./worlds.ts";
+import { worlds } from "../explore/worlds.ts";
 
-regionalWorlds(1);
+worlds(1, "regional");
