@@ -9,7 +9,7 @@ const runsLong = runsAll && !process.argv.includes("--tags-filter=slow");
 
 const long = "test/**/*.long.test.ts";
 /** These start servers and processes that the hooks of their modules must end, or measure their own heap. */
-const isolated = "test/{app,cli,explore,gossip,grpc,package,queue,web}/**/*.long.test.ts";
+const isolated = "test/{cli,gossip,node,package,report/web,runner/queue,studies/explore}/**/*.long.test.ts";
 
 const common = {
   tags: [{ name: "slow", description: "Takes more than a tenth of a second of processor time." }],

@@ -1,8 +1,9 @@
 // node bench/estimate-case.mjs SCENARIO.yaml
 // Runs a scenario to its end, and estimates that from its first three seconds. Prints one line of JSON.
-import { readScenarioFile } from "../dist/files/load-scenario.js";
+
 import { measure } from "../dist/measure/measure.js";
 import { extrapolate } from "../dist/runner/extrapolate.js";
+import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
 
 const scenario = readScenarioFile(process.argv[2], [], { cwd: process.cwd() });

@@ -5,8 +5,8 @@
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs, promisify } from "node:util";
-import { readScenarioFile } from "../dist/files/load-scenario.js";
 import { measure } from "../dist/measure/measure.js";
+import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
 import { median, v8Flags } from "./gossip/run-case.mjs";
 import { wholeNumber } from "./options.mjs";

@@ -8,14 +8,14 @@ import { Random } from "../dist/kernel/random.js";
 import { alignedTable } from "../dist/report/text-table.js";
 import { runnableJob } from "../dist/runner/code/app-code.js";
 import { summarizeRun } from "../dist/runner/simulate.js";
-import { judgeCandidate } from "../dist/runner/tune/judge.js";
-import { planTuning } from "../dist/runner/tune/plan.js";
-import { searchSettings } from "../dist/tune/search.js";
+import { judgeCandidate } from "../dist/studies/tune/plan/judge.js";
+import { planTuning } from "../dist/studies/tune/plan/plan.js";
+import { searchSettings } from "../dist/studies/tune/search/search.js";
 import { wholeNumber, words } from "./options.mjs";
 
-/** @typedef {import("../src/tune/problem.ts").Levels} Levels */
-/** @typedef {import("../src/tune/problem.ts").Problem} Problem */
-/** @typedef {import("../src/tune/search.ts").Searched} Searched */
+/** @typedef {import("../src/studies/tune/search/problem.ts").Levels} Levels */
+/** @typedef {import("../src/studies/tune/search/problem.ts").Problem} Problem */
+/** @typedef {import("../src/studies/tune/search/search.ts").Searched} Searched */
 
 const folder = join(import.meta.dirname, "tune");
 const all = readdirSync(folder).map((file) => file.replace(".yaml", ""));

@@ -3,8 +3,8 @@
 // the machine does.
 import { Session } from "node:inspector/promises";
 import { parseArgs } from "node:util";
-import { readScenarioFile } from "../dist/files/load-scenario.js";
 import { measure } from "../dist/measure/measure.js";
+import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
 
 const { values, positionals } = parseArgs({

@@ -1,10 +1,10 @@
-// Makes the page that interactive reports are filled into: src/web in one file, dist/web/report.html.
+// Makes the page that interactive reports are filled into: src/report/web in one file, dist/web/report.html.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 
-const root = fileURLToPath(new URL("../src/web/", import.meta.url));
+const root = fileURLToPath(new URL("../src/report/web/", import.meta.url));
 
 /** @returns {Promise<string>} */
 export async function buildPage() {

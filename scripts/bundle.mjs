@@ -10,8 +10,8 @@ import { digestOf, root, sourceFiles } from "./sources.mjs";
 const stages = {
   cli: ["cli/process-io", "cli/cli"],
   threads: ["runner/worker-simulator"],
-  scenario: ["files/load-scenario"],
-  run: ["commands/run/run-scenarios", "commands/run/report-scenario"],
+  scenario: ["runner/files/load-scenario"],
+  run: ["cli/commands/run/run-scenarios", "cli/commands/run/report-scenario"],
   simulation: ["runner/simulate-job"],
   library: ["index"],
 };
@@ -78,7 +78,7 @@ export async function bundle(digest) {
   // A bundle of its own, or the node would load the files that it shares with the simulation.
   const node = build({
     ...common,
-    input: { gossip: "src/real-node/index.ts" },
+    input: { gossip: "src/node/index.ts" },
     output: { chunkFileNames: `gossip-[name].${digest}.js`, comments: false },
   });
   const built = await Promise.all([program, simulation, node]);

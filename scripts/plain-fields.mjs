@@ -5,9 +5,9 @@
 // boxed. And each use of a private method checks the receiver's brand. So declarations are dropped, and `#size` in class `Queue` becomes `size$Queue`.
 import { parseSync, transformSync, Visitor } from "rolldown/utils";
 
-/** Objects that a user's code gets are in `app` and four files of `simulation/hosted`, and keep their private members. */
+/** Objects that a user's code gets are in `node/app` and four files of `simulation/hosted`, and keep their private members. */
 const internal =
-  /[\\/]src[\\/](?:kernel|network|gossip|measure|protocols|simulation(?![\\/]hosted[\\/](?:process|stream|items|timers)))[\\/].*\.ts$/;
+  /[\\/]src[\\/](?:kernel|network|gossip|measure|protocols|cockroach|simulation(?![\\/]hosted[\\/](?:process|stream|items|timers)))[\\/].*\.ts$/;
 
 /**
  * The `transform` hook of a plugin for the bundler.

@@ -3,9 +3,9 @@
  * shares are fractions of one. Only what is exported here is public. docs/library.md has examples.
  */
 
-export type { App, AppHost, GossipNode } from "./app/interface.ts";
-export type * from "./app/policy-types.ts";
-export type { PublicDefinition as ScenarioDefinition } from "./compat/definitions.ts";
+export { parseDuration, parseSize } from "./kernel/units.ts";
+export { compareReports, compareWithBaseline, comparisonInWords } from "./library/comparisons.ts";
+export type { PublicDefinition as ScenarioDefinition } from "./library/deprecated/definitions.ts";
 export {
   type Figure,
   type FigureName,
@@ -14,7 +14,7 @@ export {
   figureOf,
   figures,
   formatFigure,
-} from "./compat/exports.ts";
+} from "./library/deprecated/exports.ts";
 export type {
   PublicChange as Change,
   PublicComparison as Comparison,
@@ -23,9 +23,7 @@ export type {
   PublicRun as Run,
   PublicScenario as Scenario,
   PublicVerdict as Verdict,
-} from "./compat/results.ts";
-export { parseDuration, parseSize } from "./kernel/units.ts";
-export { compareReports, compareWithBaseline, comparisonInWords } from "./library/comparisons.ts";
+} from "./library/deprecated/results.ts";
 export { metricOf } from "./library/metric-of.ts";
 export {
   defineScenario,
@@ -38,8 +36,9 @@ export { type SimulateAllOptions, type SimulateOptions, simulate, simulateAll } 
 export { terminalSummary } from "./library/terminal-summary.ts";
 export { type TuneOptions, tune } from "./library/tune.ts";
 export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";
-export { type Metric, type MetricName, type MetricUnit, metrics } from "./metrics/catalog.ts";
-export type { OptionSpec } from "./protocol/options.ts";
+export type { App, AppHost, GossipNode } from "./node/app/interface.ts";
+export type * from "./node/app/policy-types.ts";
+export type { OptionSpec } from "./protocols/options.ts";
 export type {
   Host as ProtocolHost,
   Item,
@@ -49,10 +48,11 @@ export type {
   Size,
   Stream,
   StreamListener,
-} from "./protocol/protocol.ts";
-export type { Tunable } from "./protocol/tunable.ts";
+} from "./protocols/protocol.ts";
+export type { Tunable } from "./protocols/tunable.ts";
 export { BaselineError } from "./report/check/baseline.ts";
 export { formatMetric } from "./report/format.ts";
 export { type Replication, serializeReport } from "./report/run/report.ts";
-export type { TuningResult } from "./report/tune/result.ts";
+export { type Metric, type MetricName, type MetricUnit, metrics } from "./scenario/metrics/catalog.ts";
 export { ScenarioError } from "./scenario/scenario-error.ts";
+export type { TuningResult } from "./studies/tune/report/result.ts";

@@ -4,13 +4,13 @@
 const tick = 200e6;
 const budget = 30;
 
-/** @type {import("../../src/protocol/protocol.ts").Protocol<{}, import("../../src/protocol/protocol.ts").Item>} */
+/** @type {import("../../src/protocols/protocol.ts").Protocol<{}, import("../../src/protocols/protocol.ts").Item>} */
 export default {
   name: "push",
   start(host) {
     const phase = host.random() * tick;
     let knows = false;
-    /** @type {(item: import("../../src/protocol/protocol.ts").Item) => void} */
+    /** @type {(item: import("../../src/protocols/protocol.ts").Item) => void} */
     const spread = (item) => {
       knows = true;
       const size = { bytes: item.bytes, items: [item] };

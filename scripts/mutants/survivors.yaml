@@ -127,7 +127,7 @@
 - file: src/network/tcp/recovery.ts
   line: "gap.timer?.cancel();"
   why: Only the compiler needs the check, since a gap that waits has a timer.
-- file: src/compression/framed-length.ts
+- file: src/node/compression/framed-length.ts
   code: library === null
   to: "false"
   why: The library is there wherever the tests run.

@@ -1,5 +1,5 @@
-import { UserError } from "../files/user-error.ts";
-import { type HostPort, parseAddress } from "../grpc/address.ts";
+import { UserError } from "../kernel/user-error.ts";
+import { type HostPort, parseAddress } from "../node/grpc/address.ts";
 
 /** Parses an option or argument that is an address. Throws `UserError`. */
 export function readAddress(name: string, text: string): HostPort {

@@ -1,6 +1,6 @@
-import type { ChartFormat } from "../commands/draw-charts.ts";
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
 import type { Arguments, Command } from "./command.ts";
+import type { ChartFormat } from "./commands/draw-charts.ts";
 
 /** The options that say which pictures a report gets. */
 export const chartOptions = {

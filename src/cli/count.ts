@@ -1,4 +1,4 @@
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
 import type { Arguments } from "./command.ts";
 
 const maxCount = 1_000_000;

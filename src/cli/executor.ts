@@ -1,7 +1,7 @@
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
 import type { Io } from "../runner/io.ts";
 import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
-import type { ExecutorChoice } from "../runner/sweep/executor.ts";
+import type { ExecutorChoice } from "../studies/sweep/plan/executor.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";
 

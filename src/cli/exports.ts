@@ -1,7 +1,7 @@
-import type { RunRequest } from "../commands/run/run-scenarios.ts";
-import { exportFormatOf, exportFormats, selectable } from "../exports/export-format.ts";
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
+import { exportFormatOf, exportFormats, selectable } from "../report/exports/export-format.ts";
 import type { Arguments, Command } from "./command.ts";
+import type { RunRequest } from "./commands/run/run-scenarios.ts";
 import { readTime } from "./read-time.ts";
 
 export const exportOptions: Command["options"] = {

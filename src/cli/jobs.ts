@@ -1,4 +1,4 @@
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
 
 const maxJobs = 1024;
 

@@ -1,6 +1,6 @@
 import yargs, { type Options } from "yargs";
-import { packageVersion } from "../files/package-folder.ts";
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
+import { packageVersion } from "../report/package-folder.ts";
 import type { Io } from "../runner/io.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { Arguments, type Command, nameOf } from "./command.ts";

@@ -1,5 +1,5 @@
 import type { Options } from "yargs";
-import { UserError } from "../files/user-error.ts";
+import { UserError } from "../kernel/user-error.ts";
 import type { Arguments } from "./command.ts";
 
 /** What the commands that read scenarios have in common. */

@@ -1,5 +1,5 @@
-import { UserError } from "../files/user-error.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
+import { UserError } from "../kernel/user-error.ts";
 
 const maxCount = 100_000;
 

@@ -1,6 +1,6 @@
 import { writeSync } from "node:fs";
-import { fileProblem } from "../files/file-error.ts";
-import { SystemError } from "../files/user-error.ts";
+import { SystemError } from "../kernel/user-error.ts";
+import { fileProblem } from "../node/files/file-error.ts";
 
 /** Thrown when the reader of a pipe has closed it, as `head` does once it has seen enough. */
 export class ClosedPipe extends Error {

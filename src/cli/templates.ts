@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { packageFolder } from "../files/package-folder.ts";
+import { packageFolder } from "../report/package-folder.ts";
 
 const folder = join(packageFolder, "templates");
 

@@ -1,5 +1,5 @@
-import { mustBeFunction } from "../app/listeners.ts";
-import { defaultFailureTimeout } from "../app/platform.ts";
+import { mustBeFunction } from "../node/app/listeners.ts";
+import { defaultFailureTimeout } from "../node/app/platform.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf, mapApplication } from "../scenario/workload/settings.ts";

@@ -1,13 +1,18 @@
 import { fileURLToPath } from "node:url";
-import { migratedReport } from "../compat/old-reports.ts";
-import { type GivenTolerances, givenTolerances, type PublicComparison, publicComparison } from "../compat/results.ts";
-import { readTextFile, sizeLimit } from "../files/read-file.ts";
+import { readTextFile, sizeLimit } from "../node/files/read-file.ts";
 import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
 import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
 import { deliveredLessInWords } from "../report/compare/delivery-gap.ts";
+import { migratedReport } from "../report/migrations/old-reports.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
+import {
+  type GivenTolerances,
+  givenTolerances,
+  type PublicComparison,
+  publicComparison,
+} from "./deprecated/results.ts";
 
 /**
  * Compares two reports seed by seed: which metrics changed, by how much, and whether for the better.

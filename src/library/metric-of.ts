@@ -1,5 +1,5 @@
-import { type MetricName, metricByName } from "../metrics/catalog.ts";
 import type { ReportedRun } from "../report/run/report.ts";
+import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 
 /**

@@ -1,7 +1,7 @@
-import { whyNotMeant } from "../metrics/meaning.ts";
-import { checkedProtocol } from "../protocol/declarations.ts";
-import type { OptionValue } from "../protocol/options.ts";
-import type { Host, Node, Protocol } from "../protocol/protocol.ts";
+import { checkedProtocol } from "../protocols/declarations.ts";
+import type { OptionValue } from "../protocols/options.ts";
+import type { Host, Node, Protocol } from "../protocols/protocol.ts";
+import { whyNotMeant } from "../scenario/metrics/meaning.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
 import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";

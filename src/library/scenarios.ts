@@ -1,10 +1,10 @@
 import { fileURLToPath } from "node:url";
-import { type PublicDefinition, withOneLineErrors } from "../compat/definitions.ts";
-import { type PublicScenario, publicScenario } from "../compat/results.ts";
-import { fileReader, readScenarioFile as load } from "../files/load-scenario.ts";
+import { fileReader, readScenarioFile as load } from "../runner/files/load-scenario.ts";
 import type { ScenarioDefinition } from "../scenario/definition.ts";
 import { defineScenario as define, parseScenario as parse } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { type PublicDefinition, withOneLineErrors } from "./deprecated/definitions.ts";
+import { type PublicScenario, publicScenario } from "./deprecated/results.ts";
 
 export interface LoadOptions {
   /** Values to replace, in this order, as `--set` on the command line: `"protocol.maxHops=4"`. */

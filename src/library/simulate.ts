@@ -1,12 +1,11 @@
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
-import type { App, AppHost, GossipNode } from "../app/interface.ts";
-import type { GossipPolicy, PolicyOptions } from "../app/policy-types.ts";
-import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "../compat/results.ts";
 import { present } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
-import type { OptionValue } from "../protocol/options.ts";
-import type { Protocol } from "../protocol/protocol.ts";
+import type { App, AppHost, GossipNode } from "../node/app/interface.ts";
+import type { GossipPolicy, PolicyOptions } from "../node/app/policy-types.ts";
+import type { OptionValue } from "../protocols/options.ts";
+import type { Protocol } from "../protocols/protocol.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
 import { runnable } from "../runner/code/app-code.ts";
 import { withGivenPolicy } from "../runner/code/given-policy.ts";
@@ -14,6 +13,7 @@ import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
+import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
 
 export interface AppSimulateOptions {

@@ -1,8 +1,8 @@
-import { migratedReport } from "../compat/old-reports.ts";
-import { restoreSettings } from "../files/read-report.ts";
+import { migratedReport } from "../report/migrations/old-reports.ts";
 import type { Report } from "../report/run/report.ts";
 import { terminalSummary as summary } from "../report/run/terminal.ts";
 import { width as usualWidth } from "../report/text-layout.ts";
+import { restoreSettings } from "../runner/files/read-report.ts";
 
 /** The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a newline. */
 export function terminalSummary(report: Report, width: number = usualWidth): string {

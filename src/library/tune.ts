@@ -1,12 +1,12 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
-import { withOneLineErrors } from "../compat/definitions.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
-import type { TuningResult } from "../report/tune/result.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
-import { localRunner } from "../runner/sweep/local-runner.ts";
-import { planTuning } from "../runner/tune/plan.ts";
-import { tuneScenario } from "../runner/tune/tune.ts";
+import { localRunner } from "../runner/jobs/local-runner.ts";
+import { planTuning } from "../studies/tune/plan/plan.ts";
+import { tuneScenario } from "../studies/tune/plan/tune.ts";
+import type { TuningResult } from "../studies/tune/report/result.ts";
+import { withOneLineErrors } from "./deprecated/definitions.ts";
 import type { LoadOptions } from "./scenarios.ts";
 
 /** As the options of `gossipsim tune`; what is left out is as in the scenario's `tune`. */

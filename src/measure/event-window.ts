@@ -1,6 +1,6 @@
 import { second, type Time } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";

@@ -1,9 +1,9 @@
 import { notNull, present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
-import { metricByName } from "../metrics/catalog.ts";
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
+import { metricByName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";

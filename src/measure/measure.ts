@@ -1,6 +1,6 @@
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";

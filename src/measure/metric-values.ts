@@ -1,5 +1,5 @@
-import { listedMetrics, metrics } from "../metrics/catalog.ts";
-import { isMeant } from "../metrics/meaning.ts";
+import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
+import { isMeant } from "../scenario/metrics/meaning.ts";
 import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
 import { rankOf, ratioOf, type Summary } from "./statistics.ts";

@@ -1,4 +1,4 @@
-import type { Statistic } from "../metrics/catalog.ts";
+import type { Statistic } from "../scenario/metrics/catalog.ts";
 
 /** Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred. */
 export interface Summary<T extends number> {

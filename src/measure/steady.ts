@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Traffic } from "./bytes.ts";
 import type { Quiet } from "./faults.ts";

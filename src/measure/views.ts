@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import type { PeerState } from "../protocol/protocol.ts";
+import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../simulation/membership.ts";
 import type { Probe } from "../simulation/trace.ts";

@@ -1,4 +1,4 @@
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";

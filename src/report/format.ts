@@ -1,6 +1,6 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import type { Summary } from "../measure/statistics.ts";
-import type { Metric, MetricUnit, Statistic } from "../metrics/catalog.ts";
+import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/catalog.ts";
 
 /** A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower bound: `> 55 s`. */
 export function formatMetric(value: number, unit: MetricUnit, censored = false): string {

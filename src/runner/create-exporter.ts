@@ -1,11 +1,11 @@
-import { noteContent } from "../exports/content-notes.ts";
-import { eventExporter } from "../exports/event-notes.ts";
-import type { Exporter, ExportOptions } from "../exports/export.ts";
-import type { ExportFormat } from "../exports/export-format.ts";
-import { openMetricsExporter } from "../exports/openmetrics.ts";
-import { overlayExporter } from "../exports/overlay.ts";
-import { perfettoExporter } from "../exports/perfetto.ts";
-import { captureExporter } from "../protocols/cockroach/capture/capture-exporter.ts";
+import { captureExporter } from "../cockroach/capture/capture-exporter.ts";
+import { noteContent } from "../report/exports/content-notes.ts";
+import { eventExporter } from "../report/exports/event-notes.ts";
+import type { Exporter, ExportOptions } from "../report/exports/export.ts";
+import type { ExportFormat } from "../report/exports/export-format.ts";
+import { openMetricsExporter } from "../report/exports/openmetrics.ts";
+import { overlayExporter } from "../report/exports/overlay.ts";
+import { perfettoExporter } from "../report/exports/perfetto.ts";
 
 /** Takes the notes from which `createFormatter` makes the file. */
 export function createExporter(format: ExportFormat, options: ExportOptions): Exporter {

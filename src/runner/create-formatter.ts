@@ -1,9 +1,9 @@
-import { contentFormatter } from "../exports/content-notes.ts";
-import { eventLinesFormatter } from "../exports/events-jsonl.ts";
-import { eventTableFormatter } from "../exports/events-parquet.ts";
-import type { Formatter, FormatterOptions } from "../exports/export.ts";
-import type { ExportFormat } from "../exports/export-format.ts";
-import { captureFormatter } from "../protocols/cockroach/capture/capture-formatter.ts";
+import { captureFormatter } from "../cockroach/capture/capture-formatter.ts";
+import { contentFormatter } from "../report/exports/content-notes.ts";
+import { eventLinesFormatter } from "../report/exports/events-jsonl.ts";
+import { eventTableFormatter } from "../report/exports/events-parquet.ts";
+import type { Formatter, FormatterOptions } from "../report/exports/export.ts";
+import type { ExportFormat } from "../report/exports/export-format.ts";
 
 export function createFormatter(format: ExportFormat, options: FormatterOptions): Formatter {
   switch (format) {

@@ -1,5 +1,5 @@
-import { UserError } from "../files/user-error.ts";
 import { formatCount } from "../kernel/units.ts";
+import { UserError } from "../kernel/user-error.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { RunOptions } from "../simulation/run.ts";
 import type { OnProgress } from "./simulator.ts";

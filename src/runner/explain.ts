@@ -1,4 +1,3 @@
-import { type Trial, tryScenario } from "../explore/trial.ts";
 import { type EventMarks, marksProbe } from "../measure/event-marks.ts";
 import { type DecidingCase, decidingCaseProbe } from "../measure/explain/cases.ts";
 import { type ConnectionHistory, connectionProbe } from "../measure/explain/connection-history.ts";
@@ -6,10 +5,11 @@ import { type FollowedKey, type FollowedVersion, spreadProbe } from "../measure/
 import { type ViewHistory, viewHistoryProbe } from "../measure/explain/view-history.ts";
 import { measure } from "../measure/measure.ts";
 import { recorder } from "../measure/recording/recorder.ts";
-import type { MetricName } from "../metrics/catalog.ts";
+import type { MetricName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
+import { type Trial, tryScenario } from "./trial.ts";
 
 /** Questions about a run, and their answers: plain data that threads can exchange. */
 export type Question =

@@ -1,11 +1,11 @@
-import { exportFormatOf } from "../exports/export-format.ts";
-import { narrowed, type Selection } from "../exports/narrowed.ts";
-import { Notes, pageSize } from "../exports/notes.ts";
-import { GrowingFile } from "../files/growing-file.ts";
 import { present } from "../kernel/assert.ts";
+import { exportFormatOf } from "../report/exports/export-format.ts";
+import { narrowed, type Selection } from "../report/exports/narrowed.ts";
+import { Notes, pageSize } from "../report/exports/notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { createExporter } from "./create-exporter.ts";
+import { GrowingFile } from "./files/growing-file.ts";
 import { FormatThread } from "./format-thread.ts";
 import { type FileMaker, type FilePage, type FormattedFile, FormattedFiles } from "./formatted-files.ts";
 

@@ -1,5 +1,5 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { pageSize } from "../exports/notes.ts";
+import { pageSize } from "../report/exports/notes.ts";
 import type { FileMaker, FilePage, FormattedFile } from "./formatted-files.ts";
 import { fromThread } from "./thread-error.ts";
 import { Waker } from "./waker.ts";

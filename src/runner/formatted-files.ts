@@ -1,8 +1,8 @@
-import type { FormatterOptions } from "../exports/export.ts";
-import type { ExportFormat } from "../exports/export-format.ts";
-import { type NotePage, NoteReader } from "../exports/notes.ts";
-import { append, type OpenFile } from "../files/growing-file.ts";
+import type { FormatterOptions } from "../report/exports/export.ts";
+import type { ExportFormat } from "../report/exports/export-format.ts";
+import { type NotePage, NoteReader } from "../report/exports/notes.ts";
 import { createFormatter } from "./create-formatter.ts";
+import { append, type OpenFile } from "./files/growing-file.ts";
 
 /** An open file that is made of notes. Plain data, so that another thread can make it. */
 export interface FormattedFile extends Omit<FormatterOptions, "write"> {

@@ -1,6 +1,6 @@
 import { totalmem } from "node:os";
-import { UserError } from "../files/user-error.ts";
 import { formatBytes } from "../kernel/units.ts";
+import { UserError } from "../kernel/user-error.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Io } from "./io.ts";

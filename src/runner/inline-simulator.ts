@@ -21,7 +21,7 @@ export function createInlineSimulator(): Simulator {
       return summarizeRun(await loaded(job), onProgress);
     },
     async estimate(job, patience) {
-      const { estimate } = await import("./trial.ts");
+      const { estimate } = await import("./cost-trial.ts");
       return estimate(await loaded(job), patience);
     },
     async replay(job) {

@@ -1,4 +1,4 @@
-import type { Piped } from "../files/piped.ts";
+import type { Piped } from "./files/piped.ts";
 import type { Simulator, Threads } from "./simulator.ts";
 
 /** The environment of a command, except for files. */

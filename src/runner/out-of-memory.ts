@@ -1,6 +1,6 @@
 import { getHeapStatistics } from "node:v8";
-import { SystemError } from "../files/user-error.ts";
 import { ArenaFullError } from "../gossip/store/records/arena.ts";
+import { SystemError } from "../kernel/user-error.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 const moreMemory = "give each run more with --jobs 1 or NODE_OPTIONS=--max-old-space-size=8192 (MiB)";

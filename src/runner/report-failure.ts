@@ -1,5 +1,5 @@
-import { packageVersion } from "../files/package-folder.ts";
-import { SystemError, UserError } from "../files/user-error.ts";
+import { SystemError, UserError } from "../kernel/user-error.ts";
+import { packageVersion } from "../report/package-folder.ts";
 import { visibleLine, visibleText } from "../report/safe-text.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import { exitCode } from "./exit-code.ts";

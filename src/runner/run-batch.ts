@@ -1,10 +1,10 @@
-import type { LoadedScenario } from "../files/load-scenarios.ts";
 import { present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { countOf, formatMetric } from "../report/format.ts";
 import type { FailedRun, Run } from "../report/run/report.ts";
 import { exitCode } from "./exit-code.ts";
 import type { ExportFile } from "./export-files.ts";
+import type { LoadedScenario } from "./files/load-scenarios.ts";
 import { refuseHopeless } from "./hopeless.ts";
 import type { Io } from "./io.ts";
 import { createProgress } from "./progress.ts";

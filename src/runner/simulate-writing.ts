@@ -1,4 +1,4 @@
-import { StatusArchive } from "../protocols/cockroach/status/status-archive.ts";
+import { StatusArchive } from "../cockroach/status/status-archive.ts";
 import { exporting } from "./export-files.ts";
 import { simulateSeed } from "./simulate.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "./simulator.ts";

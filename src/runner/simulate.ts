@@ -7,9 +7,9 @@ import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { withinEventLimit } from "./event-limit.ts";
+import { expectedById } from "./jobs/run-expectations.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import type { OnProgress, RunSummary, SimulationJob, SimulationResult } from "./simulator.ts";
-import { expectedById } from "./sweep/run-expectations.ts";
 
 /** What writes files while a run goes on. */
 export interface Writers {

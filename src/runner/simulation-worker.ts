@@ -46,7 +46,7 @@ async function perform(task: WorkerTask): Promise<WorkerResult> {
     case "summarize":
       return summarizeRun(task.job, progressOf(task.id));
     case "estimate": {
-      const { estimate } = await import("./trial.ts");
+      const { estimate } = await import("./cost-trial.ts");
       return estimate(task.job, task.patience);
     }
     case "explain": {

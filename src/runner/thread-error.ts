@@ -1,4 +1,4 @@
-import { SystemError, UserError } from "../files/user-error.ts";
+import { SystemError, UserError } from "../kernel/user-error.ts";
 
 /** A `UserError` on its way to another thread, where its class would be lost. */
 interface SentUserError {

@@ -1,68 +1,68 @@
+import { coverageProbe } from "../measure/coverage.ts";
 import { measure } from "../measure/measure.ts";
+import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
+import { invariantVerdicts } from "../report/run/invariant-verdicts.ts";
+import { type BoundVerdict, verdictsOn } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { run } from "../simulation/run.ts";
-import { runnable } from "./code/app-code.ts";
-import { extrapolate, type RunMoment } from "./extrapolate.ts";
-import { withinHeapLimit } from "./out-of-memory.ts";
-import { type TimeCost, untriedCost } from "./run-cost.ts";
-import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
+import { type RunOptions, run } from "../simulation/run.ts";
 
-/** Milliseconds since some moment. */
-export type StopWatch = () => number;
-
-/**
- * Estimates the duration of a run in this thread, in milliseconds of `clock`. Short runs are repeated, since the first ones of a thread are slow; a
- * run that takes longer than `patience` is ended and extrapolated.
- */
-export function estimate(
-  job: SimulationJob,
-  patience: number,
-  clock: StopWatch = () => performance.now(),
-): RunEstimate {
-  const deadline = clock() + patience;
-  let best = trial(job, deadline, clock);
-  for (let runs = 1; runs < enoughRuns && clock() < deadline; runs++) {
-    const next = trial(job, deadline, clock);
-    // A finished trial beats one that the deadline ended.
-    if (next.found === "measured" && next.milliseconds < best.milliseconds) best = next;
-  }
-  return best;
+/** What a search needs to know about a run. */
+export interface Trial {
+  /** What went wrong; empty when every expectation was met. */
+  readonly failures: readonly Failure[];
+  /** How near the run came to violating an expectation: more than 1 beyond the bound. Infinity for values that are missing or censored, and after a crash. */
+  readonly strain: number;
+  /** Null when the run crashed. */
+  readonly metrics: MetricValues | null;
+  /** The metrics that are only lower bounds; absent: none. */
+  readonly censored?: readonly string[];
+  /** What happened in it; see coverage.ts. */
+  readonly situations: readonly string[];
 }
 
-const enoughRuns = 4;
-
-/** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
-export function triedCost(scenario: Scenario, patience: number): TimeCost {
-  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
-  const harmless = runnable(scenario, () => {}, undefined, { name: "trial", start: () => ({}) });
-  const job = { scenario: harmless, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
-  return untriedCost(scenario) ?? estimate(job, patience, processorTime);
+export interface Failure {
+  /** The same for the same defect, whatever the scenario. */
+  readonly name: string;
+  readonly text: string;
 }
 
-/** What else the machine does hardly matters to it. */
-function processorTime(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
-}
-
-/** Runs until the end or `deadline`. */
-function trial({ scenario, seed, wire }: SimulationJob, deadline: number, clock: StopWatch): RunEstimate {
-  const startedAt = clock();
-  const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
-  const { probes } = measure(scenario);
-  const onProgress: OnProgress = (time, membership) => {
-    const now = clock();
-    samples.push({ passed: now - startedAt, time, membership });
-    if (now >= deadline && time > 0) throw new DeadlineReached();
-  };
+/** Runs a scenario with one seed. A crash of the simulation is a failure like any other. */
+export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probes">): Trial {
+  const coverage = coverageProbe();
+  const measured = measure(scenario);
   try {
-    run(scenario, { seed, wire, probes, onProgress, onGrowth: withinHeapLimit(scenario) });
+    run(scenario, { ...options, probes: [...measured.probes, coverage] });
   } catch (error) {
-    if (error instanceof DeadlineReached) return extrapolate(scenario, samples);
-    throw error;
+    const { name, message, stack } = error as Error;
+    const failure = { name: `${name}: ${message.replace(/\d+/g, "#")}`, text: stack ?? message };
+    return { failures: [failure], strain: Number.POSITIVE_INFINITY, metrics: null, situations: coverage.situations() };
   }
-  return { milliseconds: clock() - startedAt, found: "measured" };
+  const measurements = measured.measurements();
+  const runs = [{ seed: options.seed, measurements }];
+  const broken = measurements.invariants ?? null;
+  const verdicts = [...invariantVerdicts(scenario.invariants, runs), ...verdictsOn(scenario.expect, runs)];
+  return {
+    failures: verdicts
+      .filter(({ met }) => !met)
+      .map(({ metric, subject, finding, bounds }) => ({
+        name: metric === "invariants" && broken !== null ? broken.invariant : nameOf(metric, bounds),
+        text: `${subject}: ${finding}`,
+      })),
+    strain: Math.max(0, ...verdicts.flatMap(({ bounds }) => bounds.map(strainOf))),
+    ...runMetrics(measurements),
+    situations: coverage.situations(),
+  };
 }
 
-/** Ends a trial at its deadline. */
-class DeadlineReached extends Error {}
+/** An event that never happens is a different failure from a late one. */
+function nameOf(metric: string, bounds: readonly BoundVerdict[]): string {
+  return bounds.some(({ value, censored, met }) => value === null || (censored && !met))
+    ? `${metric} is missing`
+    : metric;
+}
+
+function strainOf({ bound, limit, value, censored, met }: BoundVerdict): number {
+  if (value === null || (censored && bound === "max")) return Number.POSITIVE_INFINITY;
+  if (limit === 0 || value === 0) return met ? 0 : Number.POSITIVE_INFINITY;
+  return bound === "max" ? value / limit : limit / value;
+}

@@ -1,4 +1,4 @@
-import { distributions, metricByName } from "../metrics/catalog.ts";
+import { distributions, metricByName } from "./metrics/catalog.ts";
 
 /** The steps of the path of a `--set`. Names of metrics, and of fields that are swept, have dots in them and are one step all the same. */
 export function overridePath(text: string): string[] {

@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { withPresentFields } from "../compat/old-scenario-fields.ts";
+import { withPresentFields } from "./compat/old-scenario-fields.ts";
 import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
 import { uncompiled } from "./fields.ts";
 import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";

@@ -1,5 +1,4 @@
 import { present } from "../kernel/assert.ts";
-import { shippedIn } from "../protocols/registry.ts";
 import { startDefaults } from "./cluster/cluster.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
@@ -9,6 +8,7 @@ import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts"
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
 import { rulesOf } from "./protocol/choice.ts";
+import { shippedIn } from "./protocol/registry.ts";
 import { writtenOptions } from "./protocol/written-options.ts";
 import type { Scenario } from "./scenario.ts";
 import { type Written, type WrittenMapping, writtenAt } from "./written.ts";

@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import type { GroupRelease, ProtocolSettings } from "../protocols/settings.ts";
 import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
+import type { GroupRelease, ProtocolSettings } from "./cockroach/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";

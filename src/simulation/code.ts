@@ -1,6 +1,6 @@
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Network, NetworkOptions } from "../network/network.ts";
-import type { ProtocolDeclarations } from "../protocol/protocol.ts";
+import type { ProtocolDeclarations } from "../protocols/protocol.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { UserCode } from "./hosted/code.ts";
 import type { Machine } from "./machine.ts";

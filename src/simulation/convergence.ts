@@ -1,7 +1,7 @@
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
-import type { PeerState } from "../protocol/protocol.ts";
+import type { PeerState } from "../protocols/protocol.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { isMemberState } from "./membership.ts";
 import type { Probe } from "./trace.ts";

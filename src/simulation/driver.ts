@@ -1,6 +1,6 @@
 import type { Duration } from "../kernel/time.ts";
-import { kindsOf } from "../protocol/declarations.ts";
-import type { Protocol } from "../protocol/protocol.ts";
+import { kindsOf } from "../protocols/declarations.ts";
+import type { Protocol } from "../protocols/protocol.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";

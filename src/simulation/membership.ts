@@ -1,6 +1,6 @@
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
-import type { PeerState } from "../protocol/protocol.ts";
+import type { PeerState } from "../protocols/protocol.ts";
 import type { TracedInfo } from "./traced.ts";
 
 /**

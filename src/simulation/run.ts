@@ -1,7 +1,7 @@
 import { present } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
-import { driverOf } from "../protocols/drivers.ts";
+import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";

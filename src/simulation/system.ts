@@ -1,8 +1,9 @@
 // What a shipped protocol may use and declare beyond the public interface. Every node gets the same host; users' modules only see less of it.
 
+import type { Release } from "../gossip/releases/versions.ts";
 import type { Random } from "../kernel/random.ts";
-import type { Host, Node, Protocol } from "../protocol/protocol.ts";
-import type { PolicyName, Release } from "../protocols/settings.ts";
+import type { Host, Node, Protocol } from "../protocols/protocol.ts";
+import type { PolicyName } from "../scenario/cockroach/settings.ts";
 import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
 import type { Process } from "./process.ts";
 import type { TracedNode } from "./traced.ts";

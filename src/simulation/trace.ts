@@ -1,6 +1,6 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { MessageParts, PacketContent, PacketLink, TransportComponent, Waypoint } from "../network/observer.ts";
-import type { PeerState } from "../protocol/protocol.ts";
+import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "./faults/fault-effect.ts";
 import type { Membership } from "./membership.ts";
 import type { ProcessorLoad } from "./processor.ts";

@@ -3,7 +3,7 @@ import { Random } from "../kernel/random.ts";
 import { Scheduler } from "../kernel/scheduler.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import { type Network, plainSockets } from "../network/network.ts";
-import { kindsOf } from "../protocol/declarations.ts";
+import { kindsOf } from "../protocols/declarations.ts";
 import { filledIn } from "../scenario/cluster/placeholders.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";

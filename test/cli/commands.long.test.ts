@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { schemaFor } from "../../src/cli/init.ts";
+import { schemaFor } from "../../src/cli/commands/init.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
 
 describe("help", () => {

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
-import { gossipIn } from "../../src/grpc/capture/gossip-in.ts";
-import { packetsIn } from "../../src/grpc/capture/packets.ts";
+import { gossipIn } from "../../src/node/grpc/capture/gossip-in.ts";
+import { packetsIn } from "../../src/node/grpc/capture/packets.ts";
 import { folderWith, gossipsim, parquetRows, repository } from "./support.ts";
 
 const scenario = `name: six

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { descriptorOf, heard, infosOfNode, statusJson } from "../observed/cluster-of.ts";
+import { descriptorOf, heard, infosOfNode, statusJson } from "../cockroach/import/cluster-of.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const locality = (region: string) => [{ key: "region", value: region }];

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, utimesSyn
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { withLock } from "../../src/files/lock.ts";
+import { withLock } from "../../src/runner/files/lock.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
 const host = createHash("sha256").update(hostname()).digest("hex").slice(0, 8);

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from "node:v8";
 import { expect, test } from "vitest";
-import { SystemError } from "../../src/files/user-error.ts";
 import { Arena } from "../../src/gossip/store/records/arena.ts";
+import { SystemError } from "../../src/kernel/user-error.ts";
 import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../src/runner/out-of-memory.ts";
 import { fromThread, toThread } from "../../src/runner/thread-error.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";

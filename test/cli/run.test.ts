@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, 
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Interrupt } from "../../src/cli/interrupt.ts";
-import { UserError } from "../../src/files/user-error.ts";
+import { UserError } from "../../src/kernel/user-error.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
+import { CockroachNode } from "../../src/cockroach/node.ts";
 import { Server } from "../../src/gossip/peers/server.ts";
-import { CockroachNode } from "../../src/protocols/cockroach/node.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { writeWhole } from "../../src/cli/standard-output.ts";
-import { descriptorOf, infosOfNode, statusJson } from "../observed/cluster-of.ts";
+import { descriptorOf, infosOfNode, statusJson } from "../cockroach/import/cluster-of.ts";
 import { type WriteFailure, withFailingWrite } from "./failing-writes.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 

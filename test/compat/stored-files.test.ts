@@ -4,10 +4,10 @@ import { deflateSync, inflateSync } from "node:zlib";
 import crc32 from "crc-32";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readReport } from "../../src/files/read-report.ts";
 import { parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { fnv1a } from "../../src/report/fnv.ts";
 import { reportFormat } from "../../src/report/run/report.ts";
+import { readReport } from "../../src/runner/files/read-report.ts";
 import { gossipsim } from "../cli/support.ts";
 import { output, projectWith, releases, samples } from "./samples.ts";
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { packageVersion } from "../../src/files/package-folder.ts";
+import { packageVersion } from "../../src/report/package-folder.ts";
 import { projectWith, samples, shapeOf, storeAll } from "./samples.ts";
 import { publicSurface } from "./surface.ts";
 
@@ -15,7 +15,7 @@ test("nothing leaves the public surface, and a stored format changes its shape o
   const present = await publicSurface(folder);
   const listed = readFileSync(list, "utf8").trim().split("\n");
   const gone = listed.filter((line) => !present.includes(line));
-  expect(gone, "keep these working: src/compat has the deprecated names").toEqual([]);
+  expect(gone, "keep these working: src/report/migrations has the deprecated names").toEqual([]);
 
   if (isUpdating) {
     writeFileSync(list, `${present.join("\n")}\n`);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { framedSnappyLength } from "../../src/compression/framed-length.ts";
 import { backgrounds, changeRelease, releases } from "../../src/gossip/releases/versions.ts";
 import { encodeStoreDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { Random } from "../../src/kernel/random.ts";
-import { changesUntilPublished } from "../../src/protocols/cockroach/scenario/store-changes.ts";
+import { framedSnappyLength } from "../../src/node/compression/framed-length.ts";
+import { changesUntilPublished } from "../../src/scenario/cockroach/store-changes.ts";
 import { connectedNode, deltas, dials, forwardFrom, hangUp, reasons, responseFrom, zero } from "./conversation.ts";
 import { addressOf, descriptor, info, second, TestNode } from "./support.ts";
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
-import { caveatsOf } from "../../src/explore/found.ts";
-import { badnessOf } from "../../src/explore/goal.ts";
-import { goalValueInWords } from "../../src/explore/text.ts";
-import { tryScenario } from "../../src/explore/trial.ts";
 import { decidingCaseProbe } from "../../src/measure/explain/cases.ts";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { replicate } from "../../src/measure/statistics.ts";
-import { metricByName, metrics } from "../../src/metrics/catalog.ts";
 import { deliveredLess, shortfallInWords } from "../../src/report/delivery.ts";
 import { decidingCaseText } from "../../src/report/explain/deciding-case-text.ts";
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
+import { tryScenario } from "../../src/runner/trial.ts";
+import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";
 import { run } from "../../src/simulation/run.ts";
+import { caveatsOf } from "../../src/studies/explore/found.ts";
+import { badnessOf } from "../../src/studies/explore/goal.ts";
+import { goalValueInWords } from "../../src/studies/explore/text.ts";
 import fc from "../property.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { serializeEvents } from "../../src/files/events-file.ts";
 import { firstDifferentSpan, marksProbe } from "../../src/measure/event-marks.ts";
+import { serializeEvents } from "../../src/runner/files/events-file.ts";
 
 /** A run of so many events, one of which may be another one. */
 function marksOf(events: number, changed = -1) {

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { ExpectedValue } from "../../src/measure/measurements.ts";
 import { metricValues } from "../../src/measure/metric-values.ts";
 import { summarize } from "../../src/measure/statistics.ts";
-import { metrics } from "../../src/metrics/catalog.ts";
 import type { Scope } from "../../src/scenario/expect/settings.ts";
+import { metrics } from "../../src/scenario/metrics/catalog.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { measured, smallWorld } from "./support.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type MetricName, metrics } from "../../src/metrics/catalog.ts";
+import { type MetricName, metrics } from "../../src/scenario/metrics/catalog.ts";
 import { reportOf } from "./support.ts";
 
 // Each metric takes a value that is not zero in a whole run, so none can be dead. The values follow from the scenario, the sizes in

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { metrics } from "../../src/metrics/catalog.ts";
+import { metrics } from "../../src/scenario/metrics/catalog.ts";
 import { measured, reportOf, scenarioOf } from "./support.ts";
 
 const second = 1e9;

@@ -1,7 +1,7 @@
 import { compressSync } from "snappy";
 import { describe, expect, test } from "vitest";
-import { framedSnappyLength } from "../../src/compression/framed-length.ts";
 import { bareTcp, type Counted, overheadOf } from "../../src/network/tcp/overhead.ts";
+import { framedSnappyLength } from "../../src/node/compression/framed-length.ts";
 import { NetworkWorld, second } from "./support.ts";
 
 /** Bytes by component of one conversation; what is counted cannot be felt. */

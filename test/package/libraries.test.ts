@@ -13,8 +13,8 @@ test.each([
   ["protobufjs", "src/gossip/wire/proto.ts"],
   ["seedrandom", "src/kernel/random.ts"],
   ["yargs", "src/cli/read-arguments.ts"],
-  ["chart.js", "src/web/charts.ts"],
-  ["chartjs-node-canvas", "src/charts/render.ts"],
+  ["chart.js", "src/report/web/charts.ts"],
+  ["chartjs-node-canvas", "src/report/charts/render.ts"],
 ])("%s is used by %s, and is in the bundle", (name, file) => {
   expect(textOf(file)).toMatch(new RegExp(`(?:^import (?!type)[^;]*from |import\\()"${name}["/]`, "m"));
   // The bundler lists only packages of which code remains.

@@ -37,7 +37,7 @@ describe("the build step that makes private members plain", () => {
     ]);
   });
 
-  test.each(["src/app/app-node.ts", "src/simulation/hosted/items.ts", "node_modules/a/src/kernel/b.ts"])(
+  test.each(["src/node/app/app-node.ts", "src/simulation/hosted/items.ts", "node_modules/a/src/kernel/b.ts"])(
     "leaves %s alone",
     (file) => expect(withPlainFields("class A { #secret = 1; }", `/repository/${file}`)).toBeNull(),
   );

@@ -1,7 +1,7 @@
 // What the simulator shares between messages and nodes to save memory must not show in results.
 import { expect, test } from "vitest";
 import { simulate } from "../../src/index.ts";
-import type { Item, Protocol } from "../../src/protocol/protocol.ts";
+import type { Item, Protocol } from "../../src/protocols/protocol.ts";
 import { scenarioOf } from "./support.ts";
 
 const scenario = (rest: string, protocol = "{ module: push.mjs }") =>

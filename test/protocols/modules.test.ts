@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate, simulateAll } from "../../src/index.ts";
-import type { Protocol } from "../../src/protocol/protocol.ts";
+import type { Protocol } from "../../src/protocols/protocol.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import { example, scenarioOf } from "./support.ts";
 

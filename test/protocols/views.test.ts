@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { simulate } from "../../src/index.ts";
 import { second } from "../../src/kernel/time.ts";
-import type { PeerState, Protocol } from "../../src/protocol/protocol.ts";
+import type { PeerState, Protocol } from "../../src/protocols/protocol.ts";
 import { scenarioOf } from "./support.ts";
 
 /** Each node sees all alive after 1 s. Then, at `seconds` plus its id, it sees `peer` in that state. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { Picture } from "../../src/charts/picture.ts";
 import { second } from "../../src/kernel/time.ts";
+import type { Picture } from "../../src/report/charts/picture.ts";
 import { comparisonPicture } from "../../src/report/compare/chart-comparison.ts";
 import { runPictures } from "../../src/report/run/charts.ts";
 import { buildReport, type Report } from "../../src/report/run/report.ts";
 import { summaryMarkdown } from "../../src/report/run/summary.ts";
-import { outlineOf } from "../charts/outline.ts";
+import { outlineOf } from "./charts/outline.ts";
 import { madeReport } from "./made-reports.ts";
 import { makeMeasurements, makeScenario, noCourse } from "./make-measurements.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { metricValues } from "../../src/measure/metric-values.ts";
-import { metricByName, metrics } from "../../src/metrics/catalog.ts";
 import { keyMetrics } from "../../src/report/run/key-metrics.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
+import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";
 import { madeReport, madeReports } from "./made-reports.ts";
 import { makeMeasurements, makeScenario, noCourse } from "./make-measurements.ts";
 

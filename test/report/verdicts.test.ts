@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ExpectedValue } from "../../src/measure/measurements.ts";
-import { metrics } from "../../src/metrics/catalog.ts";
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
 import type { Expectation } from "../../src/scenario/expect/settings.ts";
+import { metrics } from "../../src/scenario/metrics/catalog.ts";
 import { makeMeasurements, noCourse } from "./make-measurements.ts";
 
 const second = 1e9;

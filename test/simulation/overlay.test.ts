@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { invariantsProbe } from "../../src/protocols/cockroach/invariants/invariants-probe.ts";
+import { invariantsProbe } from "../../src/cockroach/invariants/invariants-probe.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { millisecond, record, second } from "./support.ts";
 

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { loadScenarios } from "../../src/files/load-scenarios.ts";
+import { loadScenarios } from "../../src/runner/files/load-scenarios.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 
 export const root = fileURLToPath(new URL("../../", import.meta.url));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { AddressStorage, type Store } from "../../src/cockroach/storage.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
-import { AddressStorage, type Store } from "../../src/protocols/cockroach/storage.ts";
 import { record, second } from "./support.ts";
 
 test("H4: every store gets the same record with its time, and the newest one is read", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import type { TracedGossip } from "../../src/cockroach/probe.ts";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
-import type { TracedGossip } from "../../src/protocols/cockroach/probe.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { run } from "../../src/simulation/run.ts";
 import type { TracedStreamEnd } from "../../src/simulation/traced.ts";

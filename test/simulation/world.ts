@@ -1,3 +1,4 @@
+import { CockroachNode } from "../../src/cockroach/node.ts";
 import type { Gossip } from "../../src/gossip/gossip.ts";
 import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
 import type { GossipOptions } from "../../src/gossip/releases/options.ts";
@@ -8,7 +9,6 @@ import type { Endpoint } from "../../src/network/endpoint.ts";
 import { Topology } from "../../src/network/fabric/topology.ts";
 import { Network } from "../../src/network/network.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
-import { CockroachNode } from "../../src/protocols/cockroach/node.ts";
 import { SingleCore } from "../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../src/simulation/run-queue.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { loadScenarios } from "../../../dist/files/load-scenarios.js";
+import { loadScenarios } from "../../../dist/runner/files/load-scenarios.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 

@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { PeerState } from "../../protocol/protocol.ts";
+import type { PeerState } from "../../protocols/protocol.ts";
 
 /** What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection or a view. Plain data. */
 export interface Case {

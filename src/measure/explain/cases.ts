@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
-import type { MetricName } from "../../metrics/catalog.ts";
-import { explainable } from "../../metrics/explainable.ts";
-import { driverOf } from "../../protocols/drivers.ts";
+import { driverOf } from "../../runner/drivers.ts";
+import type { MetricName } from "../../scenario/metrics/catalog.ts";
+import { explainable } from "../../scenario/metrics/explainable.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";

@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import type { PeerState } from "../../protocol/protocol.ts";
+import type { PeerState } from "../../protocols/protocol.ts";
 import type { Probe } from "../../simulation/trace.ts";
 
 /** What happened to a node, and what the others made of it, in the order of time. Plain data. */

@@ -1,5 +1,5 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
-import { driverOf } from "../../protocols/drivers.ts";
+import { driverOf } from "../../runner/drivers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../../simulation/membership.ts";

@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import type { CounterSpec, Host } from "../../protocol/protocol.ts";
+import type { CounterSpec, Host } from "../protocol.ts";
 import { MemberList } from "./member-list.ts";
 import type { MemberlistOptions } from "./options.ts";
 import { MemberlistCodec } from "./wire/codec.ts";

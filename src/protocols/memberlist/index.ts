@@ -1,4 +1,4 @@
-import type { Protocol, ShippedProtocol } from "../../protocol/protocol.ts";
+import type { Protocol, ShippedProtocol } from "../protocol.ts";
 import { memberlistCounters } from "./context.ts";
 import { consulBlock, dskitBlock } from "./import/recognise.ts";
 import { writeMemberlistConfiguration } from "./import/write.ts";

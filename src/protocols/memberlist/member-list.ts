@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: ids and places are in range by construction.
 
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { Host } from "../../protocol/protocol.ts";
+import type { Host } from "../protocol.ts";
 import type { MemberlistOptions } from "./options.ts";
 import { type MemberTable, standing } from "./wire/messages.ts";
 

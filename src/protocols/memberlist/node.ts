@@ -1,4 +1,4 @@
-import type { Host, Item, Node, Stream, StreamListener } from "../../protocol/protocol.ts";
+import type { Host, Item, Node, Stream, StreamListener } from "../protocol.ts";
 import { MemberContext } from "./context.ts";
 import { BroadcastDelegate } from "./delegates/broadcasts.ts";
 import type { Delegate } from "./delegates/delegate.ts";

@@ -1,5 +1,5 @@
 import { hour, millisecond, second } from "../../kernel/time.ts";
-import type { Preset } from "../../protocol/protocol.ts";
+import type { Preset } from "../protocol.ts";
 import type { MemberlistOptions } from "./options.ts";
 
 const lan: MemberlistOptions = {

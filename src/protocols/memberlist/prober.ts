@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import type { Cancellable } from "../../protocol/protocol.ts";
+import type { Cancellable } from "../protocol.ts";
 import type { MemberContext } from "./context.ts";
 import type { Disseminator } from "./disseminator.ts";
 import { tickAfter } from "./scaling.ts";

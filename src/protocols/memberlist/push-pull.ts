@@ -1,4 +1,4 @@
-import type { Stream } from "../../protocol/protocol.ts";
+import type { Stream } from "../protocol.ts";
 import type { MemberContext } from "./context.ts";
 import type { Delegate } from "./delegates/delegate.ts";
 import { pushPullPeriod } from "./scaling.ts";

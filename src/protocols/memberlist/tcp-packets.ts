@@ -1,4 +1,4 @@
-import type { Cancellable, Size } from "../../protocol/protocol.ts";
+import type { Cancellable, Size } from "../protocol.ts";
 import type { MemberContext } from "./context.ts";
 import type { MemberlistPacket } from "./wire/messages.ts";
 

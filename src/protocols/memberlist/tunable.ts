@@ -1,4 +1,4 @@
-import type { Tunable, TuningContext } from "../../protocol/tunable.ts";
+import type { Tunable, TuningContext } from "../tunable.ts";
 import { programWith } from "./import/programs.ts";
 
 const dissemination: Tunable = {

@@ -1,5 +1,5 @@
-import { newerFormat } from "../../compat/formats.ts";
 import { isCensored } from "../../measure/metric-values.ts";
+import { newerFormat } from "../migrations/formats.ts";
 import type { Recorded, RecordedRun } from "../run/record.ts";
 import { columns } from "../text-layout.ts";
 import { BaselineError, storedMetrics } from "./baseline.ts";

@@ -1,11 +1,11 @@
 import { parse } from "yaml";
 import * as z from "zod";
-import { formatAge, newerFormat } from "../../compat/formats.ts";
-import { baselineHasOldFingerprints, migratedBaseline } from "../../compat/old-baselines.ts";
 import { present } from "../../kernel/assert.ts";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { fnv1a } from "../fnv.ts";
+import { formatAge, newerFormat } from "../migrations/formats.ts";
+import { baselineHasOldFingerprints, migratedBaseline } from "../migrations/old-baselines.ts";
 import type { Recorded, RecordedRun } from "../run/record.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { renamedInCheck } from "../../compat/old-names.ts";
-import { withOldNames } from "../../compat/renamed.ts";
+import { renamedInCheck } from "../../scenario/compat/old-names.ts";
+import { withOldNames } from "../../scenario/compat/renamed.ts";
 import { comparisonFields } from "../compare/comparison-json.ts";
 import { writeJson } from "../json.ts";
 import { type CheckedScenario, type Outcome, outcomeOf, type Recording } from "./checked.ts";

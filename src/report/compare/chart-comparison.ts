@@ -1,7 +1,7 @@
-import { namesAxis } from "../../charts/axis.ts";
-import type { Curve, Look, Panel, Picture, Point } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { namesAxis } from "../charts/axis.ts";
+import type { Curve, Look, Panel, Picture, Point } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { byteRates, protobufRates, stepWidth } from "../run/byte-rates.ts";
 import { arrivalCurve, delayAxis } from "../run/chart-dissemination.ts";
 import { membershipCurve, shareAxis, timeAxis } from "../run/chart-membership.ts";

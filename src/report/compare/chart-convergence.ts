@@ -1,7 +1,7 @@
-import type { Band, ChartAxis, Curve, Look, Panel, Picture } from "../../charts/picture.ts";
-import { categoryLooks, paler } from "../../charts/style.ts";
 import type { ConvergenceCurves, CurvePoint } from "../../measure/convergence-curves.ts";
 import { median } from "../../measure/statistics.ts";
+import type { Band, ChartAxis, Curve, Look, Panel, Picture } from "../charts/picture.ts";
+import { categoryLooks, paler } from "../charts/style.ts";
 
 /** One scenario, or one point of a sweep. */
 export interface ConvergenceSeries {

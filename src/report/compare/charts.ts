@@ -1,5 +1,5 @@
-import type { Picture } from "../../charts/picture.ts";
 import { convergenceCurves } from "../../measure/convergence-curves.ts";
+import type { Picture } from "../charts/picture.ts";
 import { faultBands } from "../run/chart-parts.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";

@@ -1,6 +1,6 @@
-import { renamedInComparison } from "../../compat/old-names.ts";
-import { withOldNames } from "../../compat/renamed.ts";
 import { present } from "../../kernel/assert.ts";
+import { renamedInComparison } from "../../scenario/compat/old-names.ts";
+import { withOldNames } from "../../scenario/compat/renamed.ts";
 import { changeInWords } from "../check/headline.ts";
 import { countOf } from "../format.ts";
 import { writeJson } from "../json.ts";

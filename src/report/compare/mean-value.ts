@@ -1,5 +1,5 @@
 import type { RunMetrics } from "../../measure/metric-values.ts";
-import type { Metric } from "../../metrics/catalog.ts";
+import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { absentMetric, formatMetric } from "../format.ts";
 import { shareInWords } from "./delivery-gap.ts";
 

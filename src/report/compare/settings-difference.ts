@@ -1,5 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
-import { shippedIn } from "../../protocols/registry.ts";
+import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";

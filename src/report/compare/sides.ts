@@ -1,5 +1,5 @@
 import { formatPercent } from "../../kernel/units.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Report, ReportedRun } from "../run/report.ts";

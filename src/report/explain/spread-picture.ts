@@ -1,8 +1,8 @@
-import { namesAxis } from "../../charts/axis.ts";
-import type { Curve, Picture } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Copy, Spread } from "../../measure/explain/spread.ts";
+import { namesAxis } from "../charts/axis.ts";
+import type { Curve, Picture } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { pathFinder, pathTo } from "./paths.ts";
 import { exactTime } from "./spread-text.ts";
 

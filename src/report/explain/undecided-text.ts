@@ -1,6 +1,6 @@
 import { present } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
-import type { MetricName } from "../../metrics/catalog.ts";
+import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
 import { faultLines, sentenceOf } from "../run/fault-lines.ts";

@@ -1,6 +1,6 @@
-import type { Picture } from "../../charts/picture.ts";
-import { categoryLooks } from "../../charts/style.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import type { Picture } from "../charts/picture.ts";
+import { categoryLooks } from "../charts/style.ts";
 import { changeInWords, overallOf } from "../check/headline.ts";
 import {
   type ComparedPair,

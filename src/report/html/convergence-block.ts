@@ -1,4 +1,4 @@
-import type { Picture } from "../../charts/picture.ts";
+import type { Picture } from "../charts/picture.ts";
 import { html, type Markup } from "./markup.ts";
 import { packData } from "./page.ts";
 

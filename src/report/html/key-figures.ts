@@ -1,5 +1,5 @@
-import type { MetricName } from "../../metrics/catalog.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import type { MetricName } from "../../scenario/metrics/catalog.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import { absentMetric } from "../format.ts";
 import { typicalInWords } from "../run/key-metrics.ts";

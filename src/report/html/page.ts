@@ -11,7 +11,7 @@ export interface Page {
   readonly data: ReadonlyMap<string, Uint8Array>;
 }
 
-/** One HTML file that needs nothing else. `template` is what `npm run build` makes of src/web. */
+/** One HTML file that needs nothing else. `template` is what `npm run build` makes of src/report/web. */
 export function renderPage(template: string, { title, kind, body, data }: Page): string {
   const blocks = [...data].map(([id, bytes]) => html`<script type="text/plain" id="${id}">${base64(bytes)}</script>\n`);
   const parts: Readonly<Record<string, Markup>> = {

@@ -1,9 +1,9 @@
 import { stringify } from "yaml";
-import { formatAge } from "../../compat/formats.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { metrics, metricsNamed } from "../../metrics/catalog.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { countOf, metricInWords } from "../format.ts";
+import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";

@@ -1,6 +1,6 @@
 import { present } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
 import { typicalInWords } from "./key-metrics.ts";

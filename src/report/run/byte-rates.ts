@@ -1,6 +1,6 @@
-import type { Point } from "../../charts/picture.ts";
 import { second } from "../../kernel/time.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import type { Point } from "../charts/picture.ts";
 
 /** Mean bytes per second over runs, in steps: protobuf by component, and all that was on the wire. */
 export type ByteRates = Readonly<Record<(typeof names)[number], readonly Point[]>>;

@@ -1,7 +1,7 @@
-import type { Curve, Panel, Picture, Point } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import { formatBytes, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement } from "../../measure/measurements.ts";
+import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { type ByteRates, byteRates, peakOf, protobufRates, stepWidth } from "./byte-rates.ts";
 import { timeAxis } from "./chart-membership.ts";
 import { faultBands, headingOf, markAt, measurementsOf, runConditions } from "./chart-parts.ts";

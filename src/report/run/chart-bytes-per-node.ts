@@ -1,8 +1,8 @@
-import { namesAxis } from "../../charts/axis.ts";
-import type { Curve, Picture, Point } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { median } from "../../measure/statistics.ts";
+import { namesAxis } from "../charts/axis.ts";
+import type { Curve, Picture, Point } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 import { measuredSpanInWords } from "./rows.ts";

@@ -1,6 +1,6 @@
-import type { ChartAxis, Picture, Point } from "../../charts/picture.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import type { ChartAxis, Picture, Point } from "../charts/picture.ts";
 import { shareAxis } from "./chart-membership.ts";
 import { headingOf, markAt, measurementsOf, runConditions, seedCurves } from "./chart-parts.ts";
 import type { Report } from "./report.ts";

@@ -1,7 +1,7 @@
-import { namesAxis } from "../../charts/axis.ts";
-import type { Picture } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
+import { namesAxis } from "../charts/axis.ts";
+import type { Picture } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 

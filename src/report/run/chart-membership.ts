@@ -1,6 +1,6 @@
-import type { ChartAxis, Mark, Picture, Point } from "../../charts/picture.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import type { ChartAxis, Mark, Picture, Point } from "../charts/picture.ts";
 import { faultBands, headingOf, markAt, measurementsOf, runConditions, seedCurves } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 

@@ -1,8 +1,8 @@
-import type { Band, Curve, Look, Mark, Point } from "../../charts/picture.ts";
-import { colours } from "../../charts/style.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { median, quantile } from "../../measure/statistics.ts";
+import type { Band, Curve, Look, Mark, Point } from "../charts/picture.ts";
+import { colours } from "../charts/style.ts";
 import { countOf } from "../format.ts";
 import { visibleLine } from "../safe-text.ts";
 import { clockInWords } from "./real-time.ts";

@@ -1,4 +1,4 @@
-import type { Picture } from "../../charts/picture.ts";
+import type { Picture } from "../charts/picture.ts";
 import { bandwidthPictures } from "./chart-bandwidth.ts";
 import { bytesPerNodePicture } from "./chart-bytes-per-node.ts";
 import { disseminationPicture } from "./chart-dissemination.ts";

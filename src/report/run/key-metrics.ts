@@ -1,7 +1,7 @@
 import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { listedMetrics, type Metric, metricByName } from "../../metrics/catalog.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import { listedMetrics, type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { metricInWords } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";

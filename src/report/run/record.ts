@@ -1,6 +1,6 @@
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
-import { type Metric, metricByName } from "../../metrics/catalog.ts";
+import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";

@@ -1,11 +1,11 @@
-import { withOldReportNames } from "../../compat/old-names.ts";
 import { present } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCensored, type RunMetrics, runMetrics } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, type Replicated, replicate } from "../../measure/statistics.ts";
-import { type Metric, type MetricUnit, metricsNamed } from "../../metrics/catalog.ts";
+import { withOldReportNames } from "../../scenario/compat/old-names.ts";
+import { type Metric, type MetricUnit, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { writeJson } from "../json.ts";
 import { invariantVerdicts } from "./invariant-verdicts.ts";

@@ -1,9 +1,9 @@
 import { present } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { type Summary, summarize } from "../../measure/statistics.ts";
-import type { ProtocolSettings } from "../../protocols/settings.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
 import type { Cluster } from "../../scenario/cluster/settings.ts";
+import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
 import { type CustomPolicy, type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

@@ -1,11 +1,11 @@
 import type { Duration } from "../../kernel/time.ts";
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
 import { namesOf } from "../../measure/fault-words.ts";
-import { shippedWith } from "../../protocols/registry.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
 import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
+import { shippedWith } from "../../scenario/protocol/registry.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";

@@ -2,7 +2,7 @@ import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
-import { isMeant } from "../../metrics/meaning.ts";
+import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { countOf, formatMetric, metricInWords, shareOf, statisticInWords } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";

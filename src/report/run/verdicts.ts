@@ -2,9 +2,9 @@ import { notNull, present } from "../../kernel/assert.ts";
 import { exactDuration, exactPercent, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
-import { type MetricUnit, metricByName } from "../../metrics/catalog.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
+import { type MetricUnit, metricByName } from "../../scenario/metrics/catalog.ts";
 import { formatMetric } from "../format.ts";
 import { tallyInWords, tallyOf } from "./tally.ts";
 

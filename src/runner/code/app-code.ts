@@ -1,8 +1,8 @@
-import type { App } from "../../app/interface.ts";
-import { UserError } from "../../files/user-error.ts";
+import { type AppCode, withCode } from "../../cockroach/workload/applications.ts";
 import type { GossipPolicy } from "../../gossip/policy/custom.ts";
-import type { Protocol } from "../../protocol/protocol.ts";
-import { type AppCode, withCode } from "../../protocols/cockroach/workload/applications.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import type { App } from "../../node/app/interface.ts";
+import type { Protocol } from "../../protocols/protocol.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ApplicationItem, type ModuleCode, mapApplication } from "../../scenario/workload/settings.ts";
 import { describedError } from "./described.ts";

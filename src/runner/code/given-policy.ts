@@ -1,5 +1,5 @@
 import { checkedPolicy, type PolicyOptions } from "../../gossip/policy/custom.ts";
-import { withPolicy } from "../../protocols/cockroach/scenario/policy.ts";
+import { withPolicy } from "../../scenario/cockroach/policy.ts";
 import { isHosted } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 

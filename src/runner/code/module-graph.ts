@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
-import * as gossipExports from "../../app/public.ts";
+import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
 

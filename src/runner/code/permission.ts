@@ -1,4 +1,4 @@
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";

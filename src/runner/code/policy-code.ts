@@ -1,7 +1,7 @@
-import { asError } from "../../app/listeners.ts";
-import { UserError } from "../../files/user-error.ts";
+import { withPolicyCode } from "../../cockroach/policies.ts";
 import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts";
-import { withPolicyCode } from "../../protocols/cockroach/policies.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import { asError } from "../../node/app/listeners.ts";
 import type { CustomPolicy } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { exportLoader } from "./default-export.ts";

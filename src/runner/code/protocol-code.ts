@@ -1,7 +1,7 @@
-import { asError } from "../../app/listeners.ts";
-import { UserError } from "../../files/user-error.ts";
-import { checkedProtocol, ownMetricsOf } from "../../protocol/declarations.ts";
-import type { Protocol } from "../../protocol/protocol.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import { asError } from "../../node/app/listeners.ts";
+import { checkedProtocol, ownMetricsOf } from "../../protocols/declarations.ts";
+import type { Protocol } from "../../protocols/protocol.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import { readOptions } from "../../scenario/protocol/read-options.ts";
 import { type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";

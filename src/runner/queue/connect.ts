@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import type { Redis } from "ioredis";
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import type { QueueAddress } from "./queue-address.ts";
 import { isReadOnly, Refusals } from "./refusals.ts";
 

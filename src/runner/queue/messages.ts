@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
-import { metricByName } from "../../metrics/catalog.ts";
-import { dueMetrics } from "../../metrics/meaning.ts";
-import { runDetails } from "../sweep/run-details.ts";
+import { metricByName } from "../../scenario/metrics/catalog.ts";
+import { dueMetrics } from "../../scenario/metrics/meaning.ts";
+import { runDetails } from "../jobs/run-details.ts";
 
 // Messages that travel through the server. Others may write to it, too: everything is checked with these schemas before use.
 

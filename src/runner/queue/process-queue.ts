@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import type { Job, Worker } from "bullmq";
-import { UserError } from "../../files/user-error.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import { countOf } from "../../report/format.ts";
 import type { Io } from "../io.ts";
+import { engineVersion } from "../jobs/engine-version.ts";
+import { runKeys } from "../jobs/run-key.ts";
 import type { Simulator } from "../simulator.ts";
-import { engineVersion } from "../sweep/engine-version.ts";
-import { runKeys } from "../sweep/run-key.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
 import { keepQueue, keepRun } from "./expiry.ts";
 import type { Participant, RunOutcome, RunProgress } from "./messages.ts";

@@ -1,4 +1,4 @@
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 
 /** Address and credentials of the server of a queue. */
 export interface QueueAddress {

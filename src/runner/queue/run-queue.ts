@@ -1,6 +1,6 @@
 import type { QueueOptions, WorkerOptions } from "bullmq";
 import type { Redis } from "ioredis";
-import { engineVersion } from "../sweep/engine-version.ts";
+import { engineVersion } from "../jobs/engine-version.ts";
 
 /** Prefix of all keys on the server. */
 export const prefix = "gossipsim";

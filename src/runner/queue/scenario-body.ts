@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import * as z from "zod";
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { measuredExpectations } from "../sweep/run-expectations.ts";
+import { measuredExpectations } from "../jobs/run-expectations.ts";
 
 /** A serialized scenario: only the fields that determine its runs, so that equal runs have equal bodies. */
 export interface ScenarioBody {

@@ -1,5 +1,5 @@
 import type { Redis } from "ioredis";
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { keepSeconds, prefix } from "./run-queue.ts";
 import { encodeScenario, readScenario, type ScenarioBody } from "./scenario-body.ts";

@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import * as z from "zod";
-import { UserError } from "../../files/user-error.ts";
+import { UserError } from "../../kernel/user-error.ts";
 
 /** Environment variable with the secret that a sweep shares with its workers. */
 export const keyVariable = "GOSSIPSIM_QUEUE_KEY";

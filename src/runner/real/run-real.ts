@@ -1,7 +1,7 @@
+import type { Outside } from "../../cockroach/cluster.ts";
+import { cockroachCode } from "../../cockroach/protocol.ts";
 import { second } from "../../kernel/time.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
-import type { Outside } from "../../protocols/cockroach/cluster.ts";
-import { cockroachCode } from "../../protocols/cockroach/protocol.ts";
 import type { RealTime } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { begin, type RunOptions, type RunResult } from "../../simulation/run.ts";

@@ -1,9 +1,9 @@
 import type { MessagePort } from "node:worker_threads";
-import type { Log } from "../../grpc/log.ts";
-import { paths } from "../../grpc/paths.ts";
-import { PingService } from "../../grpc/ping-service.ts";
-import type { RpcStream, RpcStreamHandler } from "../../grpc/rpc-calls.ts";
-import { defaultLimits, RpcServer } from "../../grpc/rpc-server.ts";
+import type { Log } from "../../node/grpc/log.ts";
+import { paths } from "../../node/grpc/paths.ts";
+import { PingService } from "../../node/grpc/ping-service.ts";
+import type { RpcStream, RpcStreamHandler } from "../../node/grpc/rpc-calls.ts";
+import { defaultLimits, RpcServer } from "../../node/grpc/rpc-server.ts";
 import type { Waker } from "../waker.ts";
 import type { GrpcCommand, GrpcEvent } from "./grpc-messages.ts";
 

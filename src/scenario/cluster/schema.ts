@@ -1,5 +1,6 @@
 import type * as z from "zod";
-import { groupProtocolSchema, useField } from "../../protocols/fields.ts";
+import { useField } from "../cockroach/background-schema.ts";
+import { groupProtocolSchema } from "../cockroach/schema.ts";
 import { defaults } from "../defaults.ts";
 import {
   anyKeys,

@@ -1,13 +1,13 @@
 import { formatDuration } from "../../kernel/units.ts";
-import type { Metric } from "../../metrics/catalog.ts";
-import { whyNotMeant } from "../../metrics/meaning.ts";
-import { ownMetricsOf } from "../../protocol/declarations.ts";
-import { shippedIn } from "../../protocols/registry.ts";
+import { ownMetricsOf } from "../../protocols/declarations.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
+import type { Metric } from "../metrics/catalog.ts";
+import { whyNotMeant } from "../metrics/meaning.ts";
 import { suggestion } from "../nearest-name.ts";
 import { publishedKeys } from "../protocol/choice.ts";
+import { shippedIn } from "../protocol/registry.ts";
 import type { Scenario } from "../scenario.ts";
 import { checkKeys, type KeyForm } from "../workload/published-keys.ts";
 import type { FieldPath } from "../written.ts";

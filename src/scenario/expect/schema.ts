@@ -1,14 +1,5 @@
 import type * as z from "zod";
 import { present } from "../../kernel/assert.ts";
-import {
-  distributions,
-  type ListedMetricName,
-  listedMetrics,
-  type Metric,
-  type MetricUnit,
-  metricByName,
-  type Qualifier,
-} from "../../metrics/catalog.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import {
@@ -28,6 +19,15 @@ import {
   size,
   text,
 } from "../fields.ts";
+import {
+  distributions,
+  type ListedMetricName,
+  listedMetrics,
+  type Metric,
+  type MetricUnit,
+  metricByName,
+  type Qualifier,
+} from "../metrics/catalog.ts";
 import { show } from "../written.ts";
 
 /**

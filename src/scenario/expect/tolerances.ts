@@ -1,4 +1,4 @@
-import { distributions, listedMetrics as metrics } from "../../metrics/catalog.ts";
+import { distributions, listedMetrics as metrics } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";

@@ -1,5 +1,5 @@
 import { present } from "../../kernel/assert.ts";
-import { type MetricName, metricByName } from "../../metrics/catalog.ts";
+import { type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";

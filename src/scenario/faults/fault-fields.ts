@@ -1,5 +1,6 @@
-import { policyName, version } from "../../protocols/fields.ts";
 import { maxNodes, nodeName, nodeNames } from "../cluster/node-fields.ts";
+import { policyName } from "../cockroach/policy-schema.ts";
+import { version } from "../cockroach/schema.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
 import {

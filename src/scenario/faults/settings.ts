@@ -1,5 +1,6 @@
+import type { Release } from "../../gossip/releases/versions.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { PolicyName, Release } from "../../protocols/settings.ts";
+import type { PolicyName } from "../cockroach/settings.ts";
 import type { Distribution } from "../distribution.ts";
 import type { Degradation } from "./degradation.ts";
 

@@ -1,10 +1,10 @@
 import { present } from "../../kernel/assert.ts";
-import { shippedIn, shippedWith } from "../../protocols/registry.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import type { KeyForm, Publishing } from "../workload/published-keys.ts";
 import type { WrittenMapping } from "../written.ts";
 import { chooseHosted, usualRules } from "./hosted.ts";
+import { shippedIn, shippedWith } from "./registry.ts";
 import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 
 export function chooseProtocol(declared: Declared, tree: WrittenMapping, reading: ScenarioReading): ProtocolChoice {

@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
+import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import { boolean, enumOf, filePath, mapping, real, share, size, whole } from "../fields.ts";
 import { durationWithin, moduleOptions } from "./option-fields.ts";
 import type { RegisteredProtocol } from "./rules.ts";

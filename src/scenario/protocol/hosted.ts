@@ -1,7 +1,6 @@
 import { present } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
-import type { OptionValue } from "../../protocol/options.ts";
-import { shippedWith } from "../../protocols/registry.ts";
+import type { OptionValue } from "../../protocols/options.ts";
 import { moduleAt } from "../module-code.ts";
 import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
@@ -9,6 +8,7 @@ import type { Declared } from "../schema.ts";
 import { listedKeys } from "../workload/published-keys.ts";
 import type { WrittenMapping } from "../written.ts";
 import { lapsedFields } from "./lapsed.ts";
+import { shippedWith } from "./registry.ts";
 import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 import type { DeclaredHosted } from "./schema.ts";
 import type { HostedSettings } from "./settings.ts";

@@ -1,5 +1,5 @@
 import { exactDuration, exactSize, parseDuration, parseFraction, parseSize } from "../../kernel/units.ts";
-import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
+import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import { suggestion } from "../nearest-name.ts";
 
 /**

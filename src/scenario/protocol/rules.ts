@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import type { Protocol, ProtocolDeclarations, ShippedProtocol } from "../../protocol/protocol.ts";
+import type { Protocol, ProtocolDeclarations, ShippedProtocol } from "../../protocols/protocol.ts";
 import type { DeclaredCluster } from "../cluster/schema.ts";
 import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";

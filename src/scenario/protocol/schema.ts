@@ -1,9 +1,9 @@
 import type * as z from "zod";
-import { releaseSchema } from "../../protocols/fields.ts";
-import { shippedProtocols, shippedWith } from "../../protocols/registry.ts";
+import { releaseSchema } from "../cockroach/schema.ts";
 import { hasKey, oneOf } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
 import { moduleSchema, shippedSchema } from "./hosted-schema.ts";
+import { shippedProtocols, shippedWith } from "./registry.ts";
 
 /** By the protocol's name, which the type does not know. */
 const shippedSchemas = Object.fromEntries(

@@ -1,5 +1,5 @@
-import type { OptionValue } from "../../protocol/options.ts";
-import type { ProtocolSettings } from "../../protocols/settings.ts";
+import type { OptionValue } from "../../protocols/options.ts";
+import type { ProtocolSettings } from "../cockroach/settings.ts";
 import type { ModuleCode } from "../workload/settings.ts";
 
 /** The settings of a protocol that declares its options as `Protocol.options`. */

@@ -1,4 +1,4 @@
-import { presentPath } from "../../compat/old-scenario-fields.ts";
+import { presentPath } from "../compat/old-scenario-fields.ts";
 import { isMapping } from "../fields.ts";
 import { suggestion } from "../nearest-name.ts";
 import { outlinesAt, sectionsWith } from "../outline.ts";

@@ -1,7 +1,7 @@
 import { notNull, present } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
-import type { OptionSpec, OptionValue } from "../../protocol/options.ts";
-import type { Tunable } from "../../protocol/tunable.ts";
+import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
+import type { Tunable } from "../../protocols/tunable.ts";
 import { writtenValue } from "../definition.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
 import { isWhole, outlinesAt } from "../outline.ts";

@@ -1,6 +1,6 @@
 import { present } from "../../kernel/assert.ts";
-import { distributions, type Metric, type MetricName, metricByName } from "../../metrics/catalog.ts";
 import { expectedMetric } from "../expect/schema.ts";
+import { distributions, type Metric, type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";

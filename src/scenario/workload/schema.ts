@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { useField } from "../../protocols/fields.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
+import { useField } from "../cockroach/background-schema.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
 import {

@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { BackgroundSettings } from "../../protocols/settings.ts";
+import type { BackgroundSettings } from "../cockroach/settings.ts";
 import type { Distribution } from "../distribution.ts";
 
 /** Bytes. */

@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import type { Protocol } from "../../protocol/protocol.ts";
+import type { Protocol } from "../../protocols/protocol.ts";
 import type { HostedSettings } from "../../scenario/protocol/settings.ts";
 
 /** A user's protocol, ready to run. A scenario has only its text: the runner makes this of it. */

@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import type { Item } from "../../protocol/protocol.ts";
+import type { Item } from "../../protocols/protocol.ts";
 import type { TracedInfo, TracedKey, TracedVersion } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
 

@@ -5,7 +5,7 @@ import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
-import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocol/protocol.ts";
+import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocols/protocol.ts";
 import { Process, type ProcessOptions } from "../process.ts";
 import type { SystemHost, SystemNode, SystemProtocol } from "../system.ts";
 import type { TracedNode } from "../traced.ts";

@@ -1,5 +1,5 @@
 import { present } from "../../kernel/assert.ts";
-import type { Item, Size } from "../../protocol/protocol.ts";
+import type { Item, Size } from "../../protocols/protocol.ts";
 import type { TracedMessage } from "../traced.ts";
 import { type ItemRecord, PublishedItem } from "./items.ts";
 

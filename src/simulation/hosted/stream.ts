@@ -1,6 +1,6 @@
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { StreamEnd, StreamHandler } from "../../network/tcp/stream.ts";
-import type { Size, Stream, StreamListener } from "../../protocol/protocol.ts";
+import type { Size, Stream, StreamListener } from "../../protocols/protocol.ts";
 import { CallbackJob } from "../job.ts";
 import { type Channel, type CodeProcess, TransferJob } from "./jobs.ts";
 import type { HostedMessage } from "./message.ts";

@@ -1,6 +1,6 @@
 import { Event } from "../../kernel/event.ts";
 import type { Duration } from "../../kernel/time.ts";
-import type { Cancellable } from "../../protocol/protocol.ts";
+import type { Cancellable } from "../../protocols/protocol.ts";
 import type { Job } from "../job.ts";
 import type { CodeProcess } from "./jobs.ts";
 

@@ -2,15 +2,15 @@ import { expect, test } from "vitest";
 import { extrapolate, settledCost } from "../../../src/runner/extrapolate.ts";
 import { createInlineSimulator } from "../../../src/runner/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/simulator.ts";
+import { parseScenario } from "../../../src/scenario/parse.ts";
+import { readStudy } from "../../../src/scenario/sweep/study.ts";
 import {
   estimateRuns,
   expectedMilliseconds,
   growthOf,
   isKnown,
   type TrialRun,
-} from "../../../src/runner/sweep/estimate.ts";
-import { parseScenario } from "../../../src/scenario/parse.ts";
-import { readStudy } from "../../../src/scenario/sweep/study.ts";
+} from "../../../src/studies/sweep/plan/estimate.ts";
 import { tiny } from "../support.ts";
 
 const trial = (nodes: number, milliseconds: number, found: TrialRun["found"]): TrialRun => ({

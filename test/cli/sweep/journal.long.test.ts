@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { UserError } from "../../../src/files/user-error.ts";
-import { metrics } from "../../../src/metrics/catalog.ts";
-import { JournalReader, JournalWriter } from "../../../src/runner/sweep/journal.ts";
-import { type JournalEntry, sweepFormat } from "../../../src/runner/sweep/sweep-journal.ts";
+import { UserError } from "../../../src/kernel/user-error.ts";
+import { JournalReader, JournalWriter } from "../../../src/runner/jobs/journal.ts";
+import { metrics } from "../../../src/scenario/metrics/catalog.ts";
+import { type JournalEntry, sweepFormat } from "../../../src/studies/sweep/plan/sweep-journal.ts";
 import { folderWith } from "../support.ts";
 
 const entry = (key: string): JournalEntry => ({

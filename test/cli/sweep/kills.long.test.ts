@@ -4,8 +4,8 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
-import { JournalReader } from "../../../src/runner/sweep/journal.ts";
-import { sweepFormat } from "../../../src/runner/sweep/sweep-journal.ts";
+import { JournalReader } from "../../../src/runner/jobs/journal.ts";
+import { sweepFormat } from "../../../src/studies/sweep/plan/sweep-journal.ts";
 import { folderWith, repository, tiny } from "../support.ts";
 
 const study = `${tiny}seeds: 24

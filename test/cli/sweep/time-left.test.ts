@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { expectedTimeLeft, timeLeftByPace } from "../../../src/runner/sweep/time-left.ts";
+import { expectedTimeLeft, timeLeftByPace } from "../../../src/studies/sweep/plan/time-left.ts";
 
 /** A clock that is put on by hand. */
 function handClock() {

@@ -1,3 +1,5 @@
+import { CockroachNode } from "../../../src/cockroach/node.ts";
+import { AddressStorage } from "../../../src/cockroach/storage.ts";
 import type { BootstrapStorage } from "../../../src/gossip/peers/bootstrap-addresses.ts";
 import { Records } from "../../../src/gossip/store/records/records.ts";
 import { Codec } from "../../../src/gossip/wire/wire.ts";
@@ -9,8 +11,6 @@ import { Network } from "../../../src/network/network.ts";
 import { across } from "../../../src/network/rules/link-selector.ts";
 import type { Rule } from "../../../src/network/rules/rules.ts";
 import { overheadOf } from "../../../src/network/tcp/overhead.ts";
-import { CockroachNode } from "../../../src/protocols/cockroach/node.ts";
-import { AddressStorage } from "../../../src/protocols/cockroach/storage.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { SingleCore } from "../../../src/simulation/processor.ts";

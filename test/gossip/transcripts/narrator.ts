@@ -1,3 +1,4 @@
+import type { CockroachNode } from "../../../src/cockroach/node.ts";
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import { never, type Stamp } from "../../../src/gossip/stamp.ts";
@@ -7,7 +8,6 @@ import { compareUtf8 } from "../../../src/gossip/wire/varint.ts";
 import { assert } from "../../../src/kernel/assert.ts";
 import { second, type Time } from "../../../src/kernel/time.ts";
 import { formatDuration } from "../../../src/kernel/units.ts";
-import type { CockroachNode } from "../../../src/protocols/cockroach/node.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 
 /** How much is told: all; what happens to connections and nodes; nothing. */

@@ -3,8 +3,8 @@ import { decidingCaseProbe } from "../../../src/measure/explain/cases.ts";
 import { spreadProbe } from "../../../src/measure/explain/spread.ts";
 import { measure } from "../../../src/measure/measure.ts";
 import { metricValues } from "../../../src/measure/metric-values.ts";
-import { metrics } from "../../../src/metrics/catalog.ts";
-import { explainable } from "../../../src/metrics/explainable.ts";
+import { metrics } from "../../../src/scenario/metrics/catalog.ts";
+import { explainable } from "../../../src/scenario/metrics/explainable.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { run } from "../../../src/simulation/run.ts";
 

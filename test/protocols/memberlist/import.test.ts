@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { loadScenario } from "../../../src/library/scenarios.ts";
-import type { ReadSetting } from "../../../src/protocol/configuration.ts";
+import type { ReadSetting } from "../../../src/protocols/configuration.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
 const mimir = `target: all

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { bandwidthPictures } from "../../../src/report/run/chart-bandwidth.ts";
 import { faultLines, sentenceOf } from "../../../src/report/run/fault-lines.ts";
-import { kindGroups } from "../../../src/web/kind-groups.ts";
+import { kindGroups } from "../../../src/report/web/kind-groups.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 
 const cluster = (protocol: string, more: string) =>

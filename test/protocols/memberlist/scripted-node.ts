@@ -1,10 +1,10 @@
 import { Random } from "../../../src/kernel/random.ts";
 import { Scheduler } from "../../../src/kernel/scheduler.ts";
-import type { Host, Item, StreamListener } from "../../../src/protocol/protocol.ts";
 import { MemberlistNode } from "../../../src/protocols/memberlist/node.ts";
 import type { MemberlistOptions } from "../../../src/protocols/memberlist/options.ts";
 import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts";
 import type { MemberlistMessage, PacketPart } from "../../../src/protocols/memberlist/wire/messages.ts";
+import type { Host, Item, StreamListener } from "../../../src/protocols/protocol.ts";
 
 export const ms = 1e6;
 export const quiet = { probeInterval: 1e15, gossipInterval: 0, pushPullInterval: 0 };

@@ -1,4 +1,4 @@
-import type { Item } from "../../../protocol/protocol.ts";
+import type { Item } from "../../protocol.ts";
 import type { MemberContext } from "../context.ts";
 import { typeByte } from "../wire/codec.ts";
 import { fillerBytes } from "../wire/filler.ts";

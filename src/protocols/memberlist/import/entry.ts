@@ -1,4 +1,4 @@
-import type { ConfigurationPlace } from "../../../protocol/configuration.ts";
+import type { ConfigurationPlace } from "../../configuration.ts";
 
 /** One setting of a file. Its name is its path, joined by dots. */
 export interface ConfigurationEntry extends ConfigurationPlace {

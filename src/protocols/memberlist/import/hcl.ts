@@ -1,4 +1,4 @@
-import { ConfigurationError, type ConfigurationText } from "../../../protocol/configuration.ts";
+import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
 import type { ConfigurationEntry } from "./entry.ts";
 
 interface HclToken {

@@ -4,7 +4,7 @@ import {
   type ConfigurationText,
   type ReadConfiguration,
   type ReadSetting,
-} from "../../../protocol/configuration.ts";
+} from "../../configuration.ts";
 import { type MemberlistOptions, memberlistOptions } from "../options.ts";
 import type { ConfigurationEntry } from "./entry.ts";
 import { hclEntries } from "./hcl.ts";

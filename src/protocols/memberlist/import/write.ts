@@ -1,5 +1,5 @@
 import { millisecond, second } from "../../../kernel/time.ts";
-import type { ConfigurationToWrite, WrittenConfiguration } from "../../../protocol/configuration.ts";
+import type { ConfigurationToWrite, WrittenConfiguration } from "../../configuration.ts";
 import { type MemberlistOptions, memberlistOptions } from "../options.ts";
 import { memberlistPresets } from "../presets.ts";
 import { type ConfiguredProgram, dskitProgram, programWith } from "./programs.ts";

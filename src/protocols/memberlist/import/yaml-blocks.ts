@@ -1,5 +1,5 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, visit } from "yaml";
-import { ConfigurationError, type ConfigurationText } from "../../../protocol/configuration.ts";
+import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
 import type { ConfigurationEntry } from "./entry.ts";
 import { dskitBlock } from "./recognise.ts";
 

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: a member table has three numbers for each member.
 
-import type { Item, Size } from "../../../protocol/protocol.ts";
+import type { Item, Size } from "../../protocol.ts";
 import type { MemberlistOptions } from "../options.ts";
 import { type MemberlistCodec, typeByte } from "./codec.ts";
 import { LzwLength } from "./lzw.ts";

@@ -1,4 +1,4 @@
-import type { Item } from "../../../protocol/protocol.ts";
+import type { Item } from "../../protocol.ts";
 
 /** Every message holds its encoding, which gives its length and how well it compresses. Nodes pass on the object that they received. */
 interface Encoded {

@@ -1,0 +1,79 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { readJobs } from "../../jobs.ts";
+import { setOption, yesOption } from "../../scenario-arguments.ts";
+import type { CheckRequest } from "./check-scenarios.ts";
+import { parseReporters } from "./reporter-choice.ts";
+
+/** `check`: runs scenarios and checks them against their expectations and recorded baselines. */
+export const check: Command = {
+  usage: "check [files..]",
+  summary: "Compare scenarios with their expectations and recorded baselines",
+  positional: {
+    name: "files",
+    describe: "Scenario files, or folders of them (default: scenarios/, or else scenario.yaml)",
+  },
+  options: {
+    update: { type: "boolean", describe: "Record the baselines instead; shows what changes" },
+    baselines: { type: "string", describe: 'Folder of the baselines (default "reports/baselines")' },
+    "no-baselines": { type: "boolean", describe: "Check the expectations (expect) only" },
+    reporter: {
+      type: "array",
+      string: true,
+      describe:
+        "Print the result as text, junit, github, markdown, json or html; NAME=FILE writes it to a file; may be repeated",
+    },
+    "no-html": { type: "boolean", describe: "Do not write the page with the results (reports/report.html)" },
+    set: setOption,
+    jobs: {
+      type: "string",
+      alias: "j",
+      describe: "Runs at a time (default: as many as there are cores); same results",
+    },
+    yes: yesOption,
+    verbose: { type: "boolean", describe: "Print details of every scenario that is not ok, not only of the worst" },
+    quiet: { type: "boolean", alias: "q", describe: "Print no table and no progress, only errors" },
+  },
+  examples: [
+    ["check", "run every scenario under scenarios/ and compare it with its baseline"],
+    ["check my.yaml --update", "record what my.yaml does now"],
+    ["check --reporter junit=report.xml", "the same, with a report for GitLab or Jenkins"],
+    ["check my.yaml --set protocol.highWaterStamps=delta", "what would this setting change?"],
+  ],
+  prepare: (given) => {
+    const request = readRequest(given);
+    return async (io) =>
+      withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
+        const { checkScenarios } = await import("./check-scenarios.ts");
+        return checkScenarios(request, simulator, io);
+      });
+  },
+};
+
+function readRequest(given: Arguments): CheckRequest {
+  const update = given.flag("update");
+  const overrides = given.list("set");
+  const files = given.list("files");
+  const baselines = given.text("baselines");
+  const without = given.flag("no-baselines");
+  const jobs = given.text("jobs");
+  if (update && overrides.length > 0) {
+    throw new UserError("check: --update records what the files say; --set would record something else");
+  }
+  if (without && (update || baselines !== undefined)) {
+    throw new UserError(`check: expected either --no-baselines or ${update ? "--update" : "--baselines"}, found both`);
+  }
+  return {
+    files: files.length === 0 ? null : files,
+    overrides,
+    baselines: without ? null : (baselines ?? "reports/baselines"),
+    update,
+    reporters: parseReporters(given.list("reporter")),
+    html: !given.flag("no-html"),
+    quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
+    verbose: given.flag("verbose"),
+    jobs: readJobs(jobs),
+  };
+}

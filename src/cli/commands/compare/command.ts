@@ -1,0 +1,111 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import { chartOptions, readCharts } from "../../charts.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { readJobs } from "../../jobs.ts";
+import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+import type { CompareRequest } from "./compare-files.ts";
+
+/** `compare`: two to eight reports or scenarios, seed by seed. */
+export const compare: Command = {
+  usage: "compare [files..]",
+  summary: "Compare two reports or two scenarios, metric by metric and seed by seed",
+  positional: {
+    name: "files",
+    describe: "Two to eight scenario files or reports (folder or report.json); or one scenario with a sweep",
+  },
+  options: {
+    set: { ...setOption, describe: "Replace one value of all but the first, or of the only scenario; may be repeated" },
+    "set-both": { ...setOption, describe: "Replace one value of every scenario; may be repeated" },
+    vary: {
+      type: "string",
+      describe: "Compare the only scenario at each value of a field, as in cluster.nodes=10,20,40",
+    },
+    seed: { type: "string", describe: "Run scenarios with this seed" },
+    seeds: { type: "string", describe: "Run scenarios once for each seed: how many, or a list such as 1,7,9" },
+    jobs: { type: "string", alias: "j", describe: "Runs at a time (default: as many as there are cores)" },
+    out: { type: "string", describe: 'Write the comparison to a folder in this one (default "reports")' },
+    json: { type: "boolean", describe: "Print comparison.json instead of the table; files only with --out" },
+    real: { type: "boolean", describe: "Run the second, or the only scenario, in real time over gRPC on this machine" },
+    ...chartOptions,
+    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    yes: yesOption,
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
+  },
+  examples: [
+    ["compare old.yaml new.yaml", "run both, print what differs, write reports/old-vs-new/"],
+    ["compare my.yaml --set protocol.batchDelay=10ms --seeds 20", "what does this setting change?"],
+    ["compare my.yaml --vary cluster.overlay=ring,star,tree,random", "four topologies in one chart"],
+    ["compare my.yaml --real --seeds 5", "how far is the simulation from real processes?"],
+    ["compare a/reports/my b/reports/my", "two existing reports"],
+  ],
+  prepare: (given) => {
+    const request = readRequest(given);
+    return async (io) =>
+      withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
+        const { compareFiles } = await import("./compare-files.ts");
+        return compareFiles(request, simulator, io);
+      });
+  },
+};
+
+const maxSides = 8;
+
+function readRequest(given: Arguments): CompareRequest {
+  const files = given.list("files");
+  const overrides = given.list("set");
+  const json = given.flag("json");
+  const jobs = given.text("jobs");
+  const isReal = given.flag("real");
+  if (isReal && jobs !== undefined) throw new UserError("compare: --jobs does not go with --real");
+  if (files.length === 0 || files.length > maxSides) {
+    throw new UserError(
+      `compare: expected two to eight reports or scenario files, or one scenario file, found ${files.length}`,
+    );
+  }
+  const vary = readVary(given.text("vary"));
+  if (vary !== null && files.length > 1) {
+    throw new UserError(`compare: --vary takes one scenario file, found ${files.length}`);
+  }
+  if (vary !== null && (overrides.length > 0 || isReal)) {
+    throw new UserError(
+      `compare: --vary does not go with ${isReal ? "--real" : "--set; --set-both changes every side"}`,
+    );
+  }
+  return {
+    files,
+    vary,
+    overrides,
+    both: given.list("set-both"),
+    seeds: readSeeds(given.text("seed"), given.text("seeds")),
+    out: given.text("out") ?? (json ? null : "reports"),
+    json,
+    charts: readCharts(given),
+    html: !given.flag("no-html"),
+    quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
+    jobs: isReal ? 1 : readJobs(jobs),
+    isReal,
+  };
+}
+
+/** `path=a,b,c`; commas within brackets belong to a value. */
+function readVary(text: string | undefined): CompareRequest["vary"] {
+  if (text === undefined) return null;
+  const [, path, list = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  const values = [""];
+  let depth = 0;
+  for (const character of list) {
+    depth += Number("[{".includes(character)) - Number("]}".includes(character));
+    if (character === "," && depth === 0) values.push("");
+    else values[values.length - 1] += character;
+  }
+  const trimmed = values.map((value) => value.trim());
+  const isDistinct = new Set(trimmed).size === trimmed.length && !trimmed.includes("");
+  if (path !== undefined && isDistinct && values.length >= 2 && values.length <= maxSides)
+    return { path, values: trimmed };
+  throw new UserError(
+    `--vary: expected a field and two to eight different values, such as cluster.nodes=10,20,40, found ${JSON.stringify(text)}`,
+  );
+}

@@ -1,0 +1,134 @@
+import { join, resolve } from "node:path";
+import { present } from "../../../kernel/assert.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import { maxLines } from "../../../report/charts/style.ts";
+import { commonSeeds } from "../../../report/compare/sides.ts";
+import type { Report } from "../../../report/run/report.ts";
+import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-scenarios.ts";
+import type { Source } from "../../../runner/files/piped.ts";
+import { readReport } from "../../../runner/files/read-report.ts";
+import { isFolder } from "../../../runner/files/scenario-files.ts";
+import { levelsLabel } from "../../../studies/sweep/report/words.ts";
+
+/** What is compared, as the user named it. */
+export interface SidesRequest {
+  /** Reports or scenario files. A single one is compared with itself: see `readSides`. */
+  readonly files: readonly string[];
+  /** Values to replace in all sides but the first. */
+  readonly overrides: readonly string[];
+  /** Values to replace in all sides, before `overrides`. */
+  readonly both: readonly string[];
+  /** A side for each value of this field of the only scenario; null for none. */
+  readonly vary: { readonly path: string; readonly values: readonly string[] } | null;
+  /** Null: those of the scenarios. */
+  readonly seeds: readonly number[] | null;
+  /** Run all sides but the first in real time. */
+  readonly isReal: boolean;
+}
+
+/** One side of a comparison: a finished report, or a scenario to run. */
+export type ComparedSide = { readonly file: string; readonly name: string } & (
+  | { readonly kind: "report"; readonly path: string; readonly report: Report }
+  | { readonly kind: "scenario"; readonly loaded: LoadedScenario; readonly overrides: readonly string[] }
+);
+
+/**
+ * The sides, with distinct names and at least one seed in common. A single scenario gives a side for each value of `vary`; or itself without and
+ * with `overrides`; or else a side for each point of its sweep. Throws `UserError`.
+ */
+export function readSides(request: SidesRequest, source: Source): ComparedSide[] {
+  const { files, overrides, isReal } = request;
+  const isAlone = files.length === 1 && overrides.length === 0 && !isReal;
+  const sides = isAlone ? variantsOf(present(files[0]), request, source) : listedSides(request, source);
+  const report = sides.slice(1).find(({ kind }) => kind === "report");
+  if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
+  checkSeeds(sides);
+  return sides;
+}
+
+export function scenarioNameOf(side: ComparedSide): string {
+  return side.kind === "report" ? side.report.scenario.name : side.loaded.scenario.name;
+}
+
+/** They have the scenarios' names; when those are equal, the names of the files or the replaced values. */
+function listedSides({ files, overrides, both, seeds }: SidesRequest, source: Source): ComparedSide[] {
+  const sides = (files.length === 1 ? [...files, ...files] : files).map((file, index) =>
+    readSide(file, index === 0 ? both : [...both, ...overrides], seeds, source),
+  );
+  const changed = overrides.length === 0 ? "real" : overrides.join(", ");
+  const namings: ((side: ComparedSide, index: number) => string)[] = [
+    ({ name }) => name,
+    ({ file }) => file,
+    ({ name }, index) => (index === 0 ? name : changed),
+  ];
+  const isDistinct = (naming: (typeof namings)[number]) => new Set(sides.map(naming)).size === sides.length;
+  const naming = namings.find(isDistinct) ?? (({ file }, index) => `${file} (${index + 1})`);
+  return sides.map((side, index) => ({ ...side, name: naming(side, index) }));
+}
+
+function variantsOf(file: string, request: SidesRequest, source: Source): ComparedSide[] {
+  const { both, vary, seeds } = request;
+  if (vary !== null && reportFile(file, source.cwd) !== null) {
+    throw new UserError(`${file}: --vary applies to scenarios, and this is a report`);
+  }
+  const variants =
+    vary?.values.map((value) => ({ name: value, settings: [`${vary.path}=${value}`] })) ??
+    sweepPoints(readSide(file, both, seeds, source));
+  return variants.map(({ name, settings }) => ({ ...readSide(file, [...both, ...settings], seeds, source), name }));
+}
+
+function sweepPoints(side: ComparedSide): { name: string; settings: string[] }[] {
+  const study = side.kind === "scenario" ? side.loaded.study : null;
+  if (study === null) {
+    throw new UserError(
+      `compare: nothing to compare ${side.file} with; name more files, or change it with --set, --vary or --real`,
+    );
+  }
+  const { points } = study.sweep;
+  if (points.length < 2 || points.length > maxLines) {
+    throw new UserError(
+      `${side.file}: compare takes a sweep of 2 to ${maxLines} points, found ${points.length}; "gossipsim sweep" takes any number`,
+    );
+  }
+  return points.map((levels, point) => ({ name: levelsLabel(study.sweep, levels), settings: study.settingsAt(point) }));
+}
+
+/** Reads a report (its folder, or a `.json` file) or a scenario file. */
+function readSide(
+  file: string,
+  overrides: readonly string[],
+  seeds: readonly number[] | null,
+  source: Source,
+): ComparedSide {
+  const path = reportFile(file, source.cwd);
+  if (path !== null) {
+    const option = overrides.length > 0 ? "--set" : seeds === null ? null : "--seed";
+    if (option !== null) throw new UserError(`${file}: ${option} applies to scenarios, and this is a report`);
+    const report = readReport(path, file);
+    return { kind: "report", file, name: report.scenario.name, path, report };
+  }
+  const { loaded, problems } = loadScenarios([file], overrides, source);
+  if (problems.length > 0) throw new UserError(...problems);
+  const first = present(loaded[0]);
+  const scenario = { ...first.scenario, seeds: seeds ?? first.scenario.seeds };
+  return { kind: "scenario", file, name: scenario.name, loaded: { ...first, scenario }, overrides };
+}
+
+/** The path of the report; null when `file` is a scenario. */
+function reportFile(file: string, cwd: string): string | null {
+  const path = resolve(cwd, file);
+  if (path.endsWith(".json")) return path;
+  return isFolder(path) ? join(path, "report.json") : null;
+}
+
+/** Runs are compared seed by seed. */
+function checkSeeds(sides: readonly ComparedSide[]): void {
+  const seeds = sides.map((side) =>
+    side.kind === "report" ? side.report.runs.map(({ seed }) => seed) : side.loaded.scenario.seeds,
+  );
+  if (commonSeeds(seeds).length > 0) return;
+  const files = sides.map(({ file }) => file);
+  throw new UserError(
+    `${files.slice(0, -1).join(", ")} and ${files.at(-1)} have no seed in common: ${seeds.map((list) => list.join(", ")).join(" against ")}; runs are compared seed by seed`,
+  );
+}

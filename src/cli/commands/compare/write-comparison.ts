@@ -1,0 +1,91 @@
+import { createHash } from "node:crypto";
+import { resolve } from "node:path";
+import { present } from "../../../kernel/assert.ts";
+import { comparisonPicture } from "../../../report/compare/chart-comparison.ts";
+import { sidesPicture } from "../../../report/compare/charts.ts";
+import {
+  type ComparedReports,
+  comparisonJson,
+  comparisonSummary,
+  onlyPair,
+} from "../../../report/compare/comparison-report.ts";
+import { renderPage } from "../../../report/html/page.ts";
+import { codeOption } from "../../../runner/command-lines.ts";
+import { pageTemplate } from "../../../runner/files/page-template.ts";
+import { writeReportFolder } from "../../../runner/files/report-folder.ts";
+import type { Io } from "../../../runner/io.ts";
+import { shellCommand } from "../../../runner/shell-command.ts";
+import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared-side.ts";
+
+export interface ComparisonOutput extends SidesRequest {
+  readonly charts: ChartFormat;
+  /** Whether to write the interactive report. */
+  readonly html: boolean;
+}
+
+/** Comparisons of one scenario with different values get different folders. */
+export function comparisonFolder(sides: readonly ComparedSide[], out: string, request: SidesRequest): string {
+  const { files, overrides, vary, isReal } = request;
+  const [first, ...later] = sides.map(scenarioNameOf);
+  const parent = out.replace(/[/\\]+$/, "");
+  if (vary !== null) return `${parent}/${first}-by-${fileNameOf(`${vary.path}=${vary.values.join("+")}`)}`;
+  const changes = [...overrides, ...(isReal ? ["real"] : [])];
+  if (files.length === 1 && changes.length === 0) return `${parent}/${first}-compared`;
+  const values = changes.length === 0 ? "" : fileNameOf(changes.join("+"));
+  const others = later.length === 1 ? present(later[0]) : fileNameOf(later.join("-vs-"));
+  const other = first === others && values !== "" ? values : `${others}${values === "" ? "" : `+${values}`}`;
+  return `${parent}/${first}-vs-${other}`;
+}
+
+/** Letters, digits and what is harmless in a file name; a long text, or one that differs only in other characters, ends with a digest. */
+function fileNameOf(text: string): string {
+  const plain = text.replace(/[^\w.=+-]+/g, "-");
+  if (plain === text && plain.length <= maxName) return plain;
+  return `${plain.slice(0, maxName)}-${createHash("sha256").update(text).digest("hex").slice(0, 6)}`;
+}
+
+const maxName = 80;
+
+/** `recordings`: of the first run of each side; null where there is none. */
+export async function writeComparison(
+  compared: ComparedReports,
+  { folder, recordings }: { readonly folder: string; readonly recordings: readonly (Uint8Array | null)[] },
+  request: ComparisonOutput,
+  io: Io,
+): Promise<void> {
+  const files = new Map<string, string | Uint8Array>([["comparison.json", comparisonJson(compared)]]);
+  const convergence = sidesPicture(compared);
+  const pair = onlyPair(compared);
+  const makePictures = async () => [
+    ...(convergence === null ? [] : [convergence]),
+    ...(pair === null
+      ? []
+      : [comparisonPicture(pair.before.report, pair.after.report, { a: pair.before.name, b: pair.after.name })]),
+  ];
+  const warn = (warning: string) => io.err(`gossipsim: ${warning}\n`);
+  const charts = await drawCharts(makePictures, files, { charts: request.charts, interrupted: io.interrupted, warn });
+  const command = commandOf(request, io);
+  files.set("summary.md", comparisonSummary(compared, { charts, command }));
+  if (request.html) {
+    const { comparePage } = await import("../../../report/html/compare-page.ts");
+    const pictures = charts.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
+    files.set(
+      "report.html",
+      renderPage(pageTemplate(), comparePage(compared, { recordings, convergence, pictures, command })),
+    );
+  }
+  await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
+}
+
+function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest, io: Io): string {
+  const options = [
+    ...both.flatMap((override) => ["--set-both", override]),
+    ...overrides.flatMap((override) => ["--set", override]),
+    ...(vary === null ? [] : ["--vary", `${vary.path}=${vary.values.join(",")}`]),
+    ...(seeds === null ? [] : seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")]),
+    ...(isReal ? ["--real"] : []),
+    ...codeOption(io),
+  ];
+  return shellCommand(["npx", "gossipsim", "compare", ...files, ...options]);
+}

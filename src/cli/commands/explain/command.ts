@@ -1,0 +1,120 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import { distributions, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { explainable, isAboutConnections, isExplainable } from "../../../scenario/metrics/explainable.ts";
+import { suggestion } from "../../../scenario/nearest-name.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { readTime } from "../../read-time.ts";
+import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+import type { ExplainRequest } from "./explain-file.ts";
+
+/** `explain`: why something happened in a run. */
+export const explain: Command = {
+  usage: "explain [file]",
+  summary: "Explain why an info reached a node when it did, or why two nodes are connected",
+  positional: { name: "file", describe: "A scenario file" },
+  options: {
+    key: { type: "string", describe: "The key of an info, such as node:7: how it reached every node" },
+    node: { type: "string", describe: "With --key: how it reached this node, and why at that time" },
+    at: { type: "string", describe: "With --key: the version that was the newest at this time (default: the first)" },
+    connection: { type: "string", describe: "Two nodes, such as 3,7: why they are connected, or are not" },
+    metric: {
+      type: "string",
+      describe: "A metric of time, such as membership.time or dissemination.t99.max: what was last or slowest, and why",
+    },
+    seed: { type: "string", describe: "The run with this seed (default: the first of the scenario)" },
+    set: setOption,
+    picture: { type: "string", describe: "Draw a space-time diagram into this file (.png or .svg)" },
+    json: { type: "boolean", describe: "Print everything as JSON, with times in nanoseconds" },
+    yes: yesOption,
+    quiet: { type: "boolean", alias: "q", describe: "Show no progress" },
+  },
+  examples: [
+    ["explain my.yaml --key node:7", "how the descriptor of node 7 spread"],
+    ["explain my.yaml --key node:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
+    ["explain my.yaml --metric membership.time", "which node was the last to learn of which other one"],
+    ["explain my.yaml --metric dissemination.t99.max", "which info took longest to reach 99 % of the nodes"],
+    ["explain my.yaml --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
+  ],
+  prepare: (given) => {
+    const request = readRequest(given);
+    return async (io) =>
+      withSimulator(io, { min: 1, max: 1 }, async (simulator) => {
+        const { explainFile } = await import("./explain-file.ts");
+        return explainFile(request, simulator, io);
+      });
+  },
+};
+
+function readRequest(given: Arguments): ExplainRequest {
+  const file = given.text("file");
+  if (file === undefined) throw new UserError("explain: expected a scenario file");
+  const seeds = readSeeds(given.text("seed"), undefined);
+  const picture = given.text("picture") ?? null;
+  const question = readQuestion(given);
+  if (picture !== null && !/\.(?:png|svg)$/.test(picture)) {
+    throw new UserError(`--picture: expected a name that ends with .png or .svg, found ${JSON.stringify(picture)}`);
+  }
+  if (picture !== null && (question.about === "connection" || isAboutConnections(given.text("metric") ?? ""))) {
+    throw new UserError("--picture shows how an info spread: it does not go with connections");
+  }
+  return {
+    file,
+    overrides: given.list("set"),
+    seed: seeds?.[0] ?? null,
+    question,
+    json: given.flag("json"),
+    picture,
+    quiet: given.flag("quiet"),
+    yes: given.flag("yes"),
+  };
+}
+
+function readQuestion(given: Arguments): ExplainRequest["question"] {
+  const [key, connection, metric] = ["key", "connection", "metric"].map((name) => given.text(name));
+  const asked = [key, connection, metric].filter((value) => value !== undefined);
+  if (asked.length !== 1) {
+    throw new UserError(`explain: expected one of --key, --connection and --metric, found ${asked.length || "none"}`);
+  }
+  const [node, at] = [given.text("node"), given.text("at")];
+  if (key === undefined && (node !== undefined || at !== undefined)) {
+    throw new UserError(`--${node === undefined ? "at" : "node"} goes with --key`);
+  }
+  if (key !== undefined) {
+    return {
+      about: "key",
+      key,
+      node: node === undefined ? null : nodeId(node, "--node"),
+      at: at === undefined ? null : readTime(at, "--at"),
+    };
+  }
+  if (connection !== undefined) {
+    const [a, b, more] = connection.split(/[, ]+/);
+    if (a === undefined || b === undefined || more !== undefined || a === b) {
+      throw new UserError(`--connection: expected two nodes, such as 3,7, found ${JSON.stringify(connection)}`);
+    }
+    return { about: "connection", nodes: [nodeId(a, "--connection"), nodeId(b, "--connection")] };
+  }
+  return { about: "metric", metric: readMetric(metric ?? "") };
+}
+
+/** Of a distribution, its name alone stands for its worst value. */
+function readMetric(text: string): MetricName {
+  const name = distributions.includes(text) ? `${text}.max` : text;
+  const metric = metricByName.get(name)?.name;
+  if (metric === undefined) {
+    throw new UserError(
+      `--metric: no metric is called ${JSON.stringify(text)}${suggestion(text, [...metricByName.keys()])}`,
+    );
+  }
+  if (isExplainable(metric)) return metric as MetricName;
+  const known = explainable.map((prefix) => prefix.replace(/\.$/, ""));
+  throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${known.join(", ")}`);
+}
+
+function nodeId(text: string, option: string): number {
+  if (!/^\d{1,9}$/.test(text))
+    throw new UserError(`${option}: expected the id of a node, found ${JSON.stringify(text)}`);
+  return Number(text);
+}

@@ -1,0 +1,153 @@
+import { resolve } from "node:path";
+import { formatDuration } from "../../../kernel/units.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import type { Spread } from "../../../measure/explain/spread.ts";
+import type { Picture } from "../../../report/charts/picture.ts";
+import { connectionText } from "../../../report/explain/connection-text.ts";
+import { spreadPicture } from "../../../report/explain/spread-picture.ts";
+import { arrivalText, exactTime, spreadText } from "../../../report/explain/spread-text.ts";
+import { undecidedText } from "../../../report/explain/undecided-text.ts";
+import { buildReport } from "../../../report/run/report.ts";
+import { visibleText } from "../../../report/safe-text.ts";
+import { exitCode } from "../../../runner/exit-code.ts";
+import type { Answer, Question } from "../../../runner/explain.ts";
+import { loadScenarios } from "../../../runner/files/load-scenarios.ts";
+import { checkReportFile, writeReportFile } from "../../../runner/files/report-file.ts";
+import { refuseHopeless } from "../../../runner/hopeless.ts";
+import type { Io } from "../../../runner/io.ts";
+import { createProgress } from "../../../runner/progress.ts";
+import type { Simulator } from "../../../runner/simulator.ts";
+import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
+import { whyNotMeant } from "../../../scenario/metrics/meaning.ts";
+import { suggestion } from "../../../scenario/nearest-name.ts";
+import { isHosted } from "../../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { refuseCockroachOnly } from "../cockroach-only.ts";
+import { explainMetric } from "./explain-metric.ts";
+
+/** The options of `explain`. */
+export interface ExplainRequest {
+  readonly file: string;
+  readonly overrides: readonly string[];
+  /** Null: the first of the scenario's. */
+  readonly seed: number | null;
+  /** `node` is null for the way to all nodes, `at` (nanoseconds) for the first version of the key. */
+  readonly question:
+    | { readonly about: "key"; readonly key: string; readonly at: number | null; readonly node: number | null }
+    | Extract<Question, { readonly about: "connection" | "metric" }>;
+  readonly json: boolean;
+  /** A PNG or SVG file for a space-time diagram; null for none. */
+  readonly picture: string | null;
+  readonly quiet: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
+}
+
+/** Explains what happened in a run. Returns the exit code. */
+export async function explainFile(request: ExplainRequest, simulator: Simulator, io: Io): Promise<number> {
+  const { file, question, json, picture } = request;
+  const { loaded, problems } = loadScenarios([file], request.overrides, io);
+  const [first] = loaded;
+  if (first === undefined) throw new UserError(...problems);
+  const { scenario } = first;
+  const seed = request.seed ?? scenario.seeds[0] ?? 1;
+  const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
+  refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
+  if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
+  for (const node of nodes) if (node !== null) checkNode(node, scenario);
+  if (question.about === "key" && question.at !== null && question.at > scenario.duration) {
+    throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);
+  }
+  if (picture !== null) checkReportFile(resolve(io.cwd, picture), picture);
+  if (!request.yes) refuseHopeless([scenario]);
+
+  const ask = async <Asked extends Question>(asked: Asked): Promise<Answer<Asked>> => {
+    const progress = createProgress(io, { runs: [scenario], jobs: 1, quiet: request.quiet });
+    const shown = progress.begin(scenario, seed);
+    try {
+      return await simulator.explain({ scenario, seed, question: asked }, shown.onProgress);
+    } finally {
+      shown.end();
+      progress.clear();
+    }
+  };
+  const print = (text: string, data: unknown) =>
+    io.out(json ? `${JSON.stringify(data, null, 2)}\n` : visibleText(text));
+
+  if (question.about === "connection") {
+    const history = await ask(question);
+    print(connectionText(question.nodes, history), { nodes: question.nodes, ...history });
+    return exitCode.ok;
+  }
+  if (question.about === "key") {
+    const { spread, keys } = await ask({ about: "key", key: question.key, at: question.at });
+    if (spread === null) throw new UserError(`explain: ${missingKey(question, keys)}`);
+    const { node } = question;
+    if (node !== null) checkArrival(spread, node);
+    print(node === null ? spreadText(spread, wordsOf(scenario)) : arrivalText(spread, node), spread);
+    if (picture !== null) await draw(spreadPicture(spread, node), picture, io);
+    return exitCode.ok;
+  }
+  const explained = await explainMetric(scenario, question.metric, ask);
+  if (explained === null) {
+    const job = { scenario, seed, wire: "counted" } as const;
+    const { run } = await simulator.simulate(job, () => {});
+    const text = undecidedText(buildReport(scenario, [run]), question.metric, io.textWidth());
+    print(text, null);
+    if (json && !request.quiet) io.err(visibleText(text));
+    return exitCode.ok;
+  }
+  const { text, decided, spread, arrived, history, views } = explained;
+  const { what } = decided.case;
+  print(text, { ...decided, ...(views !== undefined ? { views } : spread === null ? { history } : { spread }) });
+  if (picture !== null && arrived !== null && what.type === "arrival") {
+    const isOnWay = arrived.arrivals.some(({ node }) => node === what.node);
+    await draw(spreadPicture(arrived, isOnWay ? what.node : null), picture, io);
+  }
+  return exitCode.ok;
+}
+
+function wordsOf({ cluster, network }: Scenario) {
+  return nodeWords(nodeSitesOf(cluster.nodes, network.sites));
+}
+
+function checkMetric(metric: string, { cluster, protocol }: Scenario, isDrawn: boolean): void {
+  const hasViews = isHosted(protocol);
+  // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
+  const lack = whyNotMeant(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
+  if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);
+  if (isDrawn && hasViews && !metric.startsWith("dissemination."))
+    throw new UserError("--picture shows how an info spread: it does not go with views");
+}
+
+function checkNode(node: number, { cluster }: Scenario): void {
+  const count = cluster.nodes.length;
+  if (node < 1 || node > count) throw new UserError(`explain: there is no node ${node}; ids are 1 to ${count}`);
+}
+
+function missingKey(
+  { key, at }: { readonly key: string; readonly at: number | null },
+  keys: readonly string[],
+): string {
+  if (keys.includes(key)) return `${key} had not been published by ${formatDuration(at ?? 0)}`;
+  return `nobody published ${JSON.stringify(key)}${suggestion(key, keys)}`;
+}
+
+function checkArrival({ key, publisher, publishedAt, arrivals, missing }: Spread, node: number): void {
+  if (arrivals.some((arrival) => arrival.node === node)) return;
+  if (node === publisher)
+    throw new UserError(`explain: node ${node} published ${key} itself, at ${exactTime(publishedAt)}`);
+  const newerAt = missing.find((other) => other.node === node)?.newerAt ?? null;
+  const version = `the version of ${key} from ${exactTime(publishedAt)}`;
+  throw new UserError(
+    newerAt === null
+      ? `explain: node ${node} never had ${version}`
+      : `explain: node ${node} never had ${version}, but a newer one at ${exactTime(newerAt)}; name a later time with --at`,
+  );
+}
+
+async function draw(picture: Picture, file: string, io: Io): Promise<void> {
+  const { renderPng, renderSvg } = await import("../../../report/charts/render.ts");
+  const content = file.endsWith(".svg") ? await renderSvg(picture) : await renderPng(picture);
+  writeReportFile(resolve(io.cwd, file), file, content);
+}

@@ -1,0 +1,59 @@
+import type { Time } from "../../../kernel/time.ts";
+import type { DecidingCase } from "../../../measure/explain/cases.ts";
+import type { ConnectionHistory } from "../../../measure/explain/connection-history.ts";
+import type { Spread } from "../../../measure/explain/spread.ts";
+import type { ViewHistory } from "../../../measure/explain/view-history.ts";
+import { connectionText } from "../../../report/explain/connection-text.ts";
+import { decidingCaseText } from "../../../report/explain/deciding-case-text.ts";
+import { arrivalText, spreadText } from "../../../report/explain/spread-text.ts";
+import { viewText } from "../../../report/explain/view-text.ts";
+import { visibleLine } from "../../../report/safe-text.ts";
+import type { Answer, Question } from "../../../runner/explain.ts";
+import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+
+/** What decided a metric, and how that came about: how an info spread, what happened between two nodes, or how views of one changed. */
+export interface ExplainedMetric {
+  readonly decided: DecidingCase;
+  readonly spread: Spread | null;
+  /** The value that came to the node that was last: that of `spread`, or a newer one. */
+  readonly arrived: Spread | null;
+  readonly history: ConnectionHistory | null;
+  readonly views?: ViewHistory;
+  readonly text: string;
+}
+
+/** Explains the value of a metric that `isExplainable`. Null when no single case decided it. */
+export async function explainMetric(
+  { cluster, network }: Scenario,
+  metric: MetricName,
+  ask: <Asked extends Question>(question: Asked) => Promise<Answer<Asked>>,
+): Promise<ExplainedMetric | null> {
+  const decided = await ask({ about: "metric", metric });
+  if (decided === null) return null;
+  const head = visibleLine(decidingCaseText(decided));
+  const { what } = decided.case;
+  if (what.type === "connection") {
+    const history = await ask({ about: "connection", nodes: what.nodes });
+    return { decided, spread: null, arrived: null, history, text: `${head}\n\n${connectionText(what.nodes, history)}` };
+  }
+  if (what.type === "view") {
+    const views = await ask({ about: "views", subject: what.peer });
+    const text = `${head}\n\n${viewText(what.peer, what.node, views)}`;
+    return { decided, spread: null, arrived: null, history: null, views, text };
+  }
+  const { key, node, publishedAt, newerFrom } = what;
+  const follow = async (at: Time): Promise<Spread> => {
+    const { spread } = await ask({ about: "key", key, at, restarted: node });
+    if (spread === null) throw new Error(`${key} was published in one run and not in the other`);
+    return spread;
+  };
+  const spread = await follow(publishedAt);
+  const words = nodeWords(nodeSitesOf(cluster.nodes, network.sites));
+  const textOf = (spread: Spread) =>
+    spread.arrivals.some((arrival) => arrival.node === node) ? arrivalText(spread, node) : spreadText(spread, words);
+  const arrived = newerFrom === null ? spread : await follow(newerFrom);
+  const texts = [head, textOf(spread), ...(arrived === spread ? [] : [textOf(arrived)])];
+  return { decided, spread, arrived, history: null, text: texts.join("\n\n").replace(/\n{3,}/g, "\n\n") };
+}

@@ -1,0 +1,83 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import { chartOptions, readCharts } from "../../charts.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { readCount } from "../../count.ts";
+import { readJobs } from "../../jobs.ts";
+import { setOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+import type { ExploreRequest } from "./request.ts";
+
+/** `explore`: searches for the worst case of a scenario. */
+export const explore: Command = {
+  usage: "explore [file]",
+  summary: "Search for the worst case of a scenario, and reduce it to a minimal scenario",
+  positional: { name: "file", describe: "A scenario file; without one, small random clusters are tried" },
+  options: {
+    metric: {
+      type: "string",
+      describe: "Make this metric as bad as possible (default: violate an expectation, or delay membership)",
+    },
+    runs: { type: "string", describe: "How many runs to search (default 200)" },
+    minutes: { type: "string", describe: "Begin no more runs after so many minutes" },
+    shrink: { type: "string", describe: "How many runs to make the worst scenario smaller (default 100; 0 for none)" },
+    seed: { type: "string", describe: "Search elsewhere: the seed of the search itself (default 1)" },
+    jobs: {
+      type: "string",
+      alias: "j",
+      describe: "Runs at a time (default: as many as there are cores); same results",
+    },
+    set: setOption,
+    out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
+    json: { type: "boolean", describe: "Print exploration.json instead of the summary" },
+    ...chartOptions,
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
+  },
+  examples: [
+    ["explore my.yaml", "can any expectation be violated? rerun the same command to resume"],
+    ["explore my.yaml --metric membership.time", "how late can membership be complete?"],
+    ["explore my.yaml --runs 1000 --minutes 10", "look longer, but no more than ten minutes"],
+    ["explore --runs 5000", "after a change of the protocol: do its invariants hold in random clusters?"],
+  ],
+  prepare: (given) => {
+    const file = given.text("file");
+    const read = readRequest(given);
+    if (file === undefined && read.overrides.length > 0) {
+      throw new UserError("explore: --metric and --set go with a scenario file, found none");
+    }
+    return async (io) => {
+      const request = { ...read, jobs: read.jobs ?? io.cores };
+      return withSimulator(io, { min: 1, max: request.jobs }, async (simulator) => {
+        if (file === undefined) {
+          const { exploreWorlds } = await import("./explore-worlds.ts");
+          return exploreWorlds(request, simulator, io);
+        }
+        const { exploreFile } = await import("./explore-file.ts");
+        return exploreFile(file, request, simulator, io);
+      });
+    };
+  },
+};
+
+function readRequest(given: Arguments): Omit<ExploreRequest, "jobs"> & { readonly jobs: number | null } {
+  const metric = given.text("metric");
+  const minutes = given.text("minutes");
+  return {
+    overrides: [...given.list("set"), ...(metric === undefined ? [] : [`explore.metric=${metric}`])],
+    runs: readCount(given, "runs", "runs", 1) ?? 200,
+    patience: minutes === undefined ? null : readMinutes(minutes),
+    shrinkRuns: readCount(given, "shrink", "runs", 0) ?? 100,
+    seed: readSeeds(given.text("seed"), undefined)?.[0] ?? 1,
+    jobs: readJobs(given.text("jobs")),
+    out: given.text("out") ?? "reports",
+    charts: readCharts(given),
+    json: given.flag("json"),
+    quiet: given.flag("quiet"),
+  };
+}
+
+function readMinutes(text: string): number {
+  const minutes = /^\d{1,5}(?:\.\d{1,3})?$/.test(text) ? Number(text) : 0;
+  if (minutes > 0) return minutes * 60_000;
+  throw new UserError(`--minutes: expected a number of minutes above 0, found ${JSON.stringify(text)}`);
+}

@@ -1,0 +1,109 @@
+import { relative, resolve } from "node:path";
+import type { Simulator } from "../../../runner/simulator.ts";
+import type { Trial } from "../../../runner/trial.ts";
+import { assign, readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { isExplainable } from "../../../scenario/metrics/explainable.ts";
+import { completeScenario } from "../../../scenario/parse.ts";
+import { writeScenario } from "../../../scenario/write.ts";
+import type { Written, WrittenMapping } from "../../../scenario/written.ts";
+import { without } from "../../../studies/explore/edits.ts";
+import type { ExploredRun } from "../../../studies/explore/found.ts";
+import { badnessOf, expectationOf, type Goal } from "../../../studies/explore/goal.ts";
+import { type Shrunk, shrink } from "../../../studies/explore/shrink.ts";
+import { goalValueInWords } from "../../../studies/explore/text.ts";
+import { explainMetric } from "../explain/explain-metric.ts";
+import type { Trials } from "./run-trials.ts";
+
+export interface WorstRun {
+  readonly source: ScenarioSource;
+  readonly goal: Goal;
+  readonly worst: ExploredRun;
+  /** The worst with other seeds alone; null when there was none. */
+  readonly asWritten: ExploredRun | null;
+  readonly wire: "counted" | "encoded";
+}
+
+export interface ShrinkWorstOptions {
+  readonly trials: Trials;
+  readonly simulator: Simulator;
+  readonly maxRuns: number;
+  /** Where the scenario will be written, as an absolute path, and in which folder the program runs. */
+  readonly folder: string;
+  readonly cwd: string;
+}
+
+/** Makes the worst run as small as it can, and writes it as a scenario that violates an expectation, with an account of what goes wrong. */
+export async function shrinkWorst(
+  found: WorstRun,
+  { trials, simulator, maxRuns, folder, cwd }: ShrinkWorstOptions,
+): Promise<{ readonly shrunk: Shrunk; readonly text: string }> {
+  const { source, goal, worst } = found;
+  const tryOnce = async (scenario: ReturnType<typeof completeScenario>): Promise<Trial> => {
+    const [trial] = await trials.run([{ scenario, seed: worst.seed, wire: found.wire }]);
+    if (trial === undefined) throw new Error("a run without a result");
+    return trial;
+  };
+  const shrunk = await shrink(treeOf(found), {
+    shows: async (scenario) => showsTheSame(found, await tryOnce(scenario)),
+    read: source.read,
+    maxRuns,
+    keepsDuration: isAboutNever(found),
+  });
+  const smallest = completeScenario(shrunk.tree, source.read);
+  const [failure] = (await tryOnce(smallest)).failures;
+  const metric = goal.kind === "metric" ? goal.metric.name : "";
+  const explained = isExplainable(metric)
+    ? await explainMetric(smallest, metric as MetricName, (question) =>
+        simulator.explain({ scenario: smallest, seed: worst.seed, question }, () => {}),
+      )
+    : null;
+  const comment = [
+    `${failure?.text ?? goalValueInWords(goal, worst)}.`,
+    `Found by \`gossipsim explore\` in ${source.file}${found.asWritten === null ? "" : `; with other seeds alone: ${goalValueInWords(goal, found.asWritten)}`}.`,
+    ...(found.wire === "encoded" ? ["Run it with `--wire encoded`."] : []),
+    ...neededInWords(shrunk),
+    ...(explained === null ? [] : ["", ...explained.text.trimEnd().split("\n")]),
+  ];
+  const pathOf = (path: string, file: string) => relative(folder, resolve(cwd, file, "..", path));
+  return { shrunk, text: writeScenario(shrunk.tree, { comment, pathOf }) };
+}
+
+function neededInWords({ needed, isMinimal }: Shrunk): string[] {
+  if (!isMinimal) return ["Parts of it may not be needed: there were too few runs to try them all."];
+  return needed.length === 0 ? [] : [`It does not happen without any one of these: ${needed.join(", ")}.`];
+}
+
+/** The scenario with the settings of that run, and an expectation that the run violates. */
+function treeOf({ source, goal, worst, asWritten }: WorstRun): WrittenMapping {
+  const tree = readLayers({ ...source, overrides: [...(source.overrides ?? []), ...worst.settings] });
+  const dropped = ["sweep", "explore", "baseline", "seeds", "seed"].reduce((rest, key) => without(rest, [key]), tree);
+  const place = tree.place;
+  const seed: Written = { kind: "scalar", place, value: worst.seed };
+  const seeded = assign(dropped, ["seed"], seed);
+  if (goal.kind === "violation") return seeded;
+  const limit = limitBetween(Math.abs(asWritten?.badness ?? Number.NaN), Math.abs(worst.badness));
+  return assign(without(seeded, ["expect"]), ["expect"], expectationOf(goal.metric, limit));
+}
+
+/** Halfway in proportion, with two digits. */
+function limitBetween(usual: number, worst: number): number {
+  if (!Number.isFinite(worst)) return rounded(2 * usual);
+  return rounded(Number.isFinite(usual) && usual > 0 ? Math.sqrt(usual * worst) : worst / 2);
+}
+
+function rounded(value: number): number {
+  return Number.isFinite(value) ? Number(value.toPrecision(2)) : 1;
+}
+
+/** Whether something did not happen at all in the worst run. */
+function isAboutNever({ goal, worst }: WorstRun): boolean {
+  return goal.kind === "metric" ? !Number.isFinite(worst.badness) : /is missing$/.test(worst.failures[0]?.name ?? "");
+}
+
+/** The same failure; and where something came late, it must not be that it never comes. */
+function showsTheSame({ goal, worst }: WorstRun, trial: Trial): boolean {
+  if (goal.kind === "violation") return trial.failures.some(({ name }) => name === worst.failures[0]?.name);
+  const comes = Number.isFinite(badnessOf(goal, trial));
+  return trial.failures.length > 0 && comes === Number.isFinite(worst.badness);
+}

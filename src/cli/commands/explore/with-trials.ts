@@ -1,0 +1,53 @@
+import { resolve } from "node:path";
+import { withLock } from "../../../runner/files/lock.ts";
+import { checkReportFolder } from "../../../runner/files/report-folder.ts";
+import type { Io } from "../../../runner/io.ts";
+import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import type { Simulator } from "../../../runner/simulator.ts";
+import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
+import { timeLeftByPace } from "../../../studies/sweep/plan/time-left.ts";
+import { createTrials, type Trials } from "./run-trials.ts";
+import { trialFormat } from "./trial-journal.ts";
+
+export interface TrialsOptions {
+  /** Of the report, as the user would name it; the journal is beside it. */
+  readonly folder: string;
+  /** How many runs there will be, for the progress shown. */
+  readonly total: number;
+  /** Runs at a time. */
+  readonly jobs: number;
+  readonly quiet: boolean;
+}
+
+/** Lets `action` try scenarios. What it has tried is in a journal, so that the same command goes on where an earlier one was ended. */
+export async function withTrials<Result>(
+  { folder, total, jobs, quiet }: TrialsOptions,
+  simulator: Simulator,
+  io: Io,
+  action: (trials: Trials) => Promise<Result>,
+): Promise<Result> {
+  const journal = `${folder}.journal`;
+  const path = resolve(io.cwd, journal);
+  checkReportFolder(resolve(io.cwd, folder), folder);
+  return withLock(path, journal, async () => {
+    const finished = await JournalReader.open(path, journal, trialFormat);
+    const writer = await JournalWriter.open(path, journal, trialFormat);
+    const progress = createSweepProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
+    const stop = () => void simulator.close();
+    io.interrupted.addEventListener("abort", stop);
+    try {
+      const onDone = () => progress.begin(0).end(0);
+      return await action(createTrials({ simulator, width: jobs, finished, journal: writer, onDone }));
+    } catch (error) {
+      progress.clear();
+      if (io.interrupted.aborted)
+        io.err(`gossipsim: finished runs are in ${journal}; rerun the same command to resume\n`);
+      throw error;
+    } finally {
+      progress.clear();
+      io.interrupted.removeEventListener("abort", stop);
+      await finished?.close();
+      await writer.close();
+    }
+  });
+}

@@ -1,0 +1,44 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import type { Command } from "../../command.ts";
+
+/** `import`: makes a scenario of a real cluster. */
+export const importCommand: Command = {
+  usage: "import [files..]",
+  summary: "Write a scenario from the gossip state of a real cluster",
+  positional: {
+    name: "files",
+    describe:
+      "Answers of /_status/gossip/local and /_status/nodes, debug zips (packed or not), output of debug gossip-values, logs, packet captures; or the configuration files of Mimir, Loki or Consul",
+  },
+  options: {
+    out: { type: "string", describe: 'Where to write the scenario (default "cluster.yaml")' },
+    rtt: {
+      type: "string",
+      describe: "Table of round-trip times between the cluster's sites, to use instead of assumed ones",
+    },
+    show: { type: "boolean", describe: "Only print what is in the files, with all values decoded" },
+    json: { type: "boolean", describe: "The same as JSON" },
+    force: { type: "boolean", describe: "Overwrite an existing scenario" },
+  },
+  examples: [
+    ["import gossip.json", "write cluster.yaml, a scenario of that cluster"],
+    ["import debug.zip --rtt matrix.csv --out prod.yaml", "the same from a support bundle, with measured latencies"],
+    ["import mimir.yaml", "a scenario with the settings of its memberlist block"],
+    ["import gossip.json --show", "print nodes, connections and the value of every info"],
+  ],
+  prepare: (given) => {
+    const files = given.list("files");
+    if (files.length === 0) {
+      throw new UserError("import: expected at least one file, such as the answer of a node to /_status/gossip/local");
+    }
+    const [json, show] = [given.flag("json"), given.flag("show")];
+    const request = {
+      files,
+      what: json ? ("json" as const) : show ? ("text" as const) : ("scenario" as const),
+      out: given.text("out") ?? "cluster.yaml",
+      rtt: given.text("rtt") ?? null,
+      force: given.flag("force"),
+    };
+    return async (io) => (await import("./import-cluster.ts")).importCluster(request, io);
+  },
+};

@@ -1,0 +1,93 @@
+import { existsSync, readFileSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { UserError } from "../../kernel/user-error.ts";
+import { packageFolder } from "../../report/package-folder.ts";
+import { exitCode } from "../../runner/exit-code.ts";
+import { shellCommand } from "../../runner/shell-command.ts";
+import { suggestion } from "../../scenario/nearest-name.ts";
+import type { Command } from "../command.ts";
+import {
+  commandOfTemplate,
+  fromTemplate,
+  moduleOfTemplate,
+  templateNames,
+  templateQuestion,
+  usualTemplate,
+} from "../templates.ts";
+import { schemaFile } from "./schema.ts";
+
+/** `init`: writes a starter scenario. */
+export const init: Command = {
+  usage: "init [file]",
+  summary: "Write a commented starter scenario that runs as it is",
+  positional: { name: "file", describe: 'Where to write it (default "scenario.yaml")' },
+  options: {
+    template: { type: "string", describe: `Which template to use (default "${usualTemplate}")` },
+    "list-templates": { type: "boolean", describe: "List the templates" },
+    force: { type: "boolean", describe: "Overwrite an existing file" },
+  },
+  examples: [
+    ["init", "write scenario.yaml"],
+    ["init my-cluster.yaml --template multi-region", "write my-cluster.yaml, a cluster over three regions"],
+    ["init --list-templates", "list the templates"],
+  ],
+  prepare: (given) => {
+    if (given.flag("list-templates")) return listTemplates;
+    const file = given.list("file")[0] ?? "scenario.yaml";
+    const template = given.text("template") ?? usualTemplate;
+    const force = given.flag("force");
+    const known = templateNames();
+    if (!known.includes(template)) {
+      throw new UserError(`init: no template is called ${JSON.stringify(template)}${suggestion(template, known)}`);
+    }
+    return async (io) => {
+      const { checkReportFile, writeReportFile } = await import("../../runner/files/report-file.ts");
+      const path = resolve(io.cwd, file);
+      const module = moduleOfTemplate(template);
+      const files = module === null ? [file] : [file, join(dirname(file), module.name)];
+      for (const one of files) {
+        if (!force && existsSync(resolve(io.cwd, one)))
+          throw new UserError(`${one} exists already; --force overwrites it`);
+        checkReportFile(resolve(io.cwd, one), one);
+      }
+      if (module !== null) writeReportFile(join(dirname(path), module.name), module.name, module.text);
+      const schema = schemaFor(path);
+      // Before the scenario: a scenario without it would be in the way of another attempt.
+      if (schema === null) writeReportFile(join(dirname(path), schemaCopy), schemaCopy, readFileSync(schemaFile));
+      writeReportFile(path, file, fromTemplate(template, nameFor(file, template), schema ?? schemaCopy));
+      const command = commandOfTemplate(template);
+      const line = shellCommand(["npx", "gossipsim", command, file, ...(module === null ? [] : ["--allow-code"])]);
+      io.out(`wrote ${files.join(" and ")}; run it with: ${line}\n`);
+      return exitCode.ok;
+    };
+  },
+};
+
+/** Next to the scenario if gossipsim is installed elsewhere, as with npx in an empty folder. */
+const schemaCopy = "scenario.schema.json";
+
+const listTemplates: ReturnType<Command["prepare"]> = async (io) => {
+  const names = templateNames();
+  const width = names.reduce((most, name) => Math.max(most, name.length), 0);
+  for (const name of names) io.out(`${name.padEnd(width)}  ${templateQuestion(name)}\n`);
+  return exitCode.ok;
+};
+
+/** The scenario is named after its file if that is a valid name. */
+function nameFor(file: string, template: string): string {
+  const stem = basename(file).replace(/\.ya?ml$/i, "");
+  if (/^[a-z0-9][a-z0-9-]{0,99}$/.test(stem) && stem !== "scenario") return stem;
+  return template === usualTemplate ? "my-scenario" : template;
+}
+
+/**
+ * The path of the JSON Schema as seen from a scenario file; null when gossipsim is not installed in the project of that file. Never an absolute path: it
+ * would be wrong on every other machine.
+ */
+export function schemaFor(path: string): string | null {
+  const parent = dirname(packageFolder);
+  const project = basename(parent) === "node_modules" ? dirname(parent) : packageFolder;
+  const fromProject = relative(project, path);
+  const isWithin = !fromProject.startsWith("..") && !isAbsolute(fromProject);
+  return isWithin ? relative(dirname(path), schemaFile).replaceAll("\\", "/") : null;
+}

@@ -1,0 +1,58 @@
+import { createServer, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import type { Gossip } from "../../../gossip/gossip.ts";
+import { infoStatus } from "../../../gossip/info-status.ts";
+import type { HostPort } from "../../../node/grpc/address.ts";
+import { metricsText } from "./metrics-text.ts";
+
+/** Serves the node's status and metrics over HTTP. `gossip` returns the current node. */
+export class StatusServer {
+  readonly #gossip: () => Gossip;
+  readonly #server: Server;
+
+  constructor(gossip: () => Gossip) {
+    this.#gossip = gossip;
+    // Slow clients are disconnected.
+    const timeouts = { requestTimeout: 10_000, headersTimeout: 10_000, maxHeaderSize: 8192 };
+    this.#server = createServer(timeouts, (request, response) => {
+      try {
+        this.#answer(request.method ?? "", request.url ?? "", response);
+      } catch (error) {
+        send(response, 500, { type: "text/plain", body: `${(error as Error).message}\n` });
+      }
+    });
+    this.#server.maxConnections = 100;
+  }
+
+  /** Resolves to where it listens; rejects with the error of the system. */
+  listen({ host, port }: HostPort): Promise<HostPort> {
+    return new Promise((resolve, reject) => {
+      this.#server.once("error", reject);
+      this.#server.listen({ host, port }, () => resolve({ host, port: (this.#server.address() as AddressInfo).port }));
+    });
+  }
+
+  stop(): void {
+    this.#server.close();
+    this.#server.closeAllConnections();
+  }
+
+  #answer(method: string, url: string, response: ServerResponse): void {
+    const gossip = this.#gossip();
+    const [path] = url.split("?", 1);
+    if (method !== "GET") {
+      send(response, 405, { type: "text/plain", body: "only GET\n" });
+    } else if (path === "/_status/gossip/local") {
+      send(response, 200, { type: "application/json", body: `${JSON.stringify(infoStatus(gossip), null, 2)}\n` });
+    } else if (path === "/metrics") {
+      send(response, 200, { type: "text/plain; version=0.0.4", body: metricsText(gossip) });
+    } else {
+      send(response, 404, { type: "text/plain", body: "known: /_status/gossip/local, /metrics\n" });
+    }
+  }
+}
+
+function send(response: ServerResponse, status: number, { type, body }: { type: string; body: string }): void {
+  const headers = { "content-type": type, "content-length": Buffer.byteLength(body), connection: "close" };
+  response.writeHead(status, headers).end(body);
+}

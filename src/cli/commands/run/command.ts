@@ -1,0 +1,129 @@
+import type { Duration } from "../../../kernel/time.ts";
+import { parseDuration, QuantityError } from "../../../kernel/units.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import type { SimulationJob, Threads } from "../../../runner/simulator.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import { readReportFormats, reportOptions } from "../../charts.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { exportOptions, readExports } from "../../exports.ts";
+import { readJobs } from "../../jobs.ts";
+import { requireFiles, setOption, yesOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+import type { RunRequest } from "./run-scenarios.ts";
+
+/** `run`: simulates scenarios and reports on them. */
+export const run: Command = {
+  usage: "run [files..]",
+  summary: "Run scenarios and write their reports",
+  positional: { name: "files", describe: "Scenario files (YAML), or folders of them" },
+  options: {
+    seed: { type: "string", describe: "Run with this seed" },
+    seeds: {
+      type: "string",
+      alias: "repeat",
+      describe: "Run once for each seed: how many (1, 2, 3 …), or a list such as 1,7,9",
+    },
+    jobs: {
+      type: "string",
+      alias: "j",
+      describe: "Runs at a time (default: as many as there are cores); same results",
+    },
+    set: setOption,
+    out: { type: "string", describe: 'Write each report to a folder in this one (default "reports")' },
+    json: { type: "boolean", describe: "Print report.json instead of the summary; files only with --out" },
+    ...reportOptions,
+    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    open: { type: "boolean", describe: "Open the interactive report in the browser" },
+    ...exportOptions,
+    wire: {
+      type: "string",
+      describe: 'Messages travel "counted" (their size is computed, the default) or "encoded" (as bytes); same results',
+    },
+    status: {
+      type: "string",
+      describe: "Save what each node knows at this interval, such as 10s, and at the end (status.zip)",
+    },
+    real: {
+      type: "boolean",
+      describe: "Run the nodes as gRPC servers on this machine, in real time, through the scenario's network",
+    },
+    yes: yesOption,
+    verbose: { type: "boolean", describe: "Print all results, not only convergence, traffic, faults and expectations" },
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
+  },
+  examples: [
+    ["run scenarios/quickstart.yaml", "simulate, print a summary, write reports/quickstart/"],
+    ["run my.yaml --seeds 20", "twenty runs on all cores, with means and confidence intervals"],
+    ["run my.yaml --set protocol.highWaterStamps=delta --out tmp", "one value replaced, report in tmp/"],
+    ["run my.yaml --real --seeds 5", "the same cluster as gRPC servers on this machine, five times"],
+    ["run my.yaml --json > report.json", "all metrics, for other programs"],
+  ],
+  prepare: (given) => {
+    const request = readRequest(given);
+    return async (io) =>
+      withSimulator(io, threadsFor(request, io.cores), async (simulator) => {
+        const { runScenarios } = await import("./run-scenarios.ts");
+        return runScenarios(request, simulator, io);
+      });
+  },
+};
+
+function readRequest(given: Arguments): RunRequest {
+  const json = given.flag("json");
+  const out = given.text("out") ?? (json ? null : "reports");
+  const html = !given.flag("no-html");
+  const open = given.flag("open");
+  if (open && !html) throw new UserError("run: --open shows the page that --no-html leaves out");
+  if (open && out === null) throw new UserError("run: --open needs a report to show; with --json, add --out");
+  const isReal = given.flag("real");
+  if (isReal) checkReal(given);
+  return {
+    files: requireFiles(given, "run"),
+    overrides: given.list("set"),
+    seeds: readSeeds(given.text("seed"), given.text("seeds")),
+    out,
+    json,
+    ...readReportFormats(given),
+    html,
+    open,
+    quiet: given.flag("quiet"),
+    verbose: given.flag("verbose"),
+    yes: given.flag("yes"),
+    exports: readExports(given),
+    wire: readWire(given.text("wire") ?? "counted"),
+    jobs: isReal ? 1 : readJobs(given.text("jobs")),
+    statusInterval: readStatusInterval(given.text("status"), out),
+    isReal,
+  };
+}
+
+/** Options that cannot be combined with `--real`. */
+function checkReal(given: Arguments): void {
+  for (const option of ["export", "wire", "jobs"]) {
+    if (given.list(option).length > 0) throw new UserError(`run: --${option} does not go with --real`);
+  }
+}
+
+function readStatusInterval(text: string | undefined, out: string | null): Duration | undefined {
+  if (text === undefined) return undefined;
+  if (out === null) throw new UserError("run: --status is written to the report; with --json, add --out");
+  try {
+    const interval = parseDuration(text);
+    if (interval >= 1) return interval;
+  } catch (error) {
+    if (!(error instanceof QuantityError)) throw error;
+    throw new UserError(`--status: ${error.message}`);
+  }
+  throw new UserError("--status: expected a duration longer than 0 s");
+}
+
+function readWire(text: string): SimulationJob["wire"] {
+  if (text === "counted" || text === "encoded") return text;
+  throw new UserError(`--wire: expected counted or encoded, found ${JSON.stringify(text)}`);
+}
+
+/** Scenarios that are not read yet may have seeds of their own. */
+function threadsFor({ files, seeds, jobs }: RunRequest, cores: number): Threads {
+  const most = jobs ?? cores;
+  return { min: Math.min(most, files.length * (seeds?.length ?? 1)), max: most };
+}

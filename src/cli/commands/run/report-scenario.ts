@@ -1,0 +1,85 @@
+import { resolve } from "node:path";
+import { briefSummary } from "../../../report/run/brief.ts";
+import { buildReport, type FailedRun, type Report, type Run, serializeReport } from "../../../report/run/report.ts";
+import { seriesTable } from "../../../report/run/series-table.ts";
+import { summaryMarkdown } from "../../../report/run/summary.ts";
+import { terminalSummary } from "../../../report/run/terminal.ts";
+import { visibleText } from "../../../report/safe-text.ts";
+import { pageTemplate } from "../../../runner/files/page-template.ts";
+import { writeReportFolder } from "../../../runner/files/report-folder.ts";
+import { recordingFile, statusFile } from "../../../runner/files/report-parts.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { tableFiles } from "../table-files.ts";
+
+export interface ScenarioRuns {
+  readonly scenario: Scenario;
+  /** At least one. */
+  readonly runs: readonly Run[];
+  readonly failed: readonly FailedRun[];
+  /** Of the first run; null: none was made. */
+  readonly recording: Uint8Array | null;
+  /** What each node knew in it, as a zip archive; null: nobody asked. */
+  readonly statuses: Uint8Array | null;
+}
+
+export interface ReportOptions {
+  /** Folder to write to, relative to `cwd`; undefined: write nothing. */
+  readonly folder: string | undefined;
+  readonly cwd: string;
+  readonly charts: ChartFormat;
+  /** Whether to write tables as Parquet, too. */
+  readonly parquet: boolean;
+  /** Whether to write the interactive report. */
+  readonly html: boolean;
+  /** Shell command that repeats the first run. */
+  readonly command: string;
+  /** Columns of the summary. */
+  readonly width: number;
+  /** Whether the summary has everything, and not only the answer. */
+  readonly verbose: boolean;
+  readonly interrupted: AbortSignal;
+  readonly warn: (warning: string) => void;
+}
+
+/** Builds and writes the report of a scenario. Returns its texts, and whether all expectations were met. */
+export async function reportScenario(
+  { scenario, runs, failed, recording, statuses }: ScenarioRuns,
+  options: ReportOptions,
+): Promise<{ readonly json: string; readonly summary: string; readonly met: boolean }> {
+  const { folder, cwd, interrupted } = options;
+  const report = buildReport(scenario, runs, failed);
+  const json = serializeReport(report);
+  if (folder !== undefined) {
+    const files = new Map<string, string | Uint8Array | Iterable<string | Uint8Array>>([
+      ["report.json", json],
+      ...(await tableFiles("series", () => seriesTable(report), options)),
+      ...(statuses === null ? [] : [[statusFile, statuses] as const]),
+    ]);
+    const makePictures = async () => (await import("../../../report/run/charts.ts")).runPictures(report);
+    const drawn = await drawCharts(makePictures, files, options);
+    files.set("summary.md", summaryMarkdown(report, { charts: drawn, command: options.command }));
+    if (options.html) {
+      const { renderPage } = await import("../../../report/html/page.ts");
+      const { runPage } = await import("../../../report/html/run-page.ts");
+      const pictures = drawn.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
+      files.set(
+        "report.html",
+        renderPage(pageTemplate(), runPage(report, { recording, pictures, command: options.command })),
+      );
+      if (recording !== null) files.set(recordingFile, recording);
+    }
+    await writeReportFolder(resolve(cwd, folder), folder, files, interrupted);
+  }
+  return {
+    json,
+    summary: visibleText(summaryOf(report, options)),
+    met: report.verdicts.every(({ met }) => met),
+  };
+}
+
+function summaryOf(report: Report, { folder, html, width, verbose }: ReportOptions): string {
+  if (verbose) return terminalSummary(report, width) + (folder === undefined ? "" : `  report            ${folder}\n`);
+  const page = `${folder}/${html ? "report.html" : "summary.md"}`;
+  return briefSummary(report, width, folder === undefined ? [] : [["report", page]]);
+}

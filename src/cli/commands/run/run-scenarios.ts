@@ -1,0 +1,245 @@
+import { resolve } from "node:path";
+import { present } from "../../../kernel/assert.ts";
+import { type Duration, second } from "../../../kernel/time.ts";
+import { exactDuration, formatCount, formatDuration } from "../../../kernel/units.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import { exportFormatOf, exportObstacle } from "../../../report/exports/export-format.ts";
+import type { Selection } from "../../../report/exports/narrowed.ts";
+import { codeOption, runCommand } from "../../../runner/command-lines.ts";
+import { exitCode } from "../../../runner/exit-code.ts";
+import type { ExportFile } from "../../../runner/export-files.ts";
+import { removeUnfinished } from "../../../runner/files/growing-file.ts";
+import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-scenarios.ts";
+import { checkReportFile } from "../../../runner/files/report-file.ts";
+import { checkReportFolder } from "../../../runner/files/report-folder.ts";
+import { scenarioFiles } from "../../../runner/files/scenario-files.ts";
+import type { Io } from "../../../runner/io.ts";
+import { runBatch } from "../../../runner/run-batch.ts";
+import type { SimulationJob, Simulator } from "../../../runner/simulator.ts";
+import { suggestion } from "../../../scenario/nearest-name.ts";
+import { publishedKeys } from "../../../scenario/protocol/choice.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { fitsAny } from "../../../scenario/workload/published-keys.ts";
+import { refuseCockroachOnly } from "../cockroach-only.ts";
+import { type ChartFormat, prepareCharts } from "../draw-charts.ts";
+import { openFile } from "../open-file.ts";
+
+/** The options of `run`. */
+export interface RunRequest {
+  readonly files: readonly string[];
+  readonly overrides: readonly string[];
+  /** Null: those of the scenario. */
+  readonly seeds: readonly number[] | null;
+  /** Folder under which each report gets a folder; null: write no files. */
+  readonly out: string | null;
+  readonly json: boolean;
+  readonly charts: ChartFormat;
+  /** Whether to write tables as Parquet, too. */
+  readonly parquet: boolean;
+  /** Whether to write the interactive report. */
+  readonly html: boolean;
+  /** Whether to open it when it is written. */
+  readonly open: boolean;
+  readonly quiet: boolean;
+  /** Whether to print all results, and the engine's statistics. */
+  readonly verbose: boolean;
+  /** Start even runs that need several times the machine's memory. */
+  readonly yes: boolean;
+  readonly wire: SimulationJob["wire"];
+  /** Files to write during the run of the first seed, and the part of the run that they cover; null: to its end. */
+  readonly exports: Selection & {
+    readonly files: readonly string[];
+    readonly from: number;
+    readonly to: number | null;
+  };
+  /** Parallel runs; null: one per core. */
+  readonly jobs: number | null;
+  /** How often to write down what each node knows; undefined: never. */
+  readonly statusInterval: Duration | undefined;
+  /** Run in real time, over gRPC on this machine. */
+  readonly isReal: boolean;
+}
+
+/**
+ * Runs scenarios and reports on each. Mistakes of the user surface before the first run. Each report is written as soon as its scenario is
+ * done, so an interrupt keeps the finished ones; when runs failed, the report covers the others and says so. Returns the exit code.
+ */
+export async function runScenarios(request: RunRequest, simulator: Simulator, io: Io): Promise<number> {
+  const scenarios = load(request, io);
+  for (const { scenario } of scenarios) refuseCockroachOnly(scenario, cockroachOptions(request));
+  const folders = reportFolders(scenarios, request, io);
+  const exports = exportFiles(scenarios, request, io);
+  const reports: string[] = [];
+  let summaries = 0;
+  let violated = false;
+  const batch = runBatch(
+    {
+      ...request,
+      scenarios,
+      exports,
+      isReal: () => request.isReal,
+      showsEngine: request.verbose,
+      isRecorded: request.html && request.out !== null,
+      reproduction: ({ file }, seed) => reproduction(file, seed, request, io),
+      // Charts need memory too.
+      onSimulated: () => simulator.close(),
+      prepare: async () => {
+        if (!scenarios.some(({ scenario }) => isLong(scenario))) await prepareReports(request);
+      },
+      async onDone({ loaded: { file, scenario }, index, runs, failed, recording, statuses }, { out, warn }) {
+        if (runs.length === 0) return;
+        const { reportScenario } = await import("./report-scenario.ts");
+        const folder = folders[index];
+        const command = reproduction(file, present(runs[0]).seed, request, io);
+        const options = {
+          folder,
+          cwd: io.cwd,
+          charts: request.charts,
+          parquet: request.parquet,
+          html: request.html,
+          command,
+          width: io.textWidth(),
+          verbose: request.verbose,
+          interrupted: io.interrupted,
+          warn,
+        };
+        const { json, summary, met } = await reportScenario({ scenario, runs, failed, recording, statuses }, options);
+        if (!met) violated = true;
+        if (request.open && request.html && folder !== undefined)
+          await openFile(resolve(io.cwd, folder, "report.html"), io);
+        if (request.json) reports[index] = json;
+        else if (!request.quiet) out(`${summaries++ === 0 ? "" : "\n"}${summary}`);
+      },
+    },
+    simulator,
+    io,
+  );
+  const code = await batch.catch(async (error: unknown) => {
+    // An interrupt terminates the threads that write exports.
+    await simulator.close();
+    for (const { path } of exports) removeUnfinished(path);
+    throw error;
+  });
+  const printed = reports.filter((text) => text !== undefined);
+  if (printed.length > 0) io.out(scenarios.length === 1 ? present(printed[0]) : `[\n${printed.join(",\n")}]\n`);
+  return violated ? Math.max(code, exitCode.violated) : code;
+}
+
+function cockroachOptions({ isReal, statusInterval, wire, exports }: RunRequest): Record<string, boolean> {
+  const exported = (format: RegExp) => exports.files.some((file) => format.test(file));
+  return {
+    "--real": isReal,
+    "--status": statusInterval !== undefined,
+    "--wire encoded": wire === "encoded",
+    "a packet capture": exported(/\.pcapng(?:\.gz)?$/i),
+    "an export of the overlay": exported(/\.(?:graphml|dot)(?:\.gz)?$/i),
+  };
+}
+
+/** Loads the report and chart code while the first runs are under way. */
+async function prepareReports({ out, charts, html }: RunRequest): Promise<void> {
+  await import("./report-scenario.ts");
+  if (out === null) return;
+  if (html) await Promise.all([import("../../../report/html/page.ts"), import("../../../report/html/run-page.ts")]);
+  if (charts !== "none") await Promise.all([import("../../../report/run/charts.ts"), prepareCharts()]);
+}
+
+/** A long run has a moment to spare at its end, but not the memory that the chart code takes. */
+function isLong({ cluster, duration }: Scenario): boolean {
+  return (cluster.nodes.length * duration) / second > 100_000;
+}
+
+/** Throws `UserError` where what all nodes know would fill the memory. */
+function checkStatuses({ name, cluster, duration }: Scenario, interval: Duration): void {
+  const nodes = cluster.nodes.length;
+  const moments = Math.ceil(duration / interval);
+  if (nodes * nodes * moments <= maxStatuses) return;
+  const longer = formatDuration(Math.ceil((nodes * nodes * duration) / maxStatuses / second) * second);
+  const hint = nodes * nodes > maxStatuses ? "the cluster is too large for it" : `choose ${longer} or more`;
+  throw new UserError(`${name}: --status would write ${nodes} nodes at ${formatCount(moments)} moments: ${hint}`);
+}
+
+/** Times that one node speaks of another: each is some kilobytes before they are compressed. */
+const maxStatuses = 500_000;
+
+function load({ files, overrides, seeds, statusInterval }: RunRequest, io: Io): LoadedScenario[] {
+  const { loaded, problems } = loadScenarios(scenarioFiles(files, io.cwd), overrides, io);
+  if (problems.length > 0) throw new UserError(...problems);
+  if (statusInterval !== undefined) for (const { scenario } of loaded) checkStatuses(scenario, statusInterval);
+  if (seeds === null) return [...loaded];
+  return loaded.map((each) => ({ ...each, scenario: { ...each.scenario, seeds } }));
+}
+
+/** The report folder of each scenario, as the user would name it; empty when no files are written. */
+function reportFolders(scenarios: readonly LoadedScenario[], { out }: RunRequest, io: Io): readonly string[] {
+  if (out === null) return [];
+  const files = new Map<string, string>();
+  const folders: string[] = [];
+  for (const { file, scenario } of scenarios) {
+    const { name } = scenario;
+    const other = files.get(name);
+    if (other !== undefined) {
+      throw new UserError(
+        `${other} and ${file} are both named ${JSON.stringify(name)}: their reports would overwrite each other`,
+      );
+    }
+    files.set(name, file);
+    const folder = `${out.replace(/[/\\]+$/, "")}/${name}`;
+    checkReportFolder(resolve(io.cwd, folder), folder);
+    folders.push(folder);
+  }
+  return folders;
+}
+
+function checkSelection({ nodes, keys }: Selection, scenario: Scenario): void {
+  const count = scenario.cluster.nodes.length;
+  const stranger = nodes?.find((id) => id > count);
+  if (stranger !== undefined) throw new UserError(`--nodes: the scenario has nodes 1 to ${count}, found ${stranger}`);
+  const known = publishedKeys(scenario);
+  const unknown = keys.find((pattern) => !fitsAny(pattern, known));
+  if (unknown === undefined) return;
+  const forms = known.map(({ form }) => form.replace(/\{(?:node|of)\}/g, "*"));
+  throw new UserError(`--keys: no key of this scenario fits ${JSON.stringify(unknown)}${suggestion(unknown, forms)}`);
+}
+
+function exportFiles(scenarios: readonly LoadedScenario[], { exports }: RunRequest, io: Io): ExportFile[] {
+  const { files, from, to, nodes, keys } = exports;
+  if (files.length > 0 && scenarios.length > 1) {
+    throw new UserError(`--export goes with one scenario, found ${scenarios.length}`);
+  }
+  const duration = scenarios[0]?.scenario.duration ?? 0;
+  if (from >= duration) throw new UserError(`--window: the run ends at ${formatDuration(duration)}, before it begins`);
+  if (scenarios[0]) checkSelection(exports, scenarios[0].scenario);
+  return files.map((shown) => {
+    const path = resolve(io.cwd, shown);
+    const obstacle = scenarios[0] && exportObstacle(exportFormatOf(shown), scenarios[0].scenario);
+    if (obstacle) throw new UserError(`--export ${shown}: ${obstacle}`);
+    checkReportFile(path, shown);
+    return { path, shown, from, to: to ?? Number.POSITIVE_INFINITY, nodes, keys };
+  });
+}
+
+function reproduction(file: string, seed: number | readonly number[], request: RunRequest, io: Io): string {
+  const { overrides, wire, statusInterval, isReal } = request;
+  const status = statusInterval === undefined ? [] : ["--status", exactDuration(statusInterval)];
+  return runCommand(
+    file,
+    seed,
+    overrides,
+    ...(wire === "counted" ? [] : ["--wire", wire]),
+    ...status,
+    ...exportArguments(request.exports),
+    ...(isReal ? ["--real"] : []),
+    ...codeOption(io),
+  );
+}
+
+/** An export changes what a run executes, so a failure may not happen without it. */
+function exportArguments({ files, from, to, nodes, keys }: RunRequest["exports"]): string[] {
+  return [
+    ...files.flatMap((file) => ["--export", file]),
+    ...(to === null ? [] : ["--window", `${exactDuration(from)}-${exactDuration(to)}`.replaceAll(" ", "")]),
+    ...(nodes === null ? [] : ["--nodes", nodes.join(",")]),
+    ...(keys.length === 0 ? [] : ["--keys", keys.join(",")]),
+  ];
+}

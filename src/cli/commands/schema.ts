@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { packageFolder } from "../../report/package-folder.ts";
+import { exitCode } from "../../runner/exit-code.ts";
+import type { Command } from "../command.ts";
+
+/** Part of the package. */
+export const schemaFile = join(packageFolder, "schema", "scenario.schema.json");
+
+/** `schema`: prints the JSON Schema of scenario files, for editors. */
+export const schema: Command = {
+  usage: "schema",
+  summary: "Print the JSON Schema of scenario files, with which an editor completes and explains fields",
+  positional: null,
+  options: {
+    events: { type: "boolean", describe: "Print the schema of a line of events.jsonl (run --export) instead" },
+  },
+  examples: [["schema > scenario.schema.json", "save it for an editor"]],
+  prepare: (given) => async (io) => {
+    if (given.flag("events")) {
+      const { eventSchema } = await import("../../report/exports/event-schema.ts");
+      io.out(`${JSON.stringify(eventSchema.toJSONSchema(), null, 2)}\n`);
+      return exitCode.ok;
+    }
+    io.out(readFileSync(schemaFile, "utf8"));
+    return exitCode.ok;
+  },
+};

@@ -1,0 +1,123 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import type { Io } from "../../../runner/io.ts";
+import type { SeededStudy } from "../../../studies/sweep/plan/plan.ts";
+import { readReportFormats, reportOptions } from "../../charts.ts";
+import type { Arguments, Command } from "../../command.ts";
+import { executorOptions, readExecutor } from "../../executor.ts";
+import { setOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+import type { SweepOutput } from "./finish-sweep.ts";
+import { parseShard } from "./shard.ts";
+
+/** A page takes as long as its run and about a megabyte. */
+const defaultPages = 16;
+const maxPages = 500;
+
+/** `sweep`: runs every point of a scenario's grid with every seed, and reports how metrics depend on the settings. */
+export const sweep: Command = {
+  usage: "sweep [files..]",
+  summary: "Run a scenario over a grid of settings, and chart how metrics depend on them",
+  positional: { name: "files", describe: "A scenario file with a sweep; or `merge`, a scenario file, and journals" },
+  options: {
+    "dry-run": { type: "boolean", describe: "Print the number of runs and their estimated time, and run nothing" },
+    seed: { type: "string", describe: "Run each point with this seed" },
+    seeds: {
+      type: "string",
+      describe: "Run each point once for each seed: how many (1, 2, 3 …), or a list such as 1,7,9",
+    },
+    jobs: executorOptions.jobs,
+    set: setOption,
+    out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
+    json: { type: "boolean", describe: "Print sweep.json instead of the summary" },
+    ...reportOptions,
+    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    pages: {
+      type: "string",
+      describe: `Points of which to write the run as an interactive page, the best and the Pareto-optimal ones first (default ${defaultPages}); each runs once more`,
+    },
+    shard: {
+      type: "string",
+      describe: "Do only this part of the runs, such as 3/16, and write no report; merge combines the parts",
+    },
+    queue: executorOptions.queue,
+    yes: { type: "boolean", describe: "Start even a very large sweep" },
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
+  },
+  valueOptional: ["queue"],
+  examples: [
+    ["sweep study.yaml --dry-run", "how many runs, and about how long"],
+    ["sweep study.yaml", "run them, write reports/study-sweep/; the same command resumes an interrupted sweep"],
+    ["sweep study.yaml --set 'sweep.cluster.nodes=[10, 20]'", "another grid"],
+    ["sweep study.yaml --shard 3/16", "a part of the runs, on one of 16 machines"],
+    ["sweep study.yaml --queue redis://queue.example:6379", "on all machines that run gossipsim worker"],
+    ["sweep merge study.yaml parts/*.journal", "the report of all parts"],
+  ],
+  prepare: (given) => (given.list("files")[0] === "merge" ? prepareMerge(given) : prepareRun(given)),
+};
+
+function prepareRun(given: Arguments): (io: Io) => Promise<number> {
+  const [file, extra] = given.list("files");
+  if (file === undefined) throw new UserError("sweep: expected a scenario file with a sweep, found none");
+  if (extra !== undefined) throw new UserError(`sweep: expected one scenario file, found ${file} and ${extra}`);
+  const shard = given.text("shard");
+  const queue = given.text("queue");
+  if (shard !== undefined && queue !== undefined) {
+    throw new UserError("sweep: expected either --shard or --queue, found both; a queue distributes the runs itself");
+  }
+  const executorIn = readExecutor("sweep", given);
+  const options = {
+    shard: shard === undefined ? null : parseShard(shard),
+    dryRun: given.flag("dry-run"),
+    yes: given.flag("yes"),
+  };
+  const source = readSource(given);
+  return async (io) => {
+    const { loadSweep } = await import("../../../studies/sweep/plan/plan.ts");
+    const { runSweep } = await import("./run-sweep.ts");
+    const sweep = loadSweep(file, source, io);
+    const executor = await executorIn(io);
+    return runSweep(sweep, { ...options, executor, output: outputOf(sweep, given) }, io);
+  };
+}
+
+function prepareMerge(given: Arguments): (io: Io) => Promise<number> {
+  const [, file, ...journals] = given.list("files");
+  if (file === undefined) throw new UserError("sweep merge: expected a scenario file with a sweep, found none");
+  if (journals.length === 0) throw new UserError("sweep merge: expected journals after the scenario file");
+  for (const option of ["shard", "queue", "jobs"]) {
+    if (given.text(option) !== undefined)
+      throw new UserError(`sweep merge: --${option} has no effect, as the runs are in the journals`);
+  }
+  const source = readSource(given);
+  return async (io) => {
+    const { loadSweep } = await import("../../../studies/sweep/plan/plan.ts");
+    const { mergeSweep } = await import("./merge-sweep.ts");
+    const sweep = loadSweep(file, source, io);
+    return mergeSweep(sweep, journals, outputOf(sweep, given), io);
+  };
+}
+
+function readSource(given: Arguments) {
+  return { overrides: given.list("set"), seeds: readSeeds(given.text("seed"), given.text("seeds")) };
+}
+
+function outputOf({ study }: SeededStudy, given: Arguments): SweepOutput {
+  const out = (given.text("out") ?? "reports").replace(/(?<=.)[/\\]+$/, "");
+  return {
+    folder: `${out}/${study.scenario.name}-sweep`,
+    json: given.flag("json"),
+    ...readReportFormats(given),
+    html: !given.flag("no-html"),
+    pages: readPages(given),
+    quiet: given.flag("quiet"),
+  };
+}
+
+function readPages(given: Arguments): number {
+  const text = given.text("pages");
+  if (text === undefined) return defaultPages;
+  if (given.flag("no-html")) throw new UserError("--pages: --no-html leaves all pages out");
+  const pages = /^\d{1,3}$/.test(text) ? Number(text) : maxPages + 1;
+  if (pages <= maxPages) return pages;
+  throw new UserError(`--pages: expected a number of points (0 to ${maxPages}), found ${JSON.stringify(text)}`);
+}

@@ -1,0 +1,132 @@
+import { resolve } from "node:path";
+import { present } from "../../../kernel/assert.ts";
+import { renderPage } from "../../../report/html/page.ts";
+import { visibleText } from "../../../report/safe-text.ts";
+import { pageTemplate } from "../../../runner/files/page-template.ts";
+import { writeReportFolder } from "../../../runner/files/report-folder.ts";
+import type { Io } from "../../../runner/io.ts";
+import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
+import { shellCommand } from "../../../runner/shell-command.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { judgePoint } from "../../../studies/sweep/plan/judge-point.ts";
+import type { Plan, PlannedRun } from "../../../studies/sweep/plan/plan.ts";
+import { analyseSweep } from "../../../studies/sweep/report/analysis.ts";
+import { sweepJson } from "../../../studies/sweep/report/json.ts";
+import { runsTable } from "../../../studies/sweep/report/runs-table.ts";
+import { sweepMarkdown } from "../../../studies/sweep/report/summary.ts";
+import type { FailedSweepRun, SweepResult, SweepRun } from "../../../studies/sweep/report/sweep.ts";
+import { sweepTerminal } from "../../../studies/sweep/report/terminal.ts";
+import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { tableFiles } from "../table-files.ts";
+
+export interface SweepOutput {
+  /** Folder of the report, as the user would name it. */
+  readonly folder: string;
+  readonly charts: ChartFormat;
+  /** Whether to write sweep.csv as Parquet, too. */
+  readonly parquet: boolean;
+  /** Whether to write the interactive report. */
+  readonly html: boolean;
+  /** How many points get a page of their run beside it. */
+  readonly pages: number;
+  /** Print nothing but errors, and the JSON asked for. */
+  readonly quiet: boolean;
+  /** Print sweep.json instead of the summary. */
+  readonly json: boolean;
+}
+
+/** What a journal holds of a run. */
+export type FinishedRun = Omit<SweepRun, "seed">;
+
+interface SweepOutcome {
+  /** Null for a run that no journal holds. */
+  readonly finished: (run: PlannedRun) => FinishedRun | null;
+  readonly failed: readonly FailedSweepRun[];
+}
+
+/** Writes the report on the runs of a plan that the journals hold, and prints its summary. */
+export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: SweepOutput, io: Io): Promise<void> {
+  const { folder, quiet } = output;
+  const result = resultOf(plan, outcome);
+  const analysis = analyseSweep(result);
+  const files = new Map<string, string | Uint8Array | Iterable<string | Uint8Array>>();
+  // An interrupted sweep still ends with a report.
+  const interrupted = new AbortController().signal;
+  const warn = (warning: string): void => {
+    if (!quiet) io.err(`gossipsim: ${warning}\n`);
+  };
+  const json = sweepJson(analysis);
+  for (const [name, content] of await tableFiles("sweep", () => runsTable(result), output)) files.set(name, content);
+  files.set("sweep.json", json);
+  const makePictures = async () => (await import("../../../studies/sweep/report/charts.ts")).sweepPictures(analysis);
+  const charts = await drawCharts(makePictures, files, { charts: output.charts, interrupted, warn });
+  const commands = { command: plan.command, commandOf: plan.commandFor, setLine };
+  files.set("summary.md", sweepMarkdown(analysis, { charts, ...commands }));
+  if (output.html) {
+    const { sweepPage } = await import("../../../studies/sweep/report/sweep-page.ts");
+    const { makeRunPages } = await import("./run-pages.ts");
+    const pages = await makeRunPages(plan, analysis, output, io);
+    for (const { file, text } of pages.values()) files.set(file, text);
+    const pictures = charts.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
+    const pageOf = (point: number) => pages.get(point)?.file ?? null;
+    const page = sweepPage(analysis, { pictures, pageOf, ...commands });
+    files.set("report.html", renderPage(pageTemplate(), page));
+  }
+  await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
+  if (output.json) io.out(json);
+  else if (!quiet) io.out(visibleText(`${sweepTerminal(analysis, io.textWidth(), setLine)}  report: ${folder}\n`));
+}
+
+function setLine(settings: readonly string[]): string {
+  return shellCommand(settings.flatMap((setting) => ["--set", setting]));
+}
+
+function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutcome): SweepResult {
+  const { scenario, sweep } = study;
+  const { points } = sweep;
+  // Points may differ in their protocols, but the runs of one point do not.
+  const measured = points.flatMap((_, point) => {
+    for (const index of seeds.keys()) {
+      const run = finished(present(runs[index * points.length + point]));
+      if (run !== null) return dueMetrics(run.metrics);
+    }
+    return [];
+  });
+  return {
+    name: scenario.name,
+    description: scenario.description,
+    axes: sweep.axes.map(({ written: _, ...axis }) => axis),
+    points,
+    seeds,
+    metrics: sweep.metrics ?? usualMetrics(scenario),
+    runsOf: (point) =>
+      seeds.flatMap((seed, index) => {
+        const run = finished(present(runs[index * points.length + point]));
+        return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded(run), ...run.metrics } }];
+      }),
+    measured: [...new Set(measured)],
+    failed,
+    ...(scenario.expect.length === 0 && scenario.invariants === null
+      ? {}
+      : {
+          expect: {
+            limits: scenario.expect.filter(
+              (expectation) => expectation.share === undefined && hasUsualScope(expectation, scenario),
+            ),
+            judge: (point, runs) => judgePoint(study, point, runs),
+          },
+        }),
+  };
+}
+
+/** A run of an older version has no value for newer metrics. */
+function unrecorded({ metrics }: FinishedRun): Record<string, null> {
+  return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
+}
+
+/** Most studies ask for time against bytes. */
+function usualMetrics({ cluster }: Scenario): MetricName[] {
+  return [cluster.descriptors ? "membership.time" : "dissemination.t99.p99", "bytes.total"];
+}

@@ -1,0 +1,100 @@
+import { renderPage } from "../../../report/html/page.ts";
+import { runPage } from "../../../report/html/run-page.ts";
+import { buildReport } from "../../../report/run/report.ts";
+import { pageTemplate } from "../../../runner/files/page-template.ts";
+import type { Io } from "../../../runner/io.ts";
+import { createProgress } from "../../../runner/progress.ts";
+import { firstLine } from "../../../runner/report-failure.ts";
+import type { SimulationResult } from "../../../runner/simulator.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { expectingScenarioOf, type Plan } from "../../../studies/sweep/plan/plan.ts";
+import type { SweepAnalysis } from "../../../studies/sweep/report/analysis.ts";
+import { pointInWords } from "../../../studies/sweep/report/words.ts";
+
+/** The page of a point's run: its file in the folder of the report. */
+export interface PointPage {
+  readonly file: string;
+  readonly text: string;
+}
+
+/**
+ * Makes interactive pages of the points that one wants to look into first: the best and the Pareto-optimal ones, then the others in their order. Each runs
+ * once more with its first seed, since the journal keeps no recording. By point; an interrupt leaves out what is not finished.
+ */
+export async function makeRunPages(
+  plan: Plan,
+  analysis: SweepAnalysis,
+  { pages: count, quiet }: { readonly pages: number; readonly quiet: boolean },
+  io: Io,
+): Promise<ReadonlyMap<number, PointPage>> {
+  const seeds = new Map(
+    analysis.points.flatMap(({ point, seeds: [seed] }) => (seed === undefined ? [] : [[point, seed]])),
+  );
+  const inOrder = new Set([
+    ...(analysis.best?.groups.map(({ point }) => point) ?? []),
+    ...(analysis.front?.points ?? []),
+    ...seeds.keys(),
+  ]);
+  const runs = [...inOrder].slice(0, count).map((point) => {
+    const seed = seeds.get(point) ?? 1;
+    return { point, seed, scenario: { ...expectingScenarioOf(plan.study, point), seeds: [seed] } };
+  });
+  const pages = new Map<number, PointPage>();
+  if (runs.length === 0 || io.interrupted.aborted) return pages;
+  const jobs = Math.min(io.cores, runs.length);
+  const progress = createProgress(io, { runs: runs.map(({ scenario }) => scenario), jobs, quiet });
+  const waiting = runs.values();
+  await withSimulator(io, { min: jobs, max: jobs }, async (simulator) => {
+    const stop = () => void simulator.close();
+    io.interrupted.addEventListener("abort", stop);
+    const lane = async () => {
+      for (const { point, seed, scenario } of waiting) {
+        if (io.interrupted.aborted) return;
+        const shown = progress.begin(scenario, seed);
+        try {
+          const job = { scenario, seed, wire: "counted", isRecorded: true } as const;
+          const result = await simulator.simulate(job, shown.onProgress);
+          pages.set(point, {
+            file: `point-${point + 1}.html`,
+            text: pageOf(plan, analysis, { point, ...result }, scenario),
+          });
+        } catch (error) {
+          // The report is worth more than one of its pages.
+          progress.clear();
+          const { name } = analysis.sweep;
+          if (!io.interrupted.aborted)
+            io.err(`gossipsim: ${name}: no page of point ${point + 1}: ${firstLine(error)}\n`);
+        } finally {
+          shown.end();
+        }
+      }
+    };
+    try {
+      await Promise.all(Array.from({ length: jobs }, lane));
+    } finally {
+      io.interrupted.removeEventListener("abort", stop);
+      progress.clear();
+    }
+  });
+  return pages;
+}
+
+function pageOf(
+  { commandFor }: Plan,
+  { sweep }: SweepAnalysis,
+  { point, run, recording }: Pick<SimulationResult, "run" | "recording"> & { readonly point: number },
+  scenario: Scenario,
+): string {
+  const page = runPage(buildReport(scenario, [run]), {
+    recording,
+    pictures: [],
+    command: commandFor(point, run.seed),
+    sweep: {
+      name: sweep.name,
+      point: pointInWords(sweep, sweep.points[point] ?? []),
+      address: `report.html#point=${point + 1}`,
+    },
+  });
+  return renderPage(pageTemplate(), page);
+}

@@ -1,0 +1,149 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { UserError } from "../../../kernel/user-error.ts";
+import { countOf } from "../../../report/format.ts";
+import { exitCode } from "../../../runner/exit-code.ts";
+import { withLock } from "../../../runner/files/lock.ts";
+import { checkReportFolder } from "../../../runner/files/report-folder.ts";
+import type { Io } from "../../../runner/io.ts";
+import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import { withJournals } from "../../../runner/jobs/open-journals.ts";
+import { type DoneRuns, doRuns } from "../../../studies/sweep/plan/do-runs.ts";
+import { type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/executor.ts";
+import { isOlderJournal } from "../../../studies/sweep/plan/older-journals.ts";
+import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
+import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
+import { announce, hopelessRows, runsInWords } from "./announce.ts";
+import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
+import { isInShard, type Shard } from "./shard.ts";
+
+export interface RunSweepOptions {
+  readonly executor: ExecutorChoice;
+  /** The part of the runs to do, without a report; null: all of them. */
+  readonly shard: Shard | null;
+  /** Announce the sweep and stop. */
+  readonly dryRun: boolean;
+  /** Run even more than `maxRuns`. */
+  readonly yes: boolean;
+  readonly output: SweepOutput;
+}
+
+/** More runs than this may be a mistake. */
+const maxRuns = 10_000;
+
+/**
+ * Does the runs that are missing from the journal of a sweep, and reports on all of them. Each finished run is on the disk before it counts, so the
+ * same command resumes a sweep that was ended by anything. Returns the exit code.
+ */
+export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io: Io): Promise<number> {
+  const { study, seeds } = sweep;
+  const { shard, output, dryRun } = options;
+  const { journal, older } = journalOf(output.folder, shard, io.cwd);
+  if (shard === null) checkReportFolder(resolve(io.cwd, output.folder), output.folder);
+  const total = study.sweep.points.length * seeds.length;
+  const work = { study, seed: seeds[0] ?? 0, runs: total, quiet: output.quiet };
+  return withExecutor(options.executor, work, io, async (executor) => {
+    if (total > maxRuns && !options.yes) {
+      const points = [...study.sweep.points.keys()];
+      const estimate = await executor.estimate(points);
+      const size = runsInWords(points, { seeds: seeds.length, estimate }, executor);
+      if (!dryRun)
+        throw new UserError(`${study.scenario.name}: ${size}; --yes runs that many, --dry-run shows details`);
+      io.out(announce(sweep, [["to do", size]]));
+      return exitCode.ok;
+    }
+    const plan = await planRuns(sweep, io.interrupted);
+    const part = partOf(plan, shard);
+    const { missing, dropped } = await missingFrom(part, journal, io.cwd);
+    const points = missing.map(({ point }) => point);
+    const needsEstimate = points.length > 0 && (dryRun || !output.quiet);
+    const estimate = needsEstimate ? await executor.estimate([...new Set(points)]) : null;
+    const finished = part.length - missing.length;
+    const announcement = announce(sweep, [
+      ...(shard === null ? [] : [["this shard", countOf(part.length, "run")] as const]),
+      ...(older === null ? [] : [["older", olderInWords(older, journal)] as const]),
+      ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
+      ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
+      ...(options.executor.kind === "threads" ? hopelessRows(plan, points) : []),
+      ["to do", missing.length === 0 ? "nothing" : runsInWords(points, { seeds: 1, estimate }, executor)],
+    ]);
+    if (dryRun) {
+      io.out(announcement);
+      return exitCode.ok;
+    }
+    if (!output.quiet) io.err(announcement);
+    const todo = { runs: missing, estimate, quiet: output.quiet };
+    const done = await withWriter(journal, io.cwd, (writer) => doRuns(sweep, todo, executor.runner, writer, io));
+    await report(plan, { part, shard, journal, failed: done.failed }, output, io);
+    io.interrupted.throwIfAborted();
+    return done.code;
+  });
+}
+
+/** Opens a journal for writing, which no other sweep may do at the same time: it would do the same runs. */
+async function withWriter(
+  journal: string,
+  cwd: string,
+  action: (writer: JournalWriter<JournalEntry>) => Promise<DoneRuns>,
+): Promise<DoneRuns> {
+  const path = resolve(cwd, journal);
+  return withLock(path, journal, async () => {
+    const writer = await JournalWriter.open(path, journal, sweepFormat);
+    try {
+      return await action(writer);
+    } finally {
+      await writer.close();
+    }
+  });
+}
+
+/** As the user would name it: beside the folder of the report, one for each shard. A journal of version 1 keeps its name and stays as it is. */
+function journalOf(folder: string, shard: Shard | null, cwd: string): { journal: string; older: string | null } {
+  const name = `${folder}${shard === null ? "" : `.${shard.number}-of-${shard.count}`}`;
+  const [usual, beside] = [`${name}.journal`, `${name}.v2.journal`];
+  if (isOlderJournal(usual, cwd)) return { journal: beside, older: usual };
+  // Removing the older journal must not lose the runs since.
+  const isMoved = !existsSync(resolve(cwd, usual)) && existsSync(resolve(cwd, beside));
+  return { journal: isMoved ? beside : usual, older: null };
+}
+
+function olderInWords(older: string, journal: string): string {
+  return `${older} is from an older gossipsim and stays as it is ("sweep merge" reads it); new runs go to ${journal}`;
+}
+
+function partOf({ study, runs }: Plan, shard: Shard | null): readonly PlannedRun[] {
+  if (shard === null) return runs;
+  const points = study.sweep.points.length;
+  return runs.filter(({ point }, index) => isInShard(shard, point, Math.floor(index / points)));
+}
+
+async function missingFrom(
+  runs: readonly PlannedRun[],
+  journal: string,
+  cwd: string,
+): Promise<{ readonly missing: readonly PlannedRun[]; readonly dropped: number }> {
+  const reader = await JournalReader.open(resolve(cwd, journal), journal, sweepFormat);
+  if (reader === null) return { missing: runs, dropped: 0 };
+  await reader.close();
+  return { missing: runs.filter(({ key }) => !reader.has(key)), dropped: reader.dropped };
+}
+
+interface FinishedPart extends Pick<DoneRuns, "failed"> {
+  readonly part: readonly PlannedRun[];
+  readonly shard: Shard | null;
+  readonly journal: string;
+}
+
+/** Reports on all finished runs, also after an interrupt; a shard only says how many there are. */
+async function report(plan: Plan, { part, shard, journal, failed }: FinishedPart, output: SweepOutput, io: Io) {
+  await withJournals([journal], { format: sweepFormat, cwd: io.cwd }, async ([reader]) => {
+    const finished = part.filter(({ key }) => reader?.has(key)).length;
+    const read = ({ key }: PlannedRun) => reader?.read(key) ?? null;
+    const saved = `${finished} of ${countOf(part.length, "run")}`;
+    if (shard === null && finished > 0) await finishSweep(plan, { finished: read, failed }, output, io);
+    else if (!output.quiet) io.out(`${journal}: ${saved}\n`);
+    if (finished < part.length && !output.quiet) {
+      io.err(`gossipsim: ${saved} saved in ${journal}; rerun the same command to resume\n`);
+    }
+  });
+}

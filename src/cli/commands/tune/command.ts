@@ -1,0 +1,74 @@
+import { UserError } from "../../../kernel/user-error.ts";
+import { chartOptions, readCharts } from "../../charts.ts";
+import type { Command } from "../../command.ts";
+import { readCount } from "../../count.ts";
+import { executorOptions, readExecutor } from "../../executor.ts";
+import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { readSeeds } from "../../seeds.ts";
+
+/** `tune`: searches for the best settings that meet a scenario's expectations. */
+export const tune: Command = {
+  usage: "tune [file]",
+  summary: "Search for the best settings that meet a scenario's expectations, and confirm them on new seeds",
+  positional: { name: "file", describe: "A scenario file" },
+  options: {
+    minimize: {
+      type: "array",
+      string: true,
+      describe:
+        "The metric to minimize, as a mean over seeds (default: tune.minimize); two metrics give a Pareto front",
+    },
+    maximize: { type: "array", string: true, describe: "The metric to maximize" },
+    runs: { type: "string", describe: "The budget of runs, including the confirmation (default 300 for each metric)" },
+    seeds: {
+      type: "string",
+      describe: "Seeds of the search: how many, or a list such as 1,7,9 (default: the scenario's, at least 5)",
+    },
+    confirm: { type: "string", describe: "On how many new seeds to confirm the result (default: at least 10)" },
+    seed: { type: "string", describe: "The random seed of the search itself (default 1)" },
+    "dry-run": { type: "boolean", describe: "Print what varies and the estimated time, and search nothing" },
+    ...executorOptions,
+    set: setOption,
+    out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
+    json: { type: "boolean", describe: "Print tuning.json instead of the summary" },
+    ...chartOptions,
+    yes: yesOption,
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
+  },
+  valueOptional: ["queue"],
+  examples: [
+    ["tune my.yaml --minimize bytes.wire", "the fewest bytes that meet expect; the same command resumes"],
+    ["tune my.yaml --minimize dissemination.t100.p50,bytes.wire", "the Pareto front of time and bytes"],
+    ["tune my.yaml --minimize bytes.wire --set 'tune.protocol.minPeers=[2, 3, 4]'", "vary only this"],
+    ["tune my.yaml --minimize bytes.wire --dry-run", "what varies, and about how long it takes"],
+  ],
+  prepare: (given) => {
+    const file = given.text("file");
+    if (file === undefined) throw new UserError("tune: expected a scenario file, found none");
+    const metrics = (option: string) =>
+      given.list(option).flatMap((names) => names.split(",").map((name) => name.trim()));
+    const request = {
+      minimize: metrics("minimize"),
+      maximize: metrics("maximize"),
+      overrides: given.list("set"),
+      runs: readCount(given, "runs", "runs", 1),
+      confirm: readCount(given, "confirm", "seeds", 2),
+      seeds: readSeeds(undefined, given.text("seeds")),
+      seed: readSeeds(given.text("seed"), undefined)?.[0] ?? 1,
+    };
+    const executorIn = readExecutor("tune", given);
+    const options = {
+      out: (given.text("out") ?? "reports").replace(/(?<=.)[/\\]+$/, ""),
+      charts: readCharts(given),
+      dryRun: given.flag("dry-run"),
+      yes: given.flag("yes"),
+      json: given.flag("json"),
+      quiet: given.flag("quiet"),
+    };
+    return async (io) => {
+      const { planTuning } = await import("../../../studies/tune/plan/plan.ts");
+      const { runTuning } = await import("./run-tuning.ts");
+      return runTuning(planTuning(file, request, io), { ...options, executor: await executorIn(io) }, io);
+    };
+  },
+};

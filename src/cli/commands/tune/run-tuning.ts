@@ -1,0 +1,131 @@
+import { resolve } from "node:path";
+import { present } from "../../../kernel/assert.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import { countOf } from "../../../report/format.ts";
+import { writeJson } from "../../../report/json.ts";
+import { visibleText } from "../../../report/safe-text.ts";
+import { exitCode } from "../../../runner/exit-code.ts";
+import { withLock } from "../../../runner/files/lock.ts";
+import { checkReportFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
+import { refuseHopeless } from "../../../runner/hopeless.ts";
+import type { Io } from "../../../runner/io.ts";
+import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import { reportFailure } from "../../../runner/report-failure.ts";
+import { type Executor, type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/executor.ts";
+import type { TuningMeans } from "../../../studies/tune/plan/candidate-runs.ts";
+import { tuningJournal } from "../../../studies/tune/plan/journal.ts";
+import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
+import { tuneScenario } from "../../../studies/tune/plan/tune.ts";
+import type { TuningResult } from "../../../studies/tune/report/result.ts";
+import { tuningTerminal } from "../../../studies/tune/report/terminal.ts";
+import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { announceTuning, presentStudy } from "./announce.ts";
+import { tuningProgress } from "./progress.ts";
+
+export interface TuningOptions {
+  readonly executor: ExecutorChoice;
+  /** The folder of the report's folder, as the user would name it. */
+  readonly out: string;
+  readonly charts: ChartFormat;
+  /** Announce the search and stop. */
+  readonly dryRun: boolean;
+  /** Start even a scenario that is too large for this machine. */
+  readonly yes: boolean;
+  readonly json: boolean;
+  readonly quiet: boolean;
+}
+
+/** Searches and reports. The same command resumes, since it takes the same course through the runs of the journal. Returns the exit code. */
+export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io): Promise<number> {
+  const { scenario, seeds, budget } = plan;
+  const { dryRun, quiet } = options;
+  const folder = `${options.out}/${scenario.name}-tune`;
+  checkReportFolder(resolve(io.cwd, folder), folder);
+  const skipsHopeless = !options.yes && options.executor.kind === "threads";
+  if (skipsHopeless) refuseHopeless([scenario]);
+  const work = { study: presentStudy(scenario), seed: present(seeds.search[0]), runs: budget, quiet };
+  return withExecutor(options.executor, work, io, async (executor) => {
+    if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
+    if (dryRun) return exitCode.ok;
+    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsHopeless }, io);
+    await writeTuning(result, folder, options, io);
+    const isMet = result.outcome === "tuned" || result.outcome === "unchanged";
+    return Math.max(code, isMet ? exitCode.ok : exitCode.violated);
+  });
+}
+
+interface SearchOptions {
+  readonly executor: Executor;
+  readonly journal: string;
+  readonly skipsHopeless: boolean;
+  readonly quiet: boolean;
+}
+
+/** `code` is what the failures of runs ask for. */
+async function search(
+  plan: TuningPlan,
+  { executor: { runner }, journal, quiet, skipsHopeless }: SearchOptions,
+  io: Io,
+) {
+  const progress = tuningProgress(plan.budget, quiet, io);
+  let code: number = exitCode.ok;
+  // Settings on which a user's module throws are a result of the search. A defect of ours is not.
+  const onFailure: TuningMeans["onFailure"] = (error, settings, seed) => {
+    if (error instanceof UserError || code !== exitCode.ok) return;
+    progress.clear();
+    code = reportFailure(
+      error,
+      { what: [...settings, `seed ${seed}`].join(", "), command: plan.commandFor(settings, [seed]) },
+      io,
+    );
+  };
+  try {
+    const { tick, onRun } = progress;
+    const means = { runner, interrupted: io.interrupted, tick, onRun, onFailure, skipsHopeless };
+    const result = await withJournal(journal, io.cwd, (opened) => tuneScenario(plan, { ...means, journal: opened }));
+    return { result, code };
+  } finally {
+    progress.clear();
+    const { done, reused } = progress.counts;
+    if (!quiet && reused > 0) io.err(visibleText(`gossipsim: took ${countOf(reused, "run")} from ${journal}\n`));
+    if (!quiet && io.interrupted.aborted)
+      io.err(visibleText(`gossipsim: ${countOf(done, "run")} saved in ${journal}; rerun the same command to resume\n`));
+  }
+}
+
+function withJournal<Result>(
+  shown: string,
+  cwd: string,
+  action: (journal: NonNullable<TuningMeans["journal"]>) => Promise<Result>,
+): Promise<Result> {
+  const path = resolve(cwd, shown);
+  return withLock(path, shown, async () => {
+    const writer = await JournalWriter.open(path, shown, tuningJournal);
+    let reader = null;
+    try {
+      reader = await JournalReader.open(path, shown, tuningJournal);
+      return await action({ reader, writer });
+    } finally {
+      await Promise.all([reader?.close(), writer.close()]);
+    }
+  });
+}
+
+async function writeTuning(
+  result: TuningResult,
+  folder: string,
+  { charts, json, quiet }: TuningOptions,
+  io: Io,
+): Promise<void> {
+  const { interrupted } = io;
+  const text = writeJson(result);
+  const files = new Map<string, string | Uint8Array>([["tuning.json", text]]);
+  const warn = (warning: string): void => {
+    if (!quiet) io.err(`gossipsim: ${warning}\n`);
+  };
+  const makePictures = async () => (await import("../../../studies/tune/report/chart.ts")).tuningPictures(result);
+  await drawCharts(makePictures, files, { charts, interrupted, warn });
+  await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
+  if (json) io.out(text);
+  else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report: ${folder}\n`));
+}

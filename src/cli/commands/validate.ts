@@ -1,0 +1,154 @@
+import { present } from "../../kernel/assert.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import { visibleText } from "../../report/safe-text.ts";
+import { exitCode } from "../../runner/exit-code.ts";
+import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
+import type { Io } from "../../runner/io.ts";
+import type { ScenarioSource } from "../../scenario/layers.ts";
+import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { ScenarioError } from "../../scenario/scenario-error.ts";
+import type { Command } from "../command.ts";
+import { requireFiles, setOption } from "../scenario-arguments.ts";
+
+/** `validate`: checks scenarios without running them. */
+export const validate: Command = {
+  usage: "validate [files..]",
+  summary: "Check scenarios without running them",
+  positional: { name: "files", describe: "Scenario files (YAML), or folders of them" },
+  options: {
+    set: setOption,
+    json: { type: "boolean", describe: "Print the results as a JSON array" },
+    "allow-code": { type: "boolean", describe: "Also load a protocol's or policy's module, with all your rights" },
+    print: {
+      type: "boolean",
+      describe: "Print the complete scenario of one file: every default filled in, layers and --set applied",
+    },
+  },
+  examples: [
+    ["validate scenarios/quickstart.yaml", "check it, and show its size"],
+    ["validate my.yaml --set cluster.nodes=1000", "the same with one value replaced"],
+    ["validate my.yaml --print > all.yaml", "the scenario with every default filled in"],
+  ],
+  prepare: (given) => {
+    const files = requireFiles(given, "validate");
+    const overrides = given.list("set");
+    if (given.flag("print")) return printed(files, overrides);
+    return async (io) => {
+      const { loadScenarios } = await import("../../runner/files/load-scenarios.ts");
+      const { scenarioFiles } = await import("../../runner/files/scenario-files.ts");
+      const { loaded, problems } = loadScenarios(scenarioFiles(files, io.cwd), overrides, io);
+      const { readSource } = await import("../../runner/files/load-scenario.ts");
+      const trialTime = Math.max(minPatience, patience / loaded.length);
+      const checked = await Promise.all(
+        loaded.map((each) =>
+          check(each, () => readSource(each.file, overrides, io), trialTime, given.flag("allow-code")),
+        ),
+      );
+      const errors = [...problems, ...checked.flatMap(({ error }) => error ?? [])];
+      if (given.flag("json")) {
+        io.out(`${JSON.stringify({ scenarios: checked, errors }, null, 2)}\n`);
+        return errors.length === 0 ? exitCode.ok : exitCode.userError;
+      }
+      for (const { file, error, size, remarks } of checked) {
+        if (error !== null) continue;
+        io.out(visibleText([`${file}: ok (${size})`, ...remarks.map((remark) => `  ${remark}`), ""].join("\n")));
+      }
+      if (errors.length > 0) throw new UserError(...errors);
+      return exitCode.ok;
+    };
+  },
+};
+
+/** Milliseconds of processor time for trying the runs of all files, and at least for each. */
+const patience = 3000;
+const minPatience = 20;
+
+/** A scenario that could be read. */
+interface CheckedFile {
+  readonly file: string;
+  readonly name: string;
+  /** The first invalid point of its sweep or value of its `tune`, or the error of its module; null when there is none. */
+  readonly error: string | null;
+  /** In words: nodes, sites, seeds, duration. */
+  readonly size: string;
+  /** What was read and assumed, and what else the scenario does. */
+  readonly remarks: readonly string[];
+}
+
+/** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: the module of a protocol or policy may be loaded. */
+async function check(
+  { file, scenario, study, tuning, readings }: LoadedScenario,
+  source: () => ScenarioSource,
+  trialTime: number,
+  runsCode: boolean,
+): Promise<CheckedFile> {
+  const { countOf, formatMetric } = await import("../../report/format.ts");
+  const { replayInWords } = await import("../../report/run/replay-in-words.ts");
+  const { costInWords } = await import("../../runner/run-cost.ts");
+  const { triedCost } = await import("../../runner/cost-trial.ts");
+  const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
+  const { withRunnableProtocol } = await import("../../runner/code/protocol-code.ts");
+  const { withRunnablePolicy } = await import("../../runner/code/policy-code.ts");
+  const checkTuning = tuning.fields.length === 0 ? null : (await import("../../studies/tune/plan/plan.ts")).checkTuning;
+  const { name, cluster, network, duration, seeds, workload } = scenario;
+  const size = [
+    countOf(cluster.nodes.length, "node"),
+    countOf(network.sites.length, "site"),
+    ...(seeds.length > 1 ? [countOf(seeds.length, "seed")] : []),
+    formatMetric(duration, "ns"),
+  ];
+  const replays = workload.flatMap((item) => ("replay" in item ? [replayInWords(reportedReplay(item))] : []));
+  const points = study === null ? [] : [`a sweep of ${countOf(study.sweep.points.length, "point")}`];
+  const load = (one: Scenario) => {
+    if (!runsCode) return;
+    withRunnableProtocol(one);
+    if (one.customPolicy?.module != null) withRunnablePolicy(one);
+  };
+  let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
+  const error = errorOf(file, () => {
+    load(scenario);
+    if (runsCode || protocolModuleOf(scenario) === null) {
+      cost = costInWords(scenario, triedCost(scenario, trialTime));
+      checkTuning?.(source());
+    }
+    if (study !== null) for (const point of study.sweep.points.keys()) load(study.scenarioAt(point));
+  });
+  return {
+    file,
+    name,
+    error,
+    size: size.join(", "),
+    remarks: [
+      ...readings.map((reading) => `read ${reading}`),
+      ...new Set([...network.remarks, ...scenario.remarks]),
+      ...replays,
+      ...points,
+      cost,
+    ],
+  };
+}
+
+/** The mistake that `attempt` finds, in one line; null for none. */
+function errorOf(file: string, attempt: () => void): string | null {
+  try {
+    attempt();
+    return null;
+  } catch (error) {
+    if (error instanceof ScenarioError) return error.lines[0] ?? error.problem;
+    if (error instanceof UserError) return `${file}: ${error.message}`;
+    throw error;
+  }
+}
+
+function printed(files: readonly string[], overrides: readonly string[]) {
+  return async (io: Io) => {
+    const { readSource } = await import("../../runner/files/load-scenario.ts");
+    const { scenarioFiles } = await import("../../runner/files/scenario-files.ts");
+    const { printScenario } = await import("../../scenario/print.ts");
+    const [file, ...others] = scenarioFiles(files, io.cwd);
+    if (others.length > 0) throw new UserError(`validate: --print goes with one file, found ${others.length + 1}`);
+    io.out(printScenario(readSource(present(file), overrides, io)));
+    return exitCode.ok;
+  };
+}

@@ -1,0 +1,363 @@
+import type { Gossip } from "../gossip/gossip.ts";
+import type { Dialect } from "../gossip/info.ts";
+import { clusterIdKey } from "../gossip/keys.ts";
+import type { Release } from "../gossip/releases/versions.ts";
+import { KeyTable } from "../gossip/store/key-table.ts";
+import { Records } from "../gossip/store/records/records.ts";
+import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/wire/descriptors.ts";
+import { Codec } from "../gossip/wire/wire.ts";
+import { notNull, present } from "../kernel/assert.ts";
+import type { Random } from "../kernel/random.ts";
+import type { Scheduler } from "../kernel/scheduler.ts";
+import { second, type Time } from "../kernel/time.ts";
+import type { Endpoint } from "../network/endpoint.ts";
+import type { NetworkOptions } from "../network/network.ts";
+import { founderOf } from "../scenario/cluster/founder.ts";
+import { tiersOfGroups } from "../scenario/cluster/placeholders.ts";
+import { clusterRelease, upgraded } from "../scenario/cockroach/group-releases.ts";
+import { workloadKeys } from "../scenario/cockroach/keys.ts";
+import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
+import { cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { fitsAny } from "../scenario/workload/published-keys.ts";
+import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
+import { addressOf } from "../simulation/address.ts";
+import type { SystemRun } from "../simulation/code.ts";
+import type { Machine } from "../simulation/machine.ts";
+import type { SystemHost } from "../simulation/system.ts";
+import type { Publication, Workload } from "../simulation/workload/publishers.ts";
+import { snappyLengths } from "./compression.ts";
+import { JoinRound } from "./join-round.ts";
+import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
+import { policyChooser } from "./policies.ts";
+import { AddressStorage, type BootstrapRecord } from "./storage.ts";
+import { Applications, type AppWorld } from "./workload/applications.ts";
+import { Background } from "./workload/background.ts";
+
+export interface InspectedNode {
+  readonly id: number;
+  readonly gossip: Gossip;
+  /** Its current release. */
+  readonly release: NodeRelease;
+}
+
+/** Nodes and a transport from outside the simulation, for a run on real sockets. */
+export interface Outside {
+  readonly createNode: (host: SystemHost, options: CockroachNodeOptions) => CockroachNode;
+  /** The rest of the network stays as the scenario describes it. */
+  readonly network: Partial<Pick<NetworkOptions, "overhead" | "silence" | "observer">>;
+}
+
+/** What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a release and a disk. */
+export class CockroachCluster implements AppWorld {
+  readonly scheduler: Scheduler;
+  readonly random: Random;
+  readonly #run: SystemRun;
+  readonly #records: Records;
+  readonly descriptors: boolean;
+  #tiersOf: ReturnType<typeof tiersOfGroups> | undefined;
+  readonly #idByAddress: ReadonlyMap<string, number>;
+  /** By node id - 1: whose addresses the node is given at its start. */
+  readonly #joinLists: readonly (readonly number[])[];
+  readonly #policyOf: ReturnType<typeof policyChooser>;
+  /** By cluster: the node that makes it, or has made it. */
+  readonly #founders: ReadonlyMap<number, number>;
+  /** By cluster. */
+  readonly #clusterIds: Uint8Array[] = [];
+  /** By cluster: the addresses of its nodes. */
+  readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
+  /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
+  readonly #publishesClusterId: boolean;
+  /** By node id - 1: the release and options of its next process. */
+  readonly #software: NodeRelease[];
+  /** By node id - 1; null where nothing outlives a process. */
+  readonly #disks: readonly (AddressStorage | null)[];
+  /** By node id. Stores repeat the descriptor of their node each time. */
+  readonly #nodeDescriptors = new Map<
+    number,
+    { readonly software: NodeRelease; readonly descriptor: NodeDescriptor }
+  >();
+  /** Null while messages travel as records. */
+  readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
+  readonly #compressedLength: ((payload: unknown) => number) | null;
+  readonly #createNode: Outside["createNode"];
+
+  constructor(run: SystemRun, createNode: Outside["createNode"] = (host, options) => new CockroachNode(host, options)) {
+    const { scenario } = run;
+    const { encodes, onGrowth } = run.options;
+    this.#run = run;
+    this.scheduler = run.scheduler;
+    this.random = run.random;
+    const { cluster, network, host } = scenario;
+    const protocol = cockroachSettings(scenario);
+    this.#records = new Records({
+      isChecked: scenario.invariants !== null,
+      keys: new KeyTable({ isPermanent: true }),
+      onGrowth,
+    });
+    this.descriptors = cluster.descriptors;
+    const release = clusterRelease(protocol, scenario.workload);
+    const groupReleases = new Map(scenario.groupReleases.map((own) => [own.group, own]));
+    this.#software = cluster.nodes.map(({ group }) => groupReleases.get(group) ?? release);
+    this.#disks = cluster.nodes.map((place) =>
+      host.persistAddresses ? new AddressStorage([{ record: this.#knownBefore(place.cluster) }], this.scheduler) : null,
+    );
+    const codecs = { v1: new Codec("v1"), v2: new Codec("v2") };
+    this.#codecs = encodes ? codecs : null;
+    this.#compressedLength =
+      network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
+    this.#createNode = createNode;
+    this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
+    this.#policyOf = policyChooser(scenario);
+    this.#founders = this.#foundersOf(cluster);
+    this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
+    this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
+  }
+
+  // For the simulator (see SystemProtocol).
+
+  hasId(id: number): boolean {
+    const { start, nodes } = this.#run.scenario.cluster;
+    return start.ids === "at-start" || this.#founders.get(present(nodes[id - 1]).cluster) === id;
+  }
+
+  workload(item: OwnWorkloadItem, random: Random): Workload {
+    return "module" in item
+      ? new Applications(item, random, this, this.#run.scenario)
+      : new Background(item, random, this);
+  }
+
+  upgrade(id: number, to: Release, policy?: PolicyName): void {
+    this.#software[id - 1] = upgraded(this.#softwareOf(id), to, policy);
+  }
+
+  #softwareOf(id: number): NodeRelease {
+    return present(this.#software[id - 1]);
+  }
+
+  inspect(id: number): InspectedNode {
+    return { id, gossip: notNull(this.node(id)).gossip, release: this.#softwareOf(id) };
+  }
+
+  boot(host: SystemHost): CockroachNode {
+    const machine = this.machine(host.id);
+    const { id, place, isMember } = machine;
+    const software = this.#softwareOf(id);
+    const round = new JoinRound(this.#joinAddresses(machine));
+    const node: CockroachNode = this.#createNode(host, {
+      nodeId: isMember ? id : 0,
+      address: addressOf(id),
+      clusterId: this.#clusterIdOf(place.cluster),
+      resolve: this.#endpointAt,
+      gossip: software.protocol,
+      policy: this.#policyOf(id, software.protocol),
+      records: this.#records,
+      codec: this.#codecs?.[software.protocol.dialect] ?? null,
+      compressedLength: this.#compressedLength,
+      storage: this.#disks[id - 1] ?? null,
+      onConnected: () => {
+        if (machine.isMember) this.#announceConnected(machine);
+        else this.#requestId(machine, node);
+      },
+      onOutsider: (address) => {
+        const next = round.after(address);
+        if (next !== undefined) node.perform(() => node.gossip.connect(next));
+      },
+    });
+    return node;
+  }
+
+  start(id: number): CockroachNode {
+    const [machine, node] = [this.machine(id), notNull(this.node(id))];
+    node.join(this.#joinAddresses(machine));
+    if (machine.isMember) this.#introduce(machine, node);
+    return node;
+  }
+
+  readonly #endpointAt = (address: string): Endpoint | null => {
+    const id = this.#idByAddress.get(address);
+    return id === undefined ? null : this.machine(id).endpoint;
+  };
+
+  /** All zero while there is only one cluster: a node without a cluster id is let in everywhere (V1). */
+  #clusterIdOf(cluster: number): Uint8Array {
+    this.#clusterIds[cluster] ??= new Uint8Array(16).fill(cluster);
+    return this.#clusterIds[cluster];
+  }
+
+  // For workloads (see CockroachPublishers).
+
+  machine(id: number): Machine {
+    return this.#run.machine(id);
+  }
+
+  node(id: number): CockroachNode | null {
+    // `boot` has made it.
+    return (this.machine(id).host?.system ?? null) as CockroachNode | null;
+  }
+
+  publish(node: number, publications: readonly Publication[]): void {
+    this.#run.publish(node, publications);
+  }
+
+  hasStarted(node: number): boolean {
+    return this.#run.hasStarted(node);
+  }
+
+  filledIn(text: string, node: number): string {
+    return this.#run.filledIn(text, node);
+  }
+
+  get nodeCount(): number {
+    return this.#run.machines.length;
+  }
+
+  publishDescriptor(id: number): void {
+    const node = this.node(id);
+    node?.perform(() => node.gossip.setNodeDescriptor(this.#descriptor(id)));
+  }
+
+  background(node: number): BackgroundSettings {
+    const { background } = this.#softwareOf(node);
+    if (background === null) throw new Error(`node ${node} gossips nothing by itself`);
+    return background;
+  }
+
+  storeDescriptor(node: number, store: { storeId: number; size: number; changes: number }): Uint8Array {
+    const fields = this.#softwareOf(node).protocol.descriptorFields;
+    return encodeStoreDescriptor({ ...store, node: this.#descriptor(node), fields });
+  }
+
+  restore(id: number, origin: number, { key, data }: Publication): void {
+    const node = this.node(id);
+    node?.perform(() => node.gossip.restoreInfo(origin, key, data));
+  }
+
+  readonly clusterOf = (node: number): number => this.machine(node).place.cluster;
+
+  isFounder(node: number): boolean {
+    return this.#founders.get(this.clusterOf(node)) === node;
+  }
+
+  life(node: number): number | null {
+    const { host, life } = this.machine(node);
+    return host === null ? null : life;
+  }
+
+  reaches(from: number, to: number): boolean {
+    const [a, b] = [this.machine(from), this.machine(to)];
+    const bothRun = a.silentSince === null && b.silentSince === null;
+    return (
+      bothRun && this.#run.network.passes(a.endpoint, b.endpoint) && this.#run.network.passes(b.endpoint, a.endpoint)
+    );
+  }
+
+  silentSince(node: number): Time | null {
+    return this.machine(node).silentSince;
+  }
+
+  // Joining
+
+  /** A node that has its id describes itself, and the founder its cluster. */
+  #introduce(machine: Machine, node: CockroachNode): void {
+    const { id, place } = machine;
+    if (this.descriptors) node.gossip.setNodeDescriptor(this.#descriptor(id));
+    if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
+      machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
+    }
+  }
+
+  #joinAddresses({ id }: Machine): string[] {
+    return present(this.#joinLists[id - 1]).map(addressOf);
+  }
+
+  #foundersOf({ nodes, start }: Scenario["cluster"]): ReadonlyMap<number, number> {
+    const members = new Map<number, number[]>();
+    for (const [index, { cluster }] of nodes.entries()) {
+      const others = members.get(cluster);
+      if (others === undefined) members.set(cluster, [index + 1]);
+      else others.push(index + 1);
+    }
+    // Who has its id from the start needs nobody to find it.
+    const founder = (ids: readonly number[]) =>
+      start.ids === "at-start" ? present(ids[0]) : founderOf(ids, this.#joinLists);
+    return new Map([...members].map(([cluster, ids]) => [cluster, founder(ids)]));
+  }
+
+  /**
+   * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first member that runs. Asks again while
+   * it cannot be reached.
+   */
+  #requestId(machine: Machine, node: CockroachNode): void {
+    if (this.node(machine.id) !== node) return;
+    const { scheduler, network } = this.#run;
+    const holder = this.#run.machines.find(
+      (other) => other.place.cluster === machine.place.cluster && other.silentSince === null,
+    );
+    const [here, there] = [machine.endpoint, holder?.endpoint];
+    if (there === undefined || !network.passes(here, there) || !network.passes(there, here)) {
+      scheduler.schedule(second, () => this.#requestId(machine, node), machine.id);
+      return;
+    }
+    const { ids } = this.#run.scenario.cluster.start;
+    const wait = typeof ids === "number" ? ids : network.latency(here, there) + network.latency(there, here);
+    const join = () => {
+      machine.join();
+      node.gossip.assignId(machine.id);
+      this.#introduce(machine, node);
+      this.#run.nodeStarted(machine.id);
+      this.#announceConnected(machine);
+    };
+    scheduler.schedule(wait, () => node.perform(join), machine.id);
+  }
+
+  #announceConnected({ id }: Machine): void {
+    for (const workload of this.#run.workloads) workload.nodeConnected(id);
+  }
+
+  /** What a node that restarts with its cluster has on its disk. */
+  #knownBefore(cluster: number): BootstrapRecord | null {
+    if (this.#run.scenario.cluster.start.as === "new") return null;
+    let record = this.#bootstrapRecords.get(cluster);
+    if (record === undefined) {
+      const members = this.#run.scenario.cluster.nodes.flatMap((place, index) =>
+        place.cluster === cluster ? [index + 1] : [],
+      );
+      record = { addresses: members.map(addressOf), time: 0 };
+      this.#bootstrapRecords.set(cluster, record);
+    }
+    return record;
+  }
+
+  #descriptor(nodeId: number): NodeDescriptor {
+    const software = this.#softwareOf(nodeId);
+    let known = this.#nodeDescriptors.get(nodeId);
+    if (known?.software !== software) {
+      const size = software.background?.nodeSize ?? 0;
+      const plain = this.#plainDescriptor(nodeId);
+      const { descriptorFields } = software.protocol;
+      known = { software, descriptor: size === 0 ? plain : filledNodeDescriptor(plain, descriptorFields, size) };
+      this.#nodeDescriptors.set(nodeId, known);
+    }
+    return known.descriptor;
+  }
+
+  #plainDescriptor(nodeId: number): NodeDescriptor {
+    this.#tiersOf ??= tiersOfGroups(this.#run.scenario.cluster);
+    const locality = this.#tiersOf(this.machine(nodeId).place.group);
+    return {
+      nodeId,
+      address: addressOf(nodeId),
+      attrs: [],
+      locality: locality.map(({ key, value }) => ({ key, value: this.filledIn(value, nodeId) })),
+      serverVersion: { major: 0, minor: 0, patch: 0, unstable: 0 },
+      buildTag: "",
+      startedAt: 0n,
+      localityAddresses: [],
+    };
+  }
+}
+
+function clusterIdValue(cluster: number): Uint8Array {
+  return new Uint8Array(16).fill(1 + cluster);
+}

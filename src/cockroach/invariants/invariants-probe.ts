@@ -1,0 +1,47 @@
+import type { Time } from "../../kernel/time.ts";
+import { recoveryOf } from "../../scenario/cockroach/recovery.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { BrokenInvariant } from "../../simulation/traced.ts";
+import type { CockroachProbe } from "../probe.ts";
+import { clockError } from "./clock-error.ts";
+import { convergence } from "./convergence.ts";
+import { Ledger } from "./ledger.ts";
+import { OverlayChecks } from "./overlay-checks.ts";
+import { Violation } from "./violation.ts";
+import { watch } from "./watch.ts";
+
+/** Watches the invariants that a scenario expects (`expect.invariants`), until the first one that does not hold. */
+export function invariantsProbe(scenario: Scenario): {
+  readonly probes: readonly CockroachProbe[];
+  /** The first; null while all hold. */
+  broken(): BrokenInvariant | null;
+} {
+  const { invariants } = scenario;
+  let broken: BrokenInvariant | null = null;
+  /** Calls a handler of a probe while nothing is broken. */
+  const call = (handle: (time: Time, ...rest: unknown[]) => void, time: Time, rest: unknown[]): void => {
+    if (broken !== null) return;
+    try {
+      handle(time, ...rest);
+    } catch (error) {
+      if (!(error instanceof Violation)) throw error;
+      broken = { invariant: error.invariant, text: error.message, time };
+    }
+  };
+  const guarded = (probe: CockroachProbe): CockroachProbe =>
+    Object.fromEntries(
+      Object.entries(probe).map(([event, handle]) => [
+        event,
+        (time: Time, ...rest: unknown[]) => call(handle as Parameters<typeof call>[0], time, rest),
+      ]),
+    );
+  if (invariants === null) return { probes: [], broken: () => null };
+  const ledger = new Ledger(clockError(scenario));
+  const { overlay, nodes } = scenario.cluster;
+  const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
+  const probes = [
+    watch(ledger, fixed),
+    ...(invariants === "converge" ? [convergence(ledger, recoveryOf(scenario))] : []),
+  ];
+  return { probes: probes.map(guarded), broken: () => broken };
+}

@@ -1,0 +1,31 @@
+import type { Info } from "../gossip/info.ts";
+import type { GossipOptions } from "../gossip/releases/options.ts";
+import type { Stamp } from "../gossip/stamp.ts";
+import type { Request, Response } from "../gossip/wire/messages.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { OverlayNode, PeerSlots, TracedStreamEnd } from "../simulation/traced.ts";
+
+/** A probe for runs of CockroachDB's protocol alone, which sees the core's own types. */
+export type CockroachProbe = Probe<{
+  readonly info: Info;
+  readonly message: Request | Response;
+  readonly node: TracedGossip;
+  readonly end: TracedStreamEnd;
+}>;
+
+/** A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
+export interface TracedGossip extends OverlayNode {
+  /** Of its release, with those of the scenario. */
+  readonly options: GossipOptions;
+  /** Null under the shipped policy and in a fixed overlay. */
+  readonly policyName: string | null;
+  /** How long its policy may hold an info back; 0 if it leaves that to the release. */
+  readonly longestWait: number;
+  /** Whether its policy decides when infos leave. */
+  readonly pacesLinks: boolean;
+  readonly server: {
+    readonly incoming: PeerSlots;
+    connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];
+  };
+  readonly store: { readonly highWater: { get(nodeId: number): Stamp } };
+}

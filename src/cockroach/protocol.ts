@@ -1,0 +1,50 @@
+import { cockroachDeclarations } from "../scenario/cockroach/registration.ts";
+import { cockroachSettings } from "../scenario/cockroach/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import type { ProtocolCode } from "../simulation/code.ts";
+import type { SystemProtocol } from "../simulation/system.ts";
+import { CockroachCluster, type Outside } from "./cluster.ts";
+import { invariantsProbe } from "./invariants/invariants-probe.ts";
+import type { TracedGossip } from "./probe.ts";
+import { dropFreeJobs } from "./stream-adapters.ts";
+
+export function cockroachCode(scenario: Scenario, outside?: Outside): ProtocolCode {
+  return {
+    protocol: cockroachDeclarations,
+    options: { ...cockroachSettings(scenario) },
+    load: (run) => protocolOf(new CockroachCluster(run, outside?.createNode)),
+    failure: (error) => error,
+    // The scenario's transport is gRPC as it is.
+    transport: outside?.network ?? {},
+    hasOverlay: true,
+    watch: () => invariantsProbe(scenario),
+    knowledgeOf,
+  };
+}
+
+/** The options of a node are those of its machine's release, which groups and upgrades set apart from the scenario's. */
+function protocolOf(cluster: CockroachCluster): SystemProtocol {
+  return {
+    ...cockroachDeclarations,
+    boot: (host) => cluster.boot(host),
+    start: (host) => cluster.start(host.id),
+    hasId: (node) => cluster.hasId(node),
+    workload: (item, random) => cluster.workload(item, random),
+    upgrade: (node, to, policy) => cluster.upgrade(node, to, policy),
+    inspect: (node) => cluster.inspect(node),
+    finish: dropFreeJobs,
+  };
+}
+
+/** By the stamps that it would send, and its connections. */
+function knowledgeOf({ outgoing, server, store }: TracedGossip, nodes: readonly number[]): string {
+  // No node has the id 0.
+  const none = store.highWater.get(0);
+  const origins = nodes.filter((id) => store.highWater.get(id) !== none).length;
+  const inWords = (connections: TracedGossip["outgoing"]) => {
+    const ids = connections.ids().join(", ");
+    return `${connections.size} of ${connections.maxSize}${ids === "" ? "" : ` (${ids})`}`;
+  };
+  const ends = `${inWords(server.incoming)} incoming and ${inWords(outgoing)} outgoing connections`;
+  return `has infos of ${origins} ${origins === 1 ? "node" : "nodes"}, and ${ends}`;
+}

@@ -1,0 +1,126 @@
+import { sentinelKey } from "../../gossip/keys.ts";
+import type { Random } from "../../kernel/random.ts";
+import type { Time } from "../../kernel/time.ts";
+import { AppNode } from "../../node/app/app-node.ts";
+import type { App, AppOptions } from "../../node/app/interface.ts";
+import { asError } from "../../node/app/listeners.ts";
+import { type Platform, timingOf } from "../../node/app/platform.ts";
+import { runApp } from "../../node/app/run-app.ts";
+import { workloadKeys } from "../../scenario/cockroach/keys.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { fitsAny } from "../../scenario/workload/published-keys.ts";
+import type { ApplicationItem } from "../../scenario/workload/settings.ts";
+import type { Machine } from "../../simulation/machine.ts";
+import type { Workload } from "../../simulation/workload/publishers.ts";
+import type { CockroachNode } from "../node.ts";
+import { MachinePlatform } from "./machine-platform.ts";
+import type { CockroachPublishers } from "./publishers.ts";
+
+/** The code of an application, ready to run. A scenario has only its text: the runner makes this of it. */
+export interface AppCode {
+  /** The application for one more process. `fail` ends the run, for code that does what a simulation cannot allow. */
+  load(fail: (error: Error) => void): App;
+  /** What to throw when an error of the application ends the run. */
+  failure(error: Error, at: AppMoment): unknown;
+  /** An error that the node survives, and for which the application has no listener. */
+  warn(error: Error, at: AppMoment): void;
+}
+
+export interface AppMoment {
+  readonly node: number;
+  readonly time: Time;
+}
+
+/** Beside the items and not in them, so that a scenario stays plain data. */
+const codeOfItem = new WeakMap<ApplicationItem, AppCode>();
+
+/** A copy of the item that runs this code. */
+export function withCode(item: ApplicationItem, code: AppCode): ApplicationItem {
+  const copy = { ...item };
+  codeOfItem.set(copy, code);
+  return copy;
+}
+
+/** The world, as an application needs it. */
+export interface AppWorld extends CockroachPublishers {
+  machine(id: number): Machine;
+  /** Null while it is down. */
+  node(id: number): CockroachNode | null;
+}
+
+/** Runs an application in each process of each node: from its start, when it has an id, until it crashes or stops. */
+export class Applications implements Workload {
+  readonly #item: ApplicationItem;
+  readonly #code: AppCode;
+  readonly #random: Random;
+  readonly #world: AppWorld;
+  readonly #cluster: { readonly isGuest: boolean; readonly hasFixedOverlay: boolean };
+  readonly #running = new Map<number, AppNode>();
+
+  constructor(item: ApplicationItem, random: Random, world: AppWorld, scenario: Scenario) {
+    const code = codeOfItem.get(item);
+    if (code === undefined) throw new Error("the application of the scenario has not been loaded");
+    const others = scenario.workload.filter((other) => other !== item);
+    this.#item = item;
+    this.#code = code;
+    this.#random = random;
+    this.#world = world;
+    this.#cluster = {
+      isGuest: fitsAny(sentinelKey, workloadKeys({ ...scenario, workload: others })),
+      hasFixedOverlay: scenario.cluster.overlay !== undefined,
+    };
+  }
+
+  nodeStarted(id: number): void {
+    const machine = this.#world.machine(id);
+    const core = this.#world.node(id);
+    core?.perform(() => this.#start(machine, core));
+  }
+
+  nodeConnected(): void {}
+
+  nodeStopping(id: number): void {
+    this.#world.node(id)?.perform(() => this.#running.get(id)?.leave());
+  }
+
+  #start(machine: Machine, core: CockroachNode): void {
+    const { id, life } = machine;
+    const random = this.#random.fork(`node ${id} life ${life}`);
+    const platform = this.#platformOf(machine, core, random.fork("node"));
+    const node = new AppNode(platform);
+    this.#running.set(id, node);
+    core.host.onExit = () => {
+      this.#running.delete(id);
+      node.crash();
+    };
+    node.start();
+    const own = random.fork("application");
+    const fail = (error: unknown) => platform.unhandled(asError(error), true);
+    try {
+      runApp(node, platform, { app: this.#code.load(fail), options: this.#optionsOf(id), random: () => own.uniform() });
+    } catch (error) {
+      fail(error);
+    }
+  }
+
+  #platformOf(machine: Machine, core: CockroachNode, random: Random): Platform {
+    const world = this.#world;
+    const { id } = machine;
+    return new MachinePlatform({
+      ...this.#cluster,
+      machine,
+      node: core,
+      random,
+      timing: timingOf(this.#item.failureTimeout),
+      founds: world.isFounder(id) || core.joinAddresses.includes(core.options.address),
+      describe: () => world.descriptors && world.publishDescriptor(id),
+      warn: (error) => this.#code.warn(error, { node: id, time: world.scheduler.now }),
+      failure: (error) => this.#code.failure(error, { node: id, time: world.scheduler.now }),
+    });
+  }
+
+  #optionsOf(id: number): AppOptions {
+    const filled = (value: AppOptions[string]) => (typeof value === "string" ? this.#world.filledIn(value, id) : value);
+    return Object.fromEntries(Object.entries(this.#item.options).map(([name, value]) => [name, filled(value)]));
+  }
+}

@@ -1,0 +1,200 @@
+import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
+import { exponential } from "../../kernel/distributions.ts";
+import type { Random } from "../../kernel/random.ts";
+import { type Duration, hour } from "../../kernel/time.ts";
+import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
+import { filledValue } from "../../simulation/workload/filled-value.ts";
+import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
+import type { CockroachPublishers } from "./publishers.ts";
+import { Stores } from "./stores.ts";
+
+/** Sizes of values in bytes. That of range 1's descriptor grows with its replicas. */
+const sizes = {
+  liveness: 18,
+  clusterId: 16,
+  rangeDescriptor: 19,
+  replicaDescriptor: 8,
+  distsqlVersion: 4,
+  distsqlDraining: 2,
+};
+
+/**
+ * What the nodes of a release publish by themselves. The first nodes of each cluster hold range 1 and the range of the liveness records; the first of
+ * them that has not been silent for the length of a lease holds both leases. Left out: health alerts.
+ *
+ * Rules: B.12.
+ */
+export class Background implements Workload {
+  readonly #random: Random;
+  readonly #publishers: CockroachPublishers;
+  /** By cluster. */
+  readonly #ranges = new Map<number, SystemRange>();
+  #counter = 0;
+
+  constructor({ rangeReplicas }: BackgroundSettings, random: Random, publishers: CockroachPublishers) {
+    this.#random = random;
+    this.#publishers = publishers;
+    for (const [cluster, nodes] of nodesByCluster(publishers)) {
+      const count = nodes.length < rangeReplicas ? Math.min(3, rangeReplicas) : rangeReplicas;
+      this.#ranges.set(cluster, { replicas: nodes.slice(0, count), leaseHolder: null, records: new Set() });
+    }
+  }
+
+  nodeStarted(node: number): void {
+    const { systemConfig, distsqlVersion, leaseDuration, sentinelTtl } = this.#publishers.background(node);
+    const { replicas } = this.#rangesOf(node);
+    const stream = this.#random.fork(`node ${node} life ${this.#publishers.life(node)}`);
+    const draining = this.#info(`distsql-draining:${node}`, sizes.distsqlDraining);
+    this.#publish(
+      node,
+      distsqlVersion ? [this.#info(`distsql-version:${node}`, sizes.distsqlVersion), draining] : [draining],
+    );
+    if (node === replicas[0]) {
+      if (systemConfig !== null && systemConfig > 0) this.#publish(node, [this.#info(systemConfigKey, systemConfig)]);
+      this.#publishLeftovers(node);
+    }
+    if (replicas.includes(node)) this.#repeat(node, 0, sentinelTtl / 2, () => this.#publishRange(node));
+    const heartbeat = leaseDuration / 2;
+    this.#repeat(node, Math.floor(stream.uniform() * heartbeat), heartbeat, () => this.#renewLiveness(node));
+    if (this.#publishers.descriptors) this.#repeat(node, hour, hour, () => this.#publishers.publishDescriptor(node));
+    this.#startStatistics(node);
+  }
+
+  nodeConnected(node: number): void {
+    if (this.#publishers.background(node).storesPerNode === 0) return;
+    const random = this.#random.fork(`stores of node ${node} life ${this.#publishers.life(node)}`);
+    new Stores(node, { random, publishers: this.#publishers, nextCount: () => ++this.#counter }).start();
+  }
+
+  nodeStopping(node: number): void {
+    this.#publish(node, [this.#info(`distsql-draining:${node}`, sizes.distsqlDraining)]);
+  }
+
+  /** Each replica of range 1 publishes the cluster id, its lease holder also the sentinel and the range's descriptor. */
+  #publishRange(node: number): void {
+    const { sentinelTtl } = this.#publishers.background(node);
+    const data = filledValue(sizes.clusterId, 1 + this.#publishers.clusterOf(node));
+    const clusterId = { key: clusterIdKey, data, ttl: 0 };
+    if (!this.#holdsLease(node)) {
+      this.#publish(node, [clusterId]);
+      return;
+    }
+    const size = sizes.rangeDescriptor + sizes.replicaDescriptor * this.#rangesOf(node).replicas.length;
+    this.#publish(node, [{ key: sentinelKey, data, ttl: sentinelTtl }, clusterId, this.#info("first-range", size)]);
+  }
+
+  /** A node renews its record at the holder of the records' lease, which publishes it. */
+  #renewLiveness(node: number): void {
+    const range = this.#rangesOf(node);
+    const holder = range.replicas.find((replica) => this.#publishers.silentSince(replica) === null);
+    if (holder === undefined || !this.#holdsLease(holder) || !this.#publishers.reaches(node, holder)) return;
+    const isTakeover = range.leaseHolder !== null && range.leaseHolder !== holder;
+    const { livenessTakeover, removedNodes } = this.#publishers.background(holder);
+    // The records of removed nodes stay in the range, and its first holder finds none of them in gossip.
+    const removed = range.leaseHolder === null ? removedIds(this.#publishers.nodeCount, removedNodes) : [];
+    range.leaseHolder = holder;
+    for (const id of [...removed, node]) range.records.add(id);
+    const renewed = isTakeover && livenessTakeover === "all" ? [...range.records] : [...removed, node];
+    this.#publish(
+      holder,
+      renewed.map((id) => this.#info(`liveness:${id}`, sizes.liveness)),
+    );
+  }
+
+  /** All replicas before this one have been silent for at least the length of a lease. */
+  #holdsLease(node: number): boolean {
+    const { scheduler } = this.#publishers;
+    const { leaseDuration } = this.#publishers.background(node);
+    const { replicas } = this.#rangesOf(node);
+    return replicas.slice(0, replicas.indexOf(node)).every((earlier) => {
+      const since = this.#publishers.silentSince(earlier);
+      return since !== null && scheduler.now - since >= leaseDuration;
+    });
+  }
+
+  /** Each node makes its share of the cluster's new table statistics. */
+  #startStatistics(node: number): void {
+    const { tableStatistics, tables } = this.#publishers.background(node);
+    if (tableStatistics === null || !Number.isFinite(tableStatistics)) return;
+    const { scheduler, nodeCount } = this.#publishers;
+    const life = this.#publishers.life(node);
+    const random = this.#random.fork(`statistics of node ${node} life ${life}`);
+    const wait = () => Math.max(1, Math.round(tableStatistics * nodeCount * exponential(random)));
+    const next = () => {
+      if (this.#publishers.life(node) !== life) return;
+      this.#publish(node, [this.#info(`table-stat-added:${1 + Math.floor(random.uniform() * tables)}`, 0)]);
+      scheduler.schedule(wait(), next, node);
+    };
+    scheduler.schedule(wait(), next, node);
+  }
+
+  /** Keys without expiry that removed nodes and dropped tables left behind before the run. */
+  #publishLeftovers(node: number): void {
+    const { removedNodes, droppedTables, tables } = this.#publishers.background(node);
+    const { nodeCount } = this.#publishers;
+    if (this.#publishers.life(node) !== 1) return;
+    for (const removed of removedIds(nodeCount, removedNodes)) {
+      this.#publishers.restore(node, removed, this.#info(`distsql-draining:${removed}`, sizes.distsqlDraining));
+    }
+    const keys = Array.from({ length: droppedTables }, (_, index) => `table-stat-added:${tables + index + 1}`);
+    if (keys.length > 0)
+      this.#publish(
+        node,
+        keys.map((key) => this.#info(key, 0)),
+      );
+  }
+
+  #info(key: string, size: number): Publication {
+    return { key, data: filledValue(size, ++this.#counter), ttl: 0 };
+  }
+
+  #publish(node: number, publications: readonly Publication[]): void {
+    this.#publishers.publish(node, publications);
+  }
+
+  #rangesOf(node: number): SystemRange {
+    const range = this.#ranges.get(this.#publishers.clusterOf(node));
+    if (range === undefined) throw new RangeError(`node ${node} belongs to no cluster`);
+    return range;
+  }
+
+  /** Repeats for as long as this life of the node lasts. */
+  #repeat(node: number, first: Duration, every: Duration, action: () => void): void {
+    const { scheduler } = this.#publishers;
+    const life = this.#publishers.life(node);
+    const next = () => {
+      if (this.#publishers.life(node) !== life) return;
+      action();
+      scheduler.schedule(every, next, node);
+    };
+    scheduler.schedule(first, next, node);
+  }
+}
+
+/** The system ranges of one cluster, which lie on the same nodes. */
+interface SystemRange {
+  /** In the order in which they take over the lease. */
+  readonly replicas: readonly number[];
+  /** Who last published a liveness record. */
+  leaseHolder: number | null;
+  /** Nodes that have a liveness record. */
+  readonly records: Set<number>;
+}
+
+/** Removed nodes have the ids after those of the cluster. */
+function removedIds(nodeCount: number, removedNodes: number): number[] {
+  return Array.from({ length: removedNodes }, (_, index) => nodeCount + index + 1);
+}
+
+/** The founder first, then by id. */
+function nodesByCluster(publishers: CockroachPublishers): ReadonlyMap<number, readonly number[]> {
+  const { nodeCount, clusterOf } = publishers;
+  const found = new Map<number, number[]>();
+  for (let node = 1; node <= nodeCount; node++) {
+    const nodes = found.get(clusterOf(node));
+    if (nodes === undefined) found.set(clusterOf(node), [node]);
+    else if (publishers.isFounder(node)) nodes.unshift(node);
+    else nodes.push(node);
+  }
+  return found;
+}

@@ -1,0 +1,26 @@
+import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
+import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
+
+/** The nodes, as CockroachDB's background traffic needs them. */
+export interface CockroachPublishers extends Publishers {
+  readonly nodeCount: number;
+  /** Whether nodes publish their descriptors. */
+  readonly descriptors: boolean;
+  publishDescriptor(node: number): void;
+  /** What the node publishes by itself, in its present release. */
+  background(node: number): BackgroundSettings;
+  /** The value of a `store:` key, of at least `size` bytes; `changes` makes successive ones differ. */
+  storeDescriptor(node: number, store: { storeId: number; size: number; changes: number }): Uint8Array;
+  /** Puts an info that a removed node published before the run into the store of `node`. */
+  restore(node: number, origin: number, publication: Publication): void;
+  /** Whether the node has made its cluster, and so holds the first replica of its ranges. */
+  isFounder(node: number): boolean;
+  /** A number that changes with each start of the node; null while it is down. */
+  life(node: number): number | null;
+  /** Whether one node can currently reach the other. */
+  reaches(from: number, to: number): boolean;
+  /** Since when the node has been down or paused; null while it runs. */
+  silentSince(node: number): number | null;
+  /** A number that nodes of the same cluster share. */
+  clusterOf(node: number): number;
+}

@@ -1,0 +1,249 @@
+import { infoStatus } from "../../gossip/info-status.ts";
+import { readValue } from "../../gossip/peers/address-book.ts";
+import { exactDuration } from "../../kernel/units.ts";
+import type { IdCollisionError } from "./collision-error.ts";
+import type {
+  Cancel,
+  GossipNode,
+  InfoStatus,
+  Member,
+  NodeEvents,
+  TimeSpan,
+  ValueCodec,
+  WriteOptions,
+} from "./interface.ts";
+import { checkKey, isProtocolKey, quoted } from "./keys.ts";
+import { Latch } from "./latch.ts";
+import { Listeners, mustBeFunction } from "./listeners.ts";
+import type { Platform } from "./platform.ts";
+import { NodePresence } from "./presence.ts";
+import { Replica } from "./replica.ts";
+import { Subscriptions } from "./subscriptions.ts";
+import { durationOfSpan } from "./time.ts";
+import { NodeTimers } from "./timers.ts";
+import { dataOf, valueFrom } from "./values.ts";
+
+interface ReadOptions<Read> {
+  readonly codec?: ValueCodec<Read, never>;
+}
+
+/**
+ * The node that applications use, over a core that runs on a `Platform`. The same code serves real and simulated nodes. interface.ts has the contract of
+ * its methods.
+ */
+export class AppNode implements GossipNode {
+  readonly address: string;
+  readonly timers: NodeTimers;
+  readonly listeners: Listeners;
+  readonly #platform: Platform;
+  readonly #replica: Replica;
+  readonly #subscriptions: Subscriptions;
+  readonly #presence: NodePresence;
+  readonly #ready: Latch<void>;
+  readonly #stopped: Latch<void>;
+  readonly #unregister: Cancel;
+  readonly #cleanUps: (() => void)[] = [];
+  #phase: "running" | "cleaning up" | "stopped" = "running";
+
+  constructor(platform: Platform) {
+    const [timers, listeners, replica] = [new NodeTimers(platform), new Listeners(platform), new Replica(platform)];
+    this.address = platform.address;
+    this.timers = timers;
+    this.listeners = listeners;
+    this.#platform = platform;
+    this.#replica = replica;
+    this.#subscriptions = new Subscriptions(replica, platform, timers);
+    this.#ready = this.#newLatch();
+    this.#stopped = this.#newLatch();
+    this.#presence = new NodePresence(platform, {
+      replica,
+      timers,
+      subscriptions: this.#subscriptions,
+      join: (member) => listeners.emit("join", member),
+      leave: (member, reason) => listeners.emit("leave", member, reason),
+      ready: () => this.#ready.resolve(),
+      collided: (error) => this.#collided(error),
+    });
+    // Also for renewals, which move an expiry.
+    this.#unregister = platform.gossip.registerCallback(".*", this.#arrived.bind(this), { redundant: true });
+  }
+
+  /** To be called once, when the platform is complete. */
+  start(): void {
+    this.#presence.tryToEnter();
+  }
+
+  get id(): number {
+    return this.#platform.id;
+  }
+
+  addInfo(key: string, value: unknown, options: WriteOptions & ReadOptions<unknown> = {}): void {
+    this.mustRun("addInfo");
+    checkKey(key);
+    const { ttl, codec } = optionsOf("addInfo", options, ["ttl", "codec"]);
+    const data = dataOf(key, value, codec);
+    const lifetime = ttl === undefined ? 0 : durationOfSpan("ttl", ttl);
+    this.#replica.checkRoom(key, data);
+    this.#replica.write(key, data, lifetime);
+    this.#wrote(key);
+  }
+
+  removeInfo(key: string): void {
+    this.mustRun("removeInfo");
+    checkKey(key);
+    this.#replica.remove(key);
+    this.#wrote(key);
+  }
+
+  getInfo<Read>(key: string, options: ReadOptions<Read> = {}): Read | undefined {
+    const { codec } = optionsOf("getInfo", options, ["codec"]);
+    const version = isProtocolKey(mustBeText("getInfo", key)) ? undefined : this.#replica.live(key);
+    return version === undefined ? undefined : decoded(key, version.value.bytes, codec);
+  }
+
+  getInfos<Read>(prefix: string, options: ReadOptions<Read> = {}): Map<string, Read> {
+    const found = new Map<string, Read>();
+    for (const key of this.#replica.keys(mustBeText("getInfos", prefix))) {
+      const value = this.getInfo(key, options);
+      if (value !== undefined) found.set(key, value);
+    }
+    return found;
+  }
+
+  subscribe<Read>(
+    prefix: string,
+    callback: (key: string, value: Read | undefined) => void,
+    options: ReadOptions<Read> = {},
+  ): Cancel {
+    this.mustRun("subscribe");
+    mustBeFunction("subscribe", callback);
+    const { codec } = optionsOf("subscribe", options, ["codec"]);
+    return this.#subscriptions.add(mustBeText("subscribe", prefix), (key, rawBytes) => {
+      if (isProtocolKey(key)) return;
+      this.listeners.guard(() => callback(key, rawBytes === undefined ? undefined : decoded(key, rawBytes, codec)));
+    });
+  }
+
+  members(): Member[] {
+    return this.#presence.members();
+  }
+
+  on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel {
+    return this.listeners.on(event, listener);
+  }
+
+  ready(options: { readonly timeout?: TimeSpan } = {}): PromiseLike<void> {
+    const { timeout } = optionsOf("ready", options, ["timeout"]);
+    if (timeout === undefined) return this.#ready;
+    const [patience, limited] = [durationOfSpan("timeout", timeout), this.#newLatch()];
+    const cancel = this.timers.after(patience, () => {
+      const reason = this.#platform.lastFailure() ?? "no peer has answered, or its id is not known to be free";
+      limited.reject(new Error(`the node is not ready after ${exactDuration(patience)}: ${reason}`));
+    });
+    this.#ready.then(cancel, cancel);
+    this.#ready.then(limited.resolve.bind(limited), limited.reject.bind(limited));
+    return limited;
+  }
+
+  status(): InfoStatus {
+    this.mustRun("status");
+    return infoStatus(this.#platform.gossip) as InfoStatus;
+  }
+
+  stop(): PromiseLike<void> {
+    if (this.leave()) this.#exit();
+    return this.#stopped;
+  }
+
+  // For platforms and applications' hosts.
+
+  /** Has `cleanUp` run before the node leaves, the last one first. */
+  beforeLeaving(cleanUp: () => void): void {
+    this.#cleanUps.unshift(cleanUp);
+  }
+
+  /** Says goodbye, and leaves the core running. False if that has been done. */
+  leave(): boolean {
+    if (this.#phase !== "running") return false;
+    this.#phase = "cleaning up";
+    for (const cleanUp of this.#cleanUps) this.listeners.guard(cleanUp, true);
+    this.#presence.leave();
+    this.#halt();
+    this.#ready.reject(new Error("the node has stopped before it was ready"));
+    return true;
+  }
+
+  /** The process is gone: no code of the application runs any more. */
+  crash(): void {
+    this.#halt();
+  }
+
+  #halt(): void {
+    if (this.#phase === "stopped") return;
+    this.#phase = "stopped";
+    this.timers.stop();
+    this.listeners.silence();
+    this.#subscriptions.clear();
+    this.#unregister();
+    this.#replica.freeze();
+  }
+
+  /** Stops for good because of an error. */
+  fail(error: Error): void {
+    if (this.#phase === "stopped") return;
+    this.#halt();
+    this.#ready.reject(error);
+    this.#exit();
+    this.listeners.report(error);
+  }
+
+  get hasStopped(): boolean {
+    return this.#phase === "stopped";
+  }
+
+  mustRun(method: string): void {
+    if (this.#phase === "stopped") throw new Error(`${method}: the node has stopped`);
+  }
+
+  #exit(): void {
+    this.#platform.exit(() => this.#stopped.resolve());
+  }
+
+  #arrived(key: string, rawBytes: Uint8Array): void {
+    if (this.#phase !== "running") return;
+    this.#replica.count(key, rawBytes);
+    this.#presence.arrived(key);
+    this.#subscriptions.changed(key);
+  }
+
+  /** Of what reaches the core, the core tells. */
+  #wrote(key: string): void {
+    if (this.#replica.isHolding) this.timers.after(0, () => this.#subscriptions.changed(key));
+  }
+
+  #collided(error: IdCollisionError): void {
+    if (error.stops) this.fail(error);
+    else this.listeners.report(error);
+  }
+
+  #newLatch(): Latch<void> {
+    return new Latch((error) => this.listeners.report(error));
+  }
+}
+
+function decoded<Read>(key: string, rawBytes: Uint8Array, codec: ValueCodec<Read, never> | undefined): Read {
+  return valueFrom(key, readValue(key, rawBytes), codec) as Read;
+}
+
+function mustBeText(method: string, given: string): string {
+  if (typeof given === "string") return given;
+  throw new TypeError(`${method}: expected a string, found ${quoted(given)}`);
+}
+
+/** Without a compiler, a misspelt option would silently do nothing. */
+export function optionsOf<Options extends object>(method: string, given: Options, known: readonly string[]): Options {
+  const expected = () => `${method}: expected an object with the options ${known.join(", ")}`;
+  if (typeof given !== "object" || given === null) throw new TypeError(`${expected()}, found ${quoted(given)}`);
+  for (const name in given) if (!known.includes(name)) throw new TypeError(`${expected()}, found ${quoted(name)}`);
+  return given;
+}

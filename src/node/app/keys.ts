@@ -1,0 +1,37 @@
+import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
+import { utf8Length } from "../../gossip/wire/varint.ts";
+import { limits } from "./limits.ts";
+
+export const memberPrefix = "gossip-member:";
+
+export const memberKey = (nodeId: number): string => `${memberPrefix}${nodeId}`;
+
+/** The keys by which nodes run the protocol: applications neither write nor see them. */
+export function isProtocolKey(key: string): boolean {
+  return key.startsWith("gossip-") || key.startsWith("node:") || key === sentinelKey || key === clusterIdKey;
+}
+
+/** @throws TypeError or RangeError if an application may not publish this key */
+export function checkKey(key: string): void {
+  if (typeof key !== "string" || key === "") throw new TypeError(`expected a key, found ${quoted(key)}`);
+  const bytes = utf8Length(key);
+  if (bytes > limits.keyBytes) {
+    throw new RangeError(`the key ${quoted(key)} has ${bytes} bytes, at most ${limits.keyBytes} are allowed`);
+  }
+  if (!isWellFormed(key)) throw new TypeError(`the key ${quoted(key)} has half of a surrogate pair`);
+  // CockroachDB's nodes end their process at a key that contains "system-db", and the core does as they do.
+  if (isProtocolKey(key) || key.includes(systemConfigKey)) throw new RangeError(`the key ${quoted(key)} ${reserved}`);
+}
+
+const reserved = `is reserved, as are "sentinel", "cluster-id", and all that begin with "node:" or "gossip-" or contain "${systemConfigKey}"`;
+
+/** Whether the text has a UTF-8 form. */
+export function isWellFormed(text: string): boolean {
+  return !/\p{Surrogate}/u.test(text);
+}
+
+/** For messages. */
+export function quoted(value: unknown): string {
+  if (typeof value !== "string") return typeof value === "function" ? "a function" : String(value);
+  return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
+}

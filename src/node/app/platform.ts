@@ -1,0 +1,78 @@
+import type { Gossip } from "../../gossip/gossip.ts";
+import type { NewInfo } from "../../gossip/node-services.ts";
+import type { Stamp } from "../../gossip/stamp.ts";
+import { type Duration, millisecond, second } from "../../kernel/time.ts";
+import type { Cancel } from "./interface.ts";
+
+/** What the application layer needs of the place where it runs: a process (src/node/process) or a simulated machine (src/simulation/workload). */
+export interface Platform {
+  /** The core, started. It may be without an id until `admitted`. */
+  readonly gossip: Gossip;
+  /** 0 until `admitted` where that chooses it. */
+  readonly id: number;
+  readonly address: string;
+  /** The addresses that the node was told to join. */
+  readonly join: readonly string[];
+  /** The addresses that an earlier life has passed to `remember`. */
+  readonly remembered: readonly string[];
+  /** Whether the node makes a cluster without waiting for a peer. */
+  readonly founds: boolean;
+  readonly timing: Timing;
+  /** A small number that tells apart nodes whose clocks can show exactly the same time. */
+  readonly tieBreaker: number;
+  /** The value of the sentinel. */
+  readonly clusterId: Uint8Array;
+
+  wallTime(): Stamp;
+  /** Nanoseconds by a clock that is never set. */
+  elapsed(): number;
+  /** Uniform in [0, 1). */
+  random(): number;
+  after(delay: Duration, action: () => void): Cancel;
+
+  /** Whether the cluster is CockroachDB's, whose nodes look after the sentinel and have no member records. */
+  isGuest(): boolean;
+  /** The address of a node of CockroachDB that has this node's id, if there is one. */
+  foreignOwner(): string | null;
+  /** The node is about to publish for the first time. */
+  admitted(): void;
+  /** Hands an info to the core. The application's code may be on the stack. */
+  publish(info: NewInfo): void;
+  /** Publishes the node's descriptor again. */
+  describe(): void;
+  /** Opens one more connection. */
+  dial(address: string): void;
+  remember(addresses: readonly string[]): void;
+  /** Why the node's last dial failed; null if none has. */
+  lastFailure(): string | null;
+
+  /** An error for which the application has no listener. `isFatal`: the application's own timer threw. */
+  unhandled(error: Error, isFatal: boolean): void;
+  /** Code of the application has returned a promise; `report` takes its rejection. */
+  awaited(promise: Promise<unknown>, report: (error: unknown) => void): void;
+  /** Lets the last infos leave, ends the process's connections, and calls back. */
+  exit(done: () => void): void;
+}
+
+/** The intervals of the layer. All nodes of a cluster should have the same. */
+export interface Timing {
+  /** How long a member record lives. */
+  readonly failureTimeout: Duration;
+  /** How often it is renewed. */
+  readonly heartbeat: Duration;
+  /** It is renewed twice in this time. */
+  readonly sentinelTtl: Duration;
+  /** How often a node looks after its peers. */
+  readonly tick: Duration;
+}
+
+/** Long enough for a late heartbeat, and for the overlay to heal after the sentinel has expired. */
+export const defaultFailureTimeout: Duration = 12 * second;
+
+/** Below this, timers and the batching of messages take too large a part of it. */
+export const leastFailureTimeout: Duration = 300 * millisecond;
+
+export function timingOf(failureTimeout: Duration): Timing {
+  const part = (divisor: number) => Math.round(failureTimeout / divisor);
+  return { failureTimeout, heartbeat: part(3), sentinelTtl: part(4), tick: part(12) };
+}

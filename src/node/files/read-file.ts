@@ -1,0 +1,79 @@
+import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
+import { SystemError } from "../../kernel/user-error.ts";
+import { fileProblem, isMistake, UnsuitableFile } from "./file-error.ts";
+
+/** Size limits in bytes for everything that is read from outside: far above what is useful, far below what exhausts the memory. */
+export const sizeLimit = {
+  scenario: 64 * mebibytes(1),
+  baseline: 16 * mebibytes(1),
+  report: 256 * mebibytes(1),
+  /** Of what a node told of its gossip. */
+  observation: 128 * mebibytes(1),
+} as const;
+
+function mebibytes(count: number): number {
+  return count * 1024 * 1024;
+}
+
+/**
+ * Reads a text file that may come from anywhere: a regular file of at most `limit` bytes. Never blocks on a pipe or a device.
+ * Throws an `Error` that says what is wrong without the path; a `SystemError` when the operating system refuses.
+ */
+export function readTextFile(path: string, limit: number): string {
+  try {
+    return decodedText(readRegularFile(path, limit));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw isMistake(error) ? new Error(fileProblem(error), { cause: error }) : new SystemError(fileProblem(error));
+  }
+}
+
+/** The same for a file that may be no text. Throws `UnsuitableFile` or the error of the operating system. */
+export function readRegularFile(path: string, limit: number): Buffer {
+  const file = openRegularFile(path);
+  try {
+    return readAll(file, limit);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** UTF-8, or UTF-16 where a byte order mark says so, as spreadsheets on Windows save "Unicode text". */
+export function decodedText(bytes: Buffer): string {
+  const isUtf16 = bytes.length % 2 === 0 && bytes.length > 0;
+  if (isUtf16 && bytes.readUInt16LE(0) === 0xfeff) return bytes.toString("utf16le", 2);
+  if (isUtf16 && bytes.readUInt16LE(0) === 0xfffe) return bytes.swap16().toString("utf16le", 2);
+  return bytes.toString("utf8");
+}
+
+/** Opens a file for reading and returns its descriptor. Throws for anything but a regular file, without waiting for the writer of a pipe. */
+export function openRegularFile(path: string): number {
+  const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+  try {
+    const stat = fstatSync(file);
+    if (stat.isDirectory()) throw new UnsuitableFile("it is a folder, expected a file");
+    if (!stat.isFile()) throw new UnsuitableFile(`not a regular file (${stat.isFIFO() ? "pipe" : "device"})`);
+    return file;
+  } catch (error) {
+    closeSync(file);
+    throw error;
+  }
+}
+
+/** Until the end, whatever size the file claims to have. */
+function readAll(file: number, limit: number): Buffer {
+  const tooLarge = () => new UnsuitableFile(`larger than the limit of ${limit / mebibytes(1)} MiB`);
+  if (fstatSync(file).size > limit) throw tooLarge();
+  const chunks: Buffer[] = [];
+  let total = 0;
+  for (;;) {
+    const chunk = Buffer.allocUnsafe(Math.min(limit + 1, Math.max(fstatSync(file).size - total + 1, minChunk)));
+    const length = readSync(file, chunk);
+    if (length === 0) return Buffer.concat(chunks, total);
+    total += length;
+    if (total > limit) throw tooLarge();
+    chunks.push(chunk.subarray(0, length));
+  }
+}
+
+const minChunk = 64 * 1024;

@@ -1,0 +1,121 @@
+import type { ClientStream, ClientStreamHandler } from "../../gossip/environment.ts";
+import type { Request, ResponseKind } from "../../gossip/wire/messages.ts";
+import type { Codec } from "../../gossip/wire/wire.ts";
+import { announcedVersion, anyMaxOffset, decodePong, encodePing, unmeasured } from "./heartbeat.ts";
+import type { Intake } from "./intake.ts";
+import type { Log } from "./log.ts";
+import { paths } from "./paths.ts";
+import { type ClientOptions, type ClientStreamOfMessages, RpcClient } from "./rpc-client.ts";
+import type { GrpcSink } from "./timer-activity.ts";
+
+export interface GossipClientOptions {
+  /** Where this node serves. */
+  readonly ownAddress: string;
+  /** 16 bytes; all zero while unknown. */
+  readonly clusterId: Uint8Array;
+  readonly codec: Codec;
+  readonly intake: Intake;
+  readonly transport: ClientOptions;
+  /** Milliseconds between two pings. */
+  readonly pingInterval: number;
+  readonly log: Log;
+}
+
+/**
+ * The stream that a node opens to another one, on a connection of its own. A first ping has to succeed before the stream opens, and each further one for it
+ * to stay, as in CockroachDB.
+ */
+export class GossipClient implements ClientStream, GrpcSink {
+  readonly #address: string;
+  readonly #handler: ClientStreamHandler;
+  readonly #options: GossipClientOptions;
+  readonly #connection: RpcClient;
+  #stream: ClientStreamOfMessages | null = null;
+  #timer: NodeJS.Timeout | null = null;
+  #hasReceived = false;
+  #closed = false;
+
+  constructor(address: string, handler: ClientStreamHandler, options: GossipClientOptions) {
+    this.#address = address;
+    this.#handler = handler;
+    this.#options = options;
+    this.#connection = new RpcClient(address, options.transport, {
+      connected: () => void this.#ping(),
+      disconnected: (reason) => this.#end(reason),
+    });
+  }
+
+  get isBlocked(): boolean {
+    return this.#stream?.isBlocked ?? false;
+  }
+
+  whenFree(callback: () => void): void {
+    this.#stream?.whenFree(callback);
+  }
+
+  send(message: Request): void {
+    this.#stream?.send(this.#options.codec.encodeRequest(message));
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#closed = true;
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#stream?.close();
+    this.#connection.close();
+  }
+
+  async #ping(): Promise<void> {
+    const { ownAddress, clusterId, pingInterval } = this.#options;
+    const ping = encodePing({
+      offset: unmeasured,
+      address: ownAddress,
+      maxOffset: anyMaxOffset,
+      clusterId,
+      version: announcedVersion,
+    });
+    try {
+      const before = Date.now();
+      const pong = decodePong(await this.#connection.call(paths.ping, ping, pingTimeout));
+      if (this.#closed) return;
+      this.#compareClocks(pong.time, before);
+      this.#timer = setTimeout(() => void this.#ping(), pingInterval);
+      if (this.#stream === null) this.#open();
+    } catch (error) {
+      this.#end(`ping failed: ${(error as Error).message}`);
+    }
+  }
+
+  #open(): void {
+    const { codec, intake } = this.#options;
+    this.#stream = this.#connection.open(paths.gossip, {
+      received: (bytes) => {
+        const kind: ResponseKind = this.#hasReceived ? "response-delta" : "response-first";
+        this.#hasReceived = true;
+        this.#handler.received(intake.read(bytes, "response", (message) => codec.decodeResponse(message, kind)));
+      },
+      closed: (reason) => this.#end(reason),
+    });
+    this.#handler.opened();
+  }
+
+  /** A clock that is far off would make a node of CockroachDB end its process. */
+  #compareClocks(time: bigint, before: number): void {
+    // The server's time is optional.
+    if (time === 0n || this.#stream !== null) return;
+    const theirs = Number(time / 1_000_000n);
+    const offset = theirs < before ? theirs - before : Math.max(0, theirs - Date.now());
+    if (Math.abs(offset) > maxOffset)
+      this.#options.log("warning", "clocks differ", { peer: this.#address, offsetMs: offset });
+  }
+
+  #end(reason: string | null): void {
+    if (this.#closed) return;
+    this.close();
+    this.#handler.closed(reason);
+  }
+}
+
+/** Milliseconds. */
+const pingTimeout = 6000;
+const maxOffset = 500;

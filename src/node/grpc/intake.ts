@@ -1,0 +1,162 @@
+import type { Info } from "../../gossip/info.ts";
+import { systemConfigKey } from "../../gossip/keys.ts";
+import { later, nanosecondsSince1970, type Stamp } from "../../gossip/stamp.ts";
+import type { KeyTable } from "../../gossip/store/key-table.ts";
+import { FieldReader } from "../../gossip/wire/field-reader.ts";
+import { malformed } from "../../gossip/wire/proto.ts";
+import { integerTag, lengthTag } from "../../gossip/wire/varint.ts";
+import type { Log } from "./log.ts";
+import { RpcError, statusCode } from "./rpc-error.ts";
+
+/** How much of what peers gossip a node keeps. */
+export interface IntakeLimits {
+  /** Keys at one time. */
+  readonly maxKeys: number;
+  /** Nodes that peers have named since the process began. */
+  readonly maxNodes: number;
+  /** Bytes of the infos in the store. */
+  readonly maxStore: number;
+}
+
+export const defaultIntakeLimits: IntakeLimits = {
+  maxKeys: 250_000,
+  maxNodes: 10_000,
+  maxStore: 256 * 1024 * 1024,
+};
+
+export interface IntakeOptions {
+  readonly limits: IntakeLimits;
+  /** The infos that the node holds. */
+  readonly stored: () => readonly Info[];
+  /** The table that the keys of decoded infos end up in. */
+  readonly keys: () => KeyTable;
+  readonly wallTime: () => Stamp;
+  readonly log: Log;
+}
+
+/**
+ * Stands between the network and the core. It refuses a message with which the node would hold more than its limits or that would end its process (K6),
+ * before the message is decoded; only the peer that sent it is cut off. Infos from the future are let through, as in CockroachDB, and reported once for
+ * each origin.
+ */
+export class Intake {
+  readonly #options: IntakeOptions;
+  readonly #nodes = new Set<number>();
+  readonly #ahead = new Set<number>();
+  /** Bytes in the store when it was last measured, and what has arrived since. */
+  #stored = 0;
+  #received = 0;
+
+  constructor(options: IntakeOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Decodes a message that is let through.
+   *
+   * @throws RpcError or WireError if it is not
+   */
+  read<Message extends { readonly delta: readonly Info[] }>(
+    bytes: Uint8Array,
+    kind: "request" | "response",
+    decode: (bytes: Uint8Array) => Message,
+  ): Message {
+    const { keys, nodes } = scan(bytes, kind);
+    this.#admitNodes(nodes);
+    this.#admitKeys(keys);
+    this.#admitBytes(bytes.length);
+    const message = decode(bytes);
+    this.#admitNodes(message.delta.map(({ nodeId }) => nodeId));
+    this.#checkClocks(message.delta);
+    return message;
+  }
+
+  #admitNodes(nodes: readonly number[]): void {
+    const { maxNodes } = this.#options.limits;
+    for (const node of nodes) {
+      if (this.#nodes.has(node)) continue;
+      if (this.#nodes.size >= maxNodes) throw refusal(`more than ${maxNodes} nodes`);
+      this.#nodes.add(node);
+    }
+  }
+
+  #admitKeys(keys: readonly string[]): void {
+    const { maxKeys } = this.#options.limits;
+    for (const key of keys) {
+      if (key.length > maxKeyLength) throw refusal(`a key of ${key.length} characters`);
+      if (key !== systemConfigKey && key.includes(systemConfigKey)) throw refusal(`the key ${key} is reserved`);
+    }
+    const table = this.#options.keys();
+    const added = keys.filter((key) => table.find(key) === undefined).length;
+    if (table.size + added > maxKeys) throw refusal(`more than ${maxKeys} keys`);
+  }
+
+  #admitBytes(length: number): void {
+    const { limits, stored } = this.#options;
+    if (this.#stored + this.#received + length > limits.maxStore) {
+      this.#stored = stored().reduce((sum, info) => sum + info.entryLength, 0);
+      this.#received = 0;
+    }
+    if (this.#stored + length > limits.maxStore) throw refusal(`more than ${limits.maxStore} bytes of infos`);
+    this.#received += length;
+  }
+
+  #checkClocks(delta: readonly Info[]): void {
+    const { wallTime, log } = this.#options;
+    const now = wallTime();
+    const limit = later(now, maxOffset);
+    for (const { nodeId, key, originStamp } of delta) {
+      if (originStamp <= limit || this.#ahead.has(nodeId)) continue;
+      this.#ahead.add(nodeId);
+      const ahead = (nanosecondsSince1970(originStamp) - nanosecondsSince1970(now)) / 1_000_000n;
+      log("warning", "info from the future", { origin: nodeId, key, aheadMs: Number(ahead) });
+    }
+  }
+}
+
+/** Characters. The longest keys of CockroachDB have about thirty. */
+const maxKeyLength = 1024;
+
+/** By how much the clocks of a cluster may differ, in nanoseconds: CockroachDB's default. */
+const maxOffset = 500_000_000;
+
+/** For each message, its name and the tags of the fields that can make it expensive. */
+const fieldsOf = {
+  request: { name: "cockroach.gossip.Request", stamps: lengthTag(3), delta: lengthTag(4) },
+  response: { name: "cockroach.gossip.Response", stamps: lengthTag(6), delta: lengthTag(5) },
+} as const;
+
+/** The keys of all infos in a message, and the nodes of its stamps. */
+function scan(message: Uint8Array, kind: "request" | "response"): { keys: string[]; nodes: number[] } {
+  const fields = fieldsOf[kind];
+  const keys: string[] = [];
+  const nodes: number[] = [];
+  const reader = new FieldReader(message);
+  try {
+    while (reader.hasMore) {
+      const tag = reader.tag();
+      if (tag !== fields.delta && tag !== fields.stamps) {
+        reader.skipField(tag);
+        continue;
+      }
+      const outer = reader.enter();
+      while (reader.hasMore) {
+        const part = reader.tag();
+        if (part === keyTag.text && tag === fields.delta) keys.push(reader.string());
+        else if (part === keyTag.number && tag === fields.stamps) nodes.push(reader.int32());
+        else reader.skipField(part);
+      }
+      reader.leave(outer);
+    }
+  } catch (cause) {
+    throw malformed(fields.name, cause);
+  }
+  return { keys, nodes };
+}
+
+/** How the key of a map's entry begins. */
+const keyTag = { text: lengthTag(1), number: integerTag(1) };
+
+function refusal(message: string): RpcError {
+  return new RpcError(statusCode.resourceExhausted, message);
+}

@@ -1,0 +1,136 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { ConnectionEvent, Observer } from "../../gossip/environment.ts";
+import { Gossip } from "../../gossip/gossip.ts";
+import type { PolicyFactory } from "../../gossip/policy/policy.ts";
+import type { GossipOptions } from "../../gossip/releases/options.ts";
+import type { Tier } from "../../gossip/wire/descriptors.ts";
+import { Codec } from "../../gossip/wire/wire.ts";
+import { formatAddress, type HostPort } from "./address.ts";
+import type { Credentials } from "./credentials.ts";
+import { ProcessEnvironment } from "./environment.ts";
+import { GossipClient } from "./gossip-client.ts";
+import { gossipService } from "./gossip-service.ts";
+import { defaultIntakeLimits, Intake, type IntakeLimits } from "./intake.ts";
+import type { Log } from "./log.ts";
+import { defaultClientOptions } from "./rpc-client.ts";
+import { defaultLimits, RpcServer, type ServerLimits } from "./rpc-server.ts";
+
+export interface NetworkNodeSettings {
+  readonly listen: HostPort;
+  /** The advertised address; null: the listening address. */
+  readonly advertise: HostPort | null;
+  /** 0 while the cluster has not assigned one. */
+  readonly nodeId: number;
+  /** 16 bytes; all zero while unknown. The array may be filled in once the id is known. */
+  readonly clusterId: Uint8Array;
+  readonly locality: readonly Tier[];
+  readonly options: GossipOptions;
+  /** By default the shipped one. */
+  readonly policy?: PolicyFactory;
+  /** Null: without TLS. */
+  readonly credentials: Credentials | null;
+  readonly compresses: boolean;
+  /** Milliseconds between two pings of a connection. */
+  readonly pingInterval: number;
+  /** Uniform in [0, 1). */
+  readonly uniform: () => number;
+  readonly limits?: Partial<ServerLimits & IntakeLimits>;
+  readonly log: Log;
+  /** The core threw an exception, and no longer works. */
+  readonly failed: (error: unknown) => void;
+}
+
+/** A gossip core that serves and dials over a real network. */
+export class NetworkNode {
+  readonly gossip: Gossip;
+  /** Where others find it. */
+  readonly address: string;
+  readonly listensAt: HostPort;
+  readonly environment: ProcessEnvironment;
+  readonly #server: RpcServer;
+
+  /** Resolves when the node accepts connections; rejects with the system's error when it cannot listen. */
+  static async listen(settings: NetworkNodeSettings): Promise<NetworkNode> {
+    const { clusterId, credentials, log, options } = settings;
+    const limits = { ...defaultLimits, ...defaultIntakeLimits, ...settings.limits };
+    const codec = new Codec(options.dialect);
+    // Never called before the node exists, since the server passes on nothing before it listens.
+    const gossip = () => node.gossip;
+    const intake = new Intake({
+      limits,
+      stored: () => gossip().store.infos(),
+      keys: () => gossip().store.keyTable,
+      wallTime: () => node.environment.wallTime(),
+      log,
+    });
+    const methods = gossipService({ gossip, nodeId: () => gossip().nodeId, clusterId, codec, intake, log });
+    const server = new RpcServer({ methods, credentials, limits, log });
+    const listening = await server.listen(settings.listen);
+    const node: NetworkNode = new NetworkNode(settings, { server, codec, intake, listening });
+    return node;
+  }
+
+  private constructor(
+    settings: NetworkNodeSettings,
+    parts: { server: RpcServer; codec: Codec; intake: Intake; listening: HostPort },
+  ) {
+    const { server, codec, intake, listening } = parts;
+    const { nodeId, clusterId, credentials, compresses, locality, log, options } = settings;
+    this.#server = server;
+    this.listensAt = listening;
+    this.address = formatAddress({ ...listening, ...settings.advertise });
+    this.environment = new ProcessEnvironment({
+      uniform: settings.uniform,
+      dial: (address, handler) =>
+        new GossipClient(address, handler, {
+          ownAddress: this.address,
+          clusterId,
+          codec,
+          intake,
+          transport: { ...defaultClientOptions, identity: credentials?.client ?? null, compresses },
+          pingInterval: settings.pingInterval,
+          log,
+        }),
+      failed: settings.failed,
+    });
+    this.gossip = new Gossip({
+      nodeId,
+      address: this.address,
+      locality,
+      clusterId,
+      options,
+      policy: settings.policy,
+      environment: this.environment,
+      observer: new LoggingObserver(log),
+    });
+  }
+
+  /** Ends all connections: the node's own at once, then those that others have opened to it. */
+  async stop(): Promise<void> {
+    this.gossip.stop();
+    await this.#server.close();
+    // A client's session ends in one turn of the event loop, its socket in the next, and that is released in the third.
+    for (let turn = 0; turn < 3; turn++) await nextTurn();
+  }
+}
+
+/** Logs what happens to connections. */
+class LoggingObserver implements Observer {
+  readonly #log: Log;
+
+  constructor(log: Log) {
+    this.#log = log;
+  }
+
+  connection({ type, ...details }: ConnectionEvent): void {
+    this.#log("info", type, details);
+  }
+
+  // Neither is worth a log entry.
+  stored(): void {}
+  refused(): void {}
+  calledBack(): void {}
+  callbacksWait(): void {}
+  callbackStarted(): void {}
+  combined(): void {}
+}

@@ -1,0 +1,66 @@
+import { sameBytes } from "../../gossip/same-bytes.ts";
+import { announcedVersion, decodePing, encodePong } from "./heartbeat.ts";
+import type { Log } from "./log.ts";
+import { RpcError, statusCode } from "./rpc-error.ts";
+
+export interface PingServiceOptions {
+  /** 16 bytes; all zero while unknown. */
+  readonly clusterId: Uint8Array;
+  /** 0 while the node has none. */
+  readonly nodeId: () => number;
+  readonly log: Log;
+}
+
+/** Answers the pings of other nodes. */
+export class PingService {
+  readonly #options: PingServiceOptions;
+  /** The maximum clock offset of the first peer that gave one. */
+  #maxOffset: bigint | null = null;
+  #hasWarned = false;
+
+  constructor(options: PingServiceOptions) {
+    this.#options = options;
+  }
+
+  answer(request: Uint8Array, peer: string): Uint8Array {
+    const { clusterId, nodeId } = this.#options;
+    const ping = decodePing(request);
+    if (isForeign(ping.clusterId, clusterId)) {
+      throw new RpcError(statusCode.unknown, `cluster id ${hex(ping.clusterId)} is not that of this cluster`);
+    }
+    // Addresses are reused: a caller that names a node must not take this one for it.
+    if (ping.targetId !== undefined && ping.targetId !== nodeId()) {
+      throw new RpcError(statusCode.unknown, `the ping is for node ${ping.targetId}, and this is node ${nodeId()}`);
+    }
+    this.#compareOffsets(ping.maxOffset, peer);
+    const time = BigInt(Date.now()) * 1_000_000n;
+    return encodePong({ time, version: announcedVersion, text: ping.text ?? "", isOfAnyCluster: true });
+  }
+
+  /** Nodes of CockroachDB with different limits terminate each other. This node has no limit, and only logs the difference. */
+  #compareOffsets(maxOffset: bigint, peer: string): void {
+    if (maxOffset === 0n) return;
+    this.#maxOffset ??= maxOffset;
+    if (maxOffset === this.#maxOffset || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const [theirs, others] = [maxOffset, this.#maxOffset].map((offset) => Number(offset / 1_000_000n)) as [
+      number,
+      number,
+    ];
+    this.#options.log("warning", "peers tolerate different clock offsets", {
+      peer,
+      maxOffsetMs: theirs,
+      othersMs: others,
+    });
+  }
+}
+
+/** An unknown id, which is all zero or missing, is always accepted. */
+function isForeign(theirs: Uint8Array, own: Uint8Array): boolean {
+  const isKnown = (id: Uint8Array) => id.some((byte) => byte !== 0);
+  return isKnown(theirs) && isKnown(own) && !sameBytes(theirs, own);
+}
+
+function hex(bytes: Uint8Array): string {
+  return Buffer.from(bytes.subarray(0, 16)).toString("hex");
+}

@@ -1,0 +1,27 @@
+/** `gossipsim/gossip`: a real gossip node, without the simulator. Only what is exported here is public. docs/library.md has the contract. */
+import type { App, AppOptions, GossipNode, TimeSpan } from "./app/interface.ts";
+import { RealNode } from "./process/real-node.ts";
+import { settingsFrom } from "./process/settings.ts";
+import type { StartOptions } from "./process/start-options.ts";
+
+export type * from "./app/policy-types.ts";
+export * from "./app/public.ts";
+export type { ProtocolTuning } from "./process/protocol-options.ts";
+export type { StartOptions };
+
+/** A node on a real network. */
+export interface Gossip extends GossipNode {
+  ready(options?: { readonly timeout?: TimeSpan }): Promise<void>;
+  /** Resolves when no socket or timer of the node is left. */
+  stop(): Promise<void>;
+  /** Starts an application on this node, with the process's clock and random numbers. Throws what the application throws. */
+  run(app: App): void;
+  run<Options = AppOptions>(app: App<Options>, options: Options): void;
+}
+
+export const Gossip = {
+  /** Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot listen. */
+  async start(options: StartOptions = {}): Promise<Gossip> {
+    return RealNode.start(settingsFrom(options));
+  },
+};

@@ -1,0 +1,72 @@
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { createSecureContext } from "node:tls";
+import { SystemError, UserError } from "../../kernel/user-error.ts";
+import { readTextFile } from "../files/read-file.ts";
+import type { Credentials, TlsIdentity } from "../grpc/credentials.ts";
+
+/**
+ * Reads a node's certificates from a folder that `cockroach cert` has written: `ca.crt` and `node.crt`, and where clients have a CA of their own,
+ * `ca-client.crt` and `client.node.crt`. Throws `UserError`, which never has any of the content in it.
+ */
+export function readNodeCredentials(folder: string, cwd: string): Credentials {
+  const files = new CertificateFolder(folder, cwd);
+  return {
+    server: files.identity(files.first(["ca-client", "ca"]), "node"),
+    client: files.identity("ca", files.first(["client.node", "node"])),
+    users: ["node", "root"],
+  };
+}
+
+/** The same for a client: the certificate of `user`, or by default that of root or else of node. */
+export function readClientIdentity(folder: string, user: string | null, cwd: string): TlsIdentity {
+  const files = new CertificateFolder(folder, cwd);
+  const [ofNode, own] = [["client.node", "node"], `client.${user ?? "root"}`];
+  const names = user === null ? [own, ...ofNode, own] : user === "node" ? ofNode : [own];
+  return files.identity("ca", files.first(names));
+}
+
+/** Returns why TLS cannot use these texts; null if it can. */
+export function identityProblem(identity: TlsIdentity): string | null {
+  if (!identity.ca.includes("-----BEGIN ")) return "the CA's certificate is not in PEM format";
+  try {
+    createSecureContext(identity);
+    return null;
+  } catch (error) {
+    return `the certificates cannot be used (${(error as NodeJS.ErrnoException).code})`;
+  }
+}
+
+class CertificateFolder {
+  readonly #folder: string;
+  readonly #cwd: string;
+
+  constructor(folder: string, cwd: string) {
+    this.#folder = folder;
+    this.#cwd = cwd;
+  }
+
+  /** The first of these certificates that is there; the last if none is. */
+  first(names: readonly string[]): string {
+    return names.find((name) => existsSync(resolve(this.#cwd, this.#folder, `${name}.crt`))) ?? String(names.at(-1));
+  }
+
+  identity(ca: string, own: string): TlsIdentity {
+    const identity = { ca: this.#read(`${ca}.crt`), cert: this.#read(`${own}.crt`), key: this.#read(`${own}.key`) };
+    const problem = identityProblem(identity);
+    if (problem !== null) throw new UserError(`${this.#folder}: ${problem}`);
+    return identity;
+  }
+
+  #read(name: string): string {
+    try {
+      return readTextFile(resolve(this.#cwd, this.#folder, name), maxCertificate);
+    } catch (error) {
+      const message = `${join(this.#folder, name)}: ${(error as Error).message}`;
+      throw error instanceof SystemError ? new SystemError(message) : new UserError(message);
+    }
+  }
+}
+
+/** Bytes. */
+const maxCertificate = 1024 * 1024;

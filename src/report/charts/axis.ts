@@ -1,0 +1,104 @@
+import { hour, minute } from "../../kernel/time.ts";
+import type { AxisQuantity, ChartAxis } from "./picture.ts";
+import { colours, fontFamily } from "./style.ts";
+
+/** A place for each label, at `first`, `first + 1` and so on. */
+export function namesAxis(title: string, labels: readonly (string | readonly string[])[], first = 0): ChartAxis {
+  const ticks = labels.map((label, index) => ({ value: first + index, label }));
+  return { title, quantity: "count", from: first - 0.5, to: first + labels.length - 0.5, ticks };
+}
+
+interface AxisUnit {
+  readonly name: string;
+  readonly size: number;
+  /** The smallest value for which this unit is used. */
+  readonly from: number;
+}
+
+function unitsOf(names: readonly string[], step: number, from: number): AxisUnit[] {
+  return names.map((name, index) => {
+    const size = names.slice(0, index).reduce((size) => size * step, 1);
+    return { name, size, from: from * size };
+  });
+}
+
+const units: Readonly<Record<AxisQuantity, readonly AxisUnit[]>> = {
+  ns: [
+    ...unitsOf(["ns", "µs", "ms", "s"], 1000, 2),
+    { name: "min", size: minute, from: 30 * minute },
+    { name: "h", size: hour, from: 10 * hour },
+  ],
+  B: unitsOf(["B", "KiB", "MiB", "GiB", "TiB"], 1024, 1),
+  "B/s": unitsOf(["B/s", "KiB/s", "MiB/s", "GiB/s", "TiB/s"], 1024, 1),
+  "bit/s": unitsOf(["bit/s", "kbit/s", "Mbit/s", "Gbit/s"], 1000, 2),
+  share: [{ name: "%", size: 0.01, from: 0 }],
+  ratio: [{ name: "×", size: 1, from: 0 }],
+  count: unitsOf(["", "thousand", "million", "billion"], 1000, 20),
+};
+
+/** The unit for an axis with values up to `max`. */
+export function unitOf(quantity: AxisQuantity, max: number): AxisUnit {
+  return units[quantity].findLast(({ from }) => max >= from) ?? { name: "", size: 1, from: 0, ...units[quantity][0] };
+}
+
+/** The range of the values on an axis, and the unit for its labels. */
+export interface Extent {
+  readonly min: number;
+  readonly max: number;
+  readonly unit: AxisUnit;
+}
+
+export function extentOf({ quantity, logarithmic, from, to, ticks }: ChartAxis, values: readonly number[]): Extent {
+  const finite = values.filter((value) => Number.isFinite(value) && !(logarithmic && value <= 0));
+  const min = finite.reduce((a, b) => Math.min(a, b), from ?? finite[0] ?? 0);
+  const max = finite.reduce((a, b) => Math.max(a, b), to ?? finite[0] ?? 1);
+  const typical = logarithmic ? Math.sqrt(min * max) : Math.max(-min, max);
+  // Ticks with labels of their own need no unit.
+  const unit = ticks === undefined ? unitOf(quantity, typical) : { name: "", size: 1, from: 0 };
+  return { min, max: max > min ? max : min + (Math.abs(min) || 1), unit };
+}
+
+/** The axis for Chart.js, which counts in the unit of the extent. */
+export function scaleOf(
+  { title, logarithmic = false, from, to, ticks }: ChartAxis,
+  extent: Extent,
+  isUpright: boolean,
+) {
+  const { name, size } = extent.unit;
+  const text = name === "" ? title : `${title} (${name})`;
+  const [min, max] = [extent.min / size, extent.max / size];
+  const digits = max > 3000 * min ? "1" : "125";
+  return {
+    type: logarithmic ? "logarithmic" : "linear",
+    ...(logarithmic || !isUpright || ticks !== undefined
+      ? { min, max }
+      : { suggestedMin: (from ?? 0) / size, suggestedMax: (to ?? 0) / size }),
+    title: { display: text !== "", text, color: colours.ink, font: { family: fontFamily, size: 15 }, padding: 6 },
+    ticks: {
+      includeBounds: false,
+      autoSkipPadding: 6,
+      maxRotation: 0,
+      color: colours.ink,
+      font: { family: fontFamily, size: 14 },
+      padding: 5,
+      ...(ticks === undefined ? {} : { callback: (_: unknown, index: number) => ticks[index]?.label }),
+    },
+    afterBuildTicks(scale: { ticks: { value: number }[] }) {
+      if (ticks !== undefined) scale.ticks = ticks.map(({ value }) => ({ value }));
+      else if (logarithmic)
+        scale.ticks = scale.ticks.filter(
+          ({ value }) => value === Number(value.toPrecision(1)) && digits.includes(value.toExponential().charAt(0)),
+        );
+    },
+    // Bars would move the ends of the axis.
+    offset: false,
+    grid: { color: colours.grid, offset: false },
+    border: { color: colours.guide },
+  };
+}
+
+/** What spans more than a decade and a half needs a logarithmic axis. */
+export function isWide(values: readonly number[]): boolean {
+  const min = Math.min(...values);
+  return min > 0 && Math.max(...values) > 31.6 * min;
+}

@@ -1,0 +1,11 @@
+import { withNewNames } from "../../scenario/compat/renamed.ts";
+
+/** The document of a baseline of any version in today's shape. Version 1 said `figures`; version 2 had no censored values. */
+export function migratedBaseline(document: unknown): unknown {
+  return withNewNames(document, [["metrics", "figures"]]);
+}
+
+/** Up to version 1, fingerprints hashed the descriptions of faults, and simultaneous events had another order. */
+export function baselineHasOldFingerprints(format: string): boolean {
+  return format === "gossipsim-baseline/1";
+}

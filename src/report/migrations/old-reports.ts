@@ -1,0 +1,63 @@
+import { renamedInReport } from "../../scenario/compat/old-names.ts";
+import { changedAt, isMembers, type Members, withNewNames } from "../../scenario/compat/renamed.ts";
+
+/** Both builds of 0.1.0 wrote this version, in two shapes: at commit 2e5641a a run had `figures`, at cbb1cd80 `metrics`. */
+export const oldReportFormat = "gossipsim-report/2";
+
+/** It needs no migration: version 2 only adds a cause of connections. */
+export const oldRecordingFormat = "gossipsim-recording/1";
+
+/**
+ * A report of any release in today's shape, without the old names. Nothing is recomputed: a metric that was not recorded stays absent, and
+ * measurements that did not exist are empty. Data that is no report stays as it is.
+ */
+export function migratedReport<Report>(report: Report): Report {
+  const renamed = withNewNames(report, renamedInReport);
+  if (!isMembers(report) || report.format !== oldReportFormat) return renamed;
+  return [...(hasOnlyFigures(report) ? addedByLaterBuild : []), ...addedByVersion3].reduce(
+    (result, [path, absent]) => changedAt(result, path, (members) => ({ ...members, ...without(absent, members) })),
+    renamed,
+  );
+}
+
+function hasOnlyFigures(report: Members): boolean {
+  const [run]: unknown[] = Array.isArray(report.runs) ? report.runs : [];
+  return isMembers(run) && "figures" in run && !("metrics" in run);
+}
+
+function without(members: Members, others: Members): Members {
+  return Object.fromEntries(Object.entries(members).filter(([name]) => !(name in others)));
+}
+
+const noSample = { count: 0, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
+
+/** Members by the path of their parent. */
+type Additions = readonly (readonly [path: string, members: Members])[];
+
+const addedByVersion3: Additions = [
+  ["runs[].measurements.settled", { beforeFaults: null }],
+  ["runs[].measurements.bytes", { steadyBeforeFaults: null, recovery: null }],
+];
+
+/** What cbb1cd80 added. Settings get the value that says what 2e5641a did. */
+const addedByLaterBuild: Additions = [
+  ["", { hasOldFingerprints: true }],
+  ["scenario", { groupReleases: [], invariants: null, remarks: [] }],
+  ["scenario.cluster.start", { as: "new", dialSelf: false, ids: "at-start" }],
+  ["scenario.network", { congestionWindow: "none" }],
+  ["scenario.host", { callbacks: [] }],
+  ["scenario.host.processing", { wakeDelay: 0 }],
+  [
+    "runs[].measurements",
+    {
+      callbackQueues: { wait: noSample, length: noSample },
+      processors: { busy: noSample, backlog: noSample },
+      detection: { connections: noSample, liveness: noSample, returned: noSample, undetected: 0 },
+      faults: [],
+    },
+  ],
+  ["runs[].measurements.membership", { down: 0 }],
+  ["runs[].measurements.dissemination", { t999: noSample }],
+  ["runs[].measurements.bytes", { changedStamps: null }],
+  ["runs[].measurements.infos", { refused: [] }],
+];

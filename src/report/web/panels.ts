@@ -1,0 +1,209 @@
+import { microsecond } from "../../kernel/time.ts";
+import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { type ColumnName, messageKinds } from "../../measure/recording/recording.ts";
+import type { Series, TimePanel } from "./charts.ts";
+import { kindGroups } from "./kind-groups.ts";
+import {
+  components,
+  membershipSeries,
+  type Points,
+  type ReportedModel,
+  trafficSeries,
+  upToTheEnd,
+} from "./reported-series.ts";
+import type { RunModel } from "./run-model.ts";
+import { spreadPoints } from "./spread-points.ts";
+import { categoryCount } from "./theme.ts";
+
+/** The charts over time for one run, or for two compared ones. */
+export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
+  const isOne = models.length === 1;
+  const rate = (bytes: number) => `${formatBytes(bytes)}/s`;
+  const each = (points: (model: ReportedModel) => Points, label: string): Series[] =>
+    models.map((model, index) => ({
+      points: () => points(model),
+      label: isOne ? label : model.name,
+      colour: index,
+      isDashed: index > 0,
+    }));
+  const panels: (TimePanel | null)[] = [
+    models.some(({ data }) => data.header.membership.length > 0)
+      ? {
+          title: "Membership",
+          about: "share of pairs of live nodes of which the one knows the other",
+          look: "steps",
+          format: formatPercent,
+          max: 1,
+          series: each(membershipSeries, "known"),
+        }
+      : null,
+    {
+      title: isOne ? "Traffic by component" : "Traffic",
+      about: `payload bytes per second, in steps of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
+      look: isOne ? "stacked" : "steps",
+      format: rate,
+      isInBytes: true,
+      series: isOne ? models.flatMap(componentSeries) : each(trafficSeries, "all"),
+    },
+    isOne
+      ? {
+          title: "Bursts by kind of message",
+          about: `payload bytes per second, in steps of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
+          hidesValues: true,
+          look: "stacked",
+          format: rate,
+          isInBytes: true,
+          series: models.flatMap(kindSeries),
+        }
+      : null,
+    models.some(({ run }) => run.hasOverlay)
+      ? {
+          title: "Connections",
+          about: "open connections between nodes",
+          look: "steps",
+          format: formatCount,
+          series: each(connectionSeries, "open"),
+        }
+      : null,
+    {
+      title: "Dissemination",
+      about:
+        "time from the publication of a version, at its place on the axis, until 99 % of the nodes had it or a newer one; of those that never got so far, their age at the end",
+      look: "points",
+      format: formatDuration,
+      series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),
+    },
+    {
+      title: "Hops",
+      about: "over how many nodes fresh infos had come, on average",
+      look: "steps",
+      format: (hops) => hops.toFixed(1),
+      series: each(hopSeries, "mean"),
+    },
+    {
+      title: "Age",
+      about: "how old what nodes hold is, on average",
+      look: "steps",
+      format: formatDuration,
+      series: each(ageSeries, "mean"),
+    },
+    {
+      title: "Processors",
+      about: "share of the time for which the busiest node's processor works",
+      look: "steps",
+      format: formatPercent,
+      max: 1,
+      series: each(busiestSeries, "busiest node"),
+    },
+    {
+      title: "Processor backlog",
+      about: "how long a node's processor has worked without a pause, at most: nothing has waited for longer",
+      look: "steps",
+      format: formatDuration,
+      series: each(backlogSeries, "longest of all nodes"),
+    },
+  ];
+  return panels.filter((panel) => panel !== null);
+}
+
+function componentSeries(model: ReportedModel): Series[] {
+  const shown = components.filter((name) => model.run.hasOverlay || name === "infos" || name === "envelope");
+  const labels: Record<string, string> = model.run.hasOverlay
+    ? { stamps: "high-water stamps" }
+    : { envelope: "everything else" };
+  return shown.map((name, colour) => ({
+    label: labels[name] ?? name,
+    colour,
+    points: () => trafficSeries(model, [name]),
+  }));
+}
+
+/** A colour for each kind; where there are too many, the smallest are drawn as one. */
+function kindSeries({ run }: ReportedModel): Series[] {
+  const { kinds = messageKinds, frame } = run.header;
+  const bytes = run.column("kindBytes");
+  const totals = kinds.map(() => 0);
+  for (const [place, some] of bytes.entries()) {
+    const kind = place % kinds.length;
+    totals[kind] = (totals[kind] ?? 0) + some;
+  }
+  return kindGroups(kinds, totals, categoryCount).map(({ label, members }, colour) => ({
+    label,
+    colour,
+    points() {
+      const inFrame = (_: unknown, index: number) =>
+        members.reduce((sum, kind) => sum + (bytes[index * kinds.length + kind] ?? 0), 0);
+      return ratesOf(Float64Array.from({ length: bytes.length / kinds.length }, inFrame), frame);
+    },
+  }));
+}
+
+function connectionSeries({ run }: ReportedModel) {
+  const changes = run.links.flatMap(({ opened, ended }) =>
+    opened === Number.POSITIVE_INFINITY
+      ? []
+      : [{ time: opened, change: 1 }, ...(Number.isFinite(ended) ? [{ time: ended, change: -1 }] : [])],
+  );
+  changes.sort((a, b) => a.time - b.time);
+  let open = 0;
+  const values = changes.map(({ change }) => {
+    open += change;
+    return open;
+  });
+  return upToTheEnd([0, ...changes.map(({ time }) => time)], [0, ...values], run.header.endTime);
+}
+
+function disseminationSeries({ name, run }: ReportedModel, index: number, runs: number): Series[] {
+  let found: ReturnType<typeof spreadPoints> | undefined;
+  const points = () => {
+    found ??= spreadPoints(run);
+    return found;
+  };
+  return [
+    { label: runs === 1 ? "time to 99 %" : name, colour: index, points: () => points().reached },
+    {
+      label: runs === 1 ? "never: age at the end" : `${name}, never`,
+      colour: index + runs,
+      points: () => points().missing,
+    },
+  ];
+}
+
+function hopSeries({ run }: ReportedModel) {
+  const [counts, sums] = [run.column("hopCount"), run.column("hopSum")];
+  const frames = [...counts.keys()].filter((frame) => (counts[frame] ?? 0) > 0);
+  return {
+    times: frames.map((frame) => frame * run.header.frame),
+    values: frames.map((frame) => (sums[frame] ?? 0) / (counts[frame] ?? 1)),
+  };
+}
+
+function ageSeries({ run }: ReportedModel) {
+  return { times: run.column("ageTime"), values: run.column("ageMeanUs").map((age) => age * 1000) };
+}
+
+function busiestSeries({ run }: ReportedModel) {
+  return highestOfNodes(run, "busyPercent", 0.01);
+}
+
+function backlogSeries({ run }: ReportedModel) {
+  return highestOfNodes(run, "backlogUs", microsecond);
+}
+
+/** Of what is recorded by frame and node, the highest of each frame in other units. */
+function highestOfNodes(run: RunModel, name: ColumnName, unit: number) {
+  const { nodes, frame } = run.header;
+  const column = run.column(name);
+  const frames = Array.from({ length: column.length / nodes }, (_, index) => index);
+  return {
+    times: frames.map((index) => index * frame),
+    values: frames.map((index) => Math.max(...column.subarray(index * nodes, (index + 1) * nodes)) * unit),
+  };
+}
+
+function ratesOf(bytes: ArrayLike<number>, width: number) {
+  return {
+    times: Array.from({ length: bytes.length }, (_, index) => index * width),
+    values: Array.from(bytes, (sum) => (sum * 1e9) / width),
+  };
+}

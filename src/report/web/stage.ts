@@ -1,0 +1,113 @@
+import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { make, setText } from "./dom.ts";
+import type { LinkPhase } from "./link-phases.ts";
+import { categoriesOf, scaleEnd } from "./node-colours.ts";
+import { Overlay } from "./overlay.ts";
+import type { ReportedModel } from "./reported-series.ts";
+import type { RunModel } from "./run-model.ts";
+import type { ViewStore } from "./store.ts";
+import { categoryCount } from "./theme.ts";
+import type { NodeColour, View } from "./view.ts";
+
+/** Part of the page that shows the view. */
+export interface Shown {
+  readonly element: HTMLElement;
+  show(view: View): void;
+}
+
+export interface Stage extends Shown {
+  /** How many connections there are of each kind. */
+  showCounts(): void;
+}
+
+const phases: readonly LinkPhase[] = ["open", "cut", "opening", "forwarded", "refused", "culled", "failed"];
+
+/** The picture of a cluster with its legend. `other`: the run that it is compared with. */
+export function makeStage({ name, run }: ReportedModel, store: ViewStore, other: RunModel | null): Stage {
+  const canvas = make("canvas", { role: "img", "aria-label": `nodes and connections of the cluster ${name}` });
+  const hint = make("output", { class: "hint", hidden: true });
+  const overlay = new Overlay(canvas, hint, run, store, other);
+  const counts = new Map(phases.map((phase) => [phase, make("span", { class: "value" })]));
+  const ofLinks = make(
+    "ul",
+    { class: "phases" },
+    ...[...counts].map(([phase, count]) =>
+      make(
+        "li",
+        { class: `phase-${phase}` },
+        make("span", { class: "swatch" }),
+        phase === "cut" ? "of these cut " : `${phase} `,
+        count,
+      ),
+    ),
+  );
+  const ofNodes = nodeLegend(run, other);
+  const element = make(
+    "div",
+    { class: "stage" },
+    other === null ? null : make("h3", {}, name),
+    make("div", { class: "picture" }, canvas, hint),
+    make("div", { class: "legends" }, run.hasOverlay ? ofLinks : null, ofNodes.element),
+  );
+  let links: ReadonlyMap<LinkPhase, readonly unknown[]> = new Map();
+  return {
+    element,
+    show(view) {
+      links = overlay.draw(view);
+      ofNodes.show(view);
+    },
+    showCounts() {
+      const size = (phase: LinkPhase) => links.get(phase)?.length ?? 0;
+      for (const [phase, count] of counts)
+        setText(count, formatCount(size(phase) + (phase === "open" ? size("cut") : 0)));
+    },
+  };
+}
+
+/** What the colours of nodes mean. */
+function nodeLegend(run: RunModel, other: RunModel | null): Shown {
+  const element = make("div", { class: "nodes-legend" });
+  let shown = "";
+  return {
+    element,
+    show({ colour, key }) {
+      const isFollowing = key !== null && run.keyIndex(key) >= 0;
+      const now = isFollowing ? "key" : colour;
+      if (now === shown) return;
+      shown = now;
+      element.replaceChildren(...(isFollowing ? keyLegend() : colourLegend(run, other, colour)));
+    },
+  };
+}
+
+function keyLegend(): Node[] {
+  const entry = (look: string, text: string) => make("span", {}, make("span", { class: `swatch ${look}` }), text);
+  return [
+    entry("has-newest", "has the newest version"),
+    entry("has-older", "an older one"),
+    entry("way", "the way it took"),
+    entry("way latest", "just now"),
+  ];
+}
+
+function colourLegend(run: RunModel, other: RunModel | null, colour: NodeColour): Node[] {
+  const names = categoriesOf(run, colour);
+  if (names === null) {
+    const words = scaleInWords[colour] ?? formatCount;
+    return [
+      make("span", {}, "0"),
+      make("span", { class: "ramp" }),
+      make("span", {}, words(scaleEnd([run, other], colour))),
+    ];
+  }
+  // More names than colours say nothing.
+  if (names.length > categoryCount) return [];
+  return names.map((name, index) => make("span", {}, make("span", { class: `swatch series-${index + 1}` }), name));
+}
+
+const scaleInWords: Partial<Record<NodeColour, (value: number) => string>> = {
+  known: formatPercent,
+  traffic: (bytes) => `${formatBytes(bytes)}/s`,
+  busy: formatPercent,
+  backlog: formatDuration,
+};

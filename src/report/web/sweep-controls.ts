@@ -1,0 +1,65 @@
+import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
+import { make } from "./dom.ts";
+
+/** The settings of a sweep's chart. */
+export interface PlaneChoice {
+  /** Indices of metrics. */
+  readonly x: number;
+  readonly y: number;
+  /** Index of the axis that colours stand for. */
+  readonly colour: number;
+  /** Only where less is better in both directions. */
+  readonly hasFront: boolean;
+  isShown(point: SweepPoint): boolean;
+}
+
+export function planeControls(
+  data: SweepData,
+  onChange: () => void,
+): { readonly element: HTMLElement; choice(): PlaneChoice } {
+  const ofMetrics = (label: string, chosen: number) =>
+    make(
+      "select",
+      { "aria-label": label, title: label },
+      ...data.metrics.map((metric, value) => make("option", { value, selected: value === chosen }, metric.label)),
+    );
+  const [x, y] = [ofMetrics("horizontal", data.x), ofMetrics("vertical", data.y)];
+  const varied = data.axes.flatMap((axis, index) => (axis.levels.length > 1 ? [{ ...axis, index }] : []));
+  const colour = make(
+    "select",
+    { "aria-label": "colour by", title: "colour by" },
+    ...varied.map(({ name, index }) => make("option", { value: index }, `colours: ${name}`)),
+  );
+  const filters = varied.map(({ name, levels, index }) => ({
+    axis: index,
+    select: make(
+      "select",
+      { "aria-label": `only ${name}`, title: `only ${name}` },
+      make("option", { value: "" }, `${name}: all`),
+      ...levels.map((level, value) => make("option", { value }, `${name}: ${level}`)),
+    ),
+  }));
+  const front = make("input", { type: "checkbox", checked: true });
+  const inputs = [x, y, colour, ...filters.map(({ select }) => select), front];
+  for (const input of inputs) input.addEventListener("change", onChange);
+  return {
+    element: make(
+      "div",
+      { class: "controls", role: "group", "aria-label": "what is drawn" },
+      y,
+      "against",
+      x,
+      colour,
+      ...filters.map(({ select }) => select),
+      make("label", {}, front, "Pareto front"),
+    ),
+    choice: () => ({
+      x: Number(x.value),
+      y: Number(y.value),
+      colour: Number(colour.value),
+      hasFront: front.checked && [x, y].every(({ value }) => data.metrics[Number(value)]?.isBetterLow === true),
+      isShown: ({ levels }) =>
+        filters.every(({ axis, select }) => select.value === "" || levels[axis] === Number(select.value)),
+    }),
+  };
+}

@@ -1,0 +1,143 @@
+import type { Time } from "../../kernel/time.ts";
+import { addressOfView, viewOfAddress } from "./address.ts";
+import { drawInTurn, PanelChart } from "./charts.ts";
+import { makeControls } from "./controls.ts";
+import { make, onCanvasResize } from "./dom.ts";
+import { Inspector } from "./inspector.ts";
+import { listenToKeys } from "./keyboard.ts";
+import { marksOf, type TimelineMark } from "./marks.ts";
+import { makeMovement } from "./movement.ts";
+import { panelsOf } from "./panels.ts";
+import type { ReportedModel } from "./reported-series.ts";
+import { makeStage } from "./stage.ts";
+import { atLeisure, ViewStore } from "./store.ts";
+import { Timeline } from "./timeline.ts";
+import { speedOf, type View } from "./view.ts";
+
+/** Shows one run, or two side by side on one clock, in `root`. */
+export function startViewer(
+  root: HTMLElement,
+  models: readonly ReportedModel[],
+  moreMarks: readonly TimelineMark[] = [],
+): ViewStore {
+  const [first] = models;
+  if (first === undefined) throw new RangeError("nothing to show");
+  const end = Math.max(...models.map(({ run }) => run.header.endTime));
+  const ofRuns = models.flatMap(({ name, run, data }) =>
+    marksOf(run, data.header).map((mark) =>
+      models.length === 1 ? mark : { ...mark, label: `${mark.label} (${name})` },
+    ),
+  );
+  const marks = [...ofRuns, ...moreMarks].sort((a, b) => a.time - b.time);
+  const faults = models.flatMap(({ run }) => run.header.faults).sort((a, b) => a.from - b.from);
+  const { membershipTime, settledTime } = first.data.header;
+  const start = moreMarks[0]?.time ?? faults[0]?.from ?? membershipTime ?? settledTime ?? end;
+  const store = new ViewStore({
+    time: start,
+    from: 0,
+    to: end,
+    node: null,
+    link: null,
+    key: null,
+    colour: first.run.header.hasMembership ? "known" : "traffic",
+    isPlaying: false,
+    speed: null,
+  });
+  store.update(within(viewOfAddress(location.hash), first, end));
+
+  const timeline = new Timeline(models, marks, store);
+  const movement = makeMovement(store, timeline, marks, end);
+  listenToKeys(store, movement);
+  const controls = makeControls(store, first.run, movement, end);
+  const stages = models.map((model) => makeStage(model, store, models.find((other) => other !== model)?.run ?? null));
+  const inspectors = models.map((model) => new Inspector(model, store, models.length > 1));
+  const charts = panelsOf(models).map(
+    (panel) => new PanelChart(panel, faults, store.view, (time) => store.update({ time, isPlaying: false })),
+  );
+  root.replaceChildren(
+    controls.element,
+    make(
+      "div",
+      { class: `stages stages-${models.length}` },
+      ...stages.map(({ element }) => element),
+      make("div", { class: "inspectors" }, ...inspectors.map(({ element }) => element)),
+    ),
+    make("div", { class: "dock" }, timeline.element),
+    make("div", { class: "panels" }, ...charts.map(({ element }) => element)),
+  );
+
+  const showText = () => {
+    for (const stage of stages) stage.showCounts();
+    for (const inspector of inspectors) inspector.show(store.view);
+    for (const chart of charts) chart.showValues();
+  };
+  const showTextSoon = atLeisure(showText);
+  store.listen((view) => {
+    controls.show(view);
+    for (const stage of stages) stage.show(view);
+    timeline.show(view);
+    for (const chart of charts) chart.show(view);
+    showTextSoon();
+  });
+  showText();
+  keepAddress(store, end);
+  // By the time that the event comes, `keepAddress` may have written the old view over the new address.
+  window.addEventListener("hashchange", ({ newURL }) =>
+    store.update(within(viewOfAddress(new URL(newURL).hash), first, end)),
+  );
+  onCanvasResize(() => store.update({}));
+  window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => store.update({}));
+  play(store, end);
+  drawInTurn(charts);
+  return store;
+}
+
+/** Leaves out what an address names and the run does not have. */
+function within(view: Partial<View>, { run }: ReportedModel, end: Time): Partial<View> {
+  const { nodes } = run.header;
+  const isLink = (a: number, b: number) => run.links.some(({ client, server }) => client === a && server === b);
+  const { time, from, to, node, link, ...rest } = view;
+  const isNode = (id: number) => id >= 1 && id <= nodes;
+  return {
+    ...rest,
+    ...(time === undefined ? {} : { time: Math.min(time, end) }),
+    ...(from === undefined || to === undefined || from >= end ? {} : { from, to: Math.min(to, end) }),
+    ...(node && isNode(node) ? { node, link: null } : {}),
+    // An address written by hand may name the two ends in either order.
+    ...(link && isLink(...link) ? { link, node: null } : {}),
+    ...(link && !isLink(...link) && isLink(link[1], link[0]) ? { link: [link[1], link[0]], node: null } : {}),
+  };
+}
+
+/** Moves the time on while the view says so. */
+function play(store: ViewStore, end: Time): void {
+  let last: number | null = null;
+  const frame = (now: number) => {
+    const { isPlaying, time, to } = store.view;
+    if (isPlaying && last !== null) {
+      // After the browser was suspended, the run continues where it was.
+      const passed = Math.min(100, now - last);
+      const stop = Math.min(to, end);
+      const next = Math.min(stop, time + (speedOf(store.view) * passed) / 1000);
+      store.update({ time: next, isPlaying: next < stop });
+    }
+    last = isPlaying ? now : null;
+    requestAnimationFrame(frame);
+  };
+  requestAnimationFrame(frame);
+}
+
+/** The address names what is shown, once it no longer changes. */
+function keepAddress(store: ViewStore, end: Time): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isFirst = true;
+  store.listen((view) => {
+    if (isFirst) {
+      isFirst = false;
+      return;
+    }
+    clearTimeout(timer);
+    if (view.isPlaying) return;
+    timer = setTimeout(() => history.replaceState(null, "", addressOfView(view, end)), 250);
+  });
+}

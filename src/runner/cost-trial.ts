@@ -1,0 +1,68 @@
+import { measure } from "../measure/measure.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { run } from "../simulation/run.ts";
+import { runnable } from "./code/app-code.ts";
+import { extrapolate, type RunMoment } from "./extrapolate.ts";
+import { withinHeapLimit } from "./out-of-memory.ts";
+import { type TimeCost, untriedCost } from "./run-cost.ts";
+import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
+
+/** Milliseconds since some moment. */
+export type StopWatch = () => number;
+
+/**
+ * Estimates the duration of a run in this thread, in milliseconds of `clock`. Short runs are repeated, since the first ones of a thread are slow; a
+ * run that takes longer than `patience` is ended and extrapolated.
+ */
+export function estimate(
+  job: SimulationJob,
+  patience: number,
+  clock: StopWatch = () => performance.now(),
+): RunEstimate {
+  const deadline = clock() + patience;
+  let best = trial(job, deadline, clock);
+  for (let runs = 1; runs < enoughRuns && clock() < deadline; runs++) {
+    const next = trial(job, deadline, clock);
+    // A finished trial beats one that the deadline ended.
+    if (next.found === "measured" && next.milliseconds < best.milliseconds) best = next;
+  }
+  return best;
+}
+
+const enoughRuns = 4;
+
+/** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
+export function triedCost(scenario: Scenario, patience: number): TimeCost {
+  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
+  const harmless = runnable(scenario, () => {}, undefined, { name: "trial", start: () => ({}) });
+  const job = { scenario: harmless, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
+  return untriedCost(scenario) ?? estimate(job, patience, processorTime);
+}
+
+/** What else the machine does hardly matters to it. */
+function processorTime(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+/** Runs until the end or `deadline`. */
+function trial({ scenario, seed, wire }: SimulationJob, deadline: number, clock: StopWatch): RunEstimate {
+  const startedAt = clock();
+  const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
+  const { probes } = measure(scenario);
+  const onProgress: OnProgress = (time, membership) => {
+    const now = clock();
+    samples.push({ passed: now - startedAt, time, membership });
+    if (now >= deadline && time > 0) throw new DeadlineReached();
+  };
+  try {
+    run(scenario, { seed, wire, probes, onProgress, onGrowth: withinHeapLimit(scenario) });
+  } catch (error) {
+    if (error instanceof DeadlineReached) return extrapolate(scenario, samples);
+    throw error;
+  }
+  return { milliseconds: clock() - startedAt, found: "measured" };
+}
+
+/** Ends a trial at its deadline. */
+class DeadlineReached extends Error {}

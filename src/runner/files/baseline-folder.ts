@@ -1,0 +1,119 @@
+import { accessSync, constants, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { UserError } from "../../kernel/user-error.ts";
+import { fileError } from "../../node/files/file-error.ts";
+import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
+import { BaselineError, parseBaseline, serializeBaseline } from "../../report/check/baseline.ts";
+import {
+  type BaselineTable,
+  parseBaselineTable,
+  serializeBaselineTable,
+  shortRecord,
+} from "../../report/check/baseline-table.ts";
+import type { Recorded } from "../../report/run/record.ts";
+import { leftoversOf, temporaryName } from "./temporary-names.ts";
+
+/** The baselines of a project: one file for each scenario, named after it, and a row for those that `table.txt` lists. */
+export class BaselineFolder {
+  /** As the user would name it. */
+  readonly shown: string;
+  readonly #path: string;
+  readonly #table: BaselineTable;
+
+  constructor(folder: string, cwd: string) {
+    this.shown = folder.replace(/[/\\]+$/, "");
+    this.#path = resolve(cwd, folder);
+    this.#table = this.#readTable();
+  }
+
+  /** As the user would name it. */
+  fileOf(scenario: string): string {
+    return `${this.shown}/${this.#table.records.has(scenario) ? table : `${scenario}.yaml`}`;
+  }
+
+  /** The part of a record that the baseline of this scenario contains. */
+  heldOf(record: Recorded): Recorded {
+    return this.#table.records.has(record.scenario) ? shortRecord(record, this.#table) : record;
+  }
+
+  /** Null when there is none. Throws `BaselineError` when it cannot be read or belongs to another scenario. */
+  read(scenario: string): Recorded | null {
+    const row = this.#table.records.get(scenario);
+    if (row !== undefined) return row.runs.length === 0 ? null : row;
+    const text = this.#text(`${scenario}.yaml`);
+    if (text === null) return null;
+    const recorded = parseBaseline(text);
+    if (recorded.scenario === scenario) return recorded;
+    throw new BaselineError(`it belongs to another scenario, ${recorded.scenario}`);
+  }
+
+  #readTable(): BaselineTable {
+    try {
+      const text = this.#text(table);
+      return text === null ? { metrics: [], records: new Map() } : parseBaselineTable(text);
+    } catch (error) {
+      if (!(error instanceof BaselineError)) throw error;
+      throw new UserError(`${this.shown}/${table}: ${error.message}`);
+    }
+  }
+
+  #text(file: string): string | null {
+    try {
+      return readTextFile(join(this.#path, file), sizeLimit.baseline);
+    } catch (error) {
+      const { cause, message } = error as Error;
+      if ((cause as NodeJS.ErrnoException | undefined)?.code === "ENOENT") return null;
+      throw new BaselineError(message, false);
+    }
+  }
+
+  /** Names of the scenarios that have a baseline here. */
+  scenarios(): string[] {
+    try {
+      const names = readdirSync(this.#path).filter((name) => name.endsWith(".yaml") && !name.startsWith("."));
+      return [...names.map((name) => name.slice(0, -".yaml".length)), ...this.#table.records.keys()].sort();
+    } catch {
+      return [];
+    }
+  }
+
+  /** Creates the folder. Throws `UserError` unless files can be written to it. */
+  prepare(): void {
+    try {
+      mkdirSync(this.#path, { recursive: true });
+      accessSync(this.#path, constants.W_OK | constants.X_OK);
+    } catch (error) {
+      throw fileError(error, `cannot write to ${this.shown}`);
+    }
+  }
+
+  /**
+   * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written. Of two
+   * concurrent writers the later one wins, file by file. Throws `UserError`.
+   */
+  write(baselines: readonly { readonly record: Recorded; readonly recordedBy: string }[]): void {
+    const records = new Map(this.#table.records);
+    const texts = new Map<string, string>();
+    for (const { record, recordedBy } of baselines) {
+      if (records.has(record.scenario)) records.set(record.scenario, record);
+      else texts.set(`${record.scenario}.yaml`, serializeBaseline(record, recordedBy));
+    }
+    if (records.size > 0) texts.set(table, serializeBaselineTable({ ...this.#table, records }));
+    const files = [...texts].map(([file, text]) => {
+      const path = join(this.#path, file);
+      return { path, temporary: temporaryName(path, "new"), text };
+    });
+    try {
+      for (const { path, temporary, text } of files) {
+        for (const leftover of leftoversOf(path)) rmSync(leftover.path, { force: true });
+        writeFileSync(temporary, text, { flag: "wx" });
+      }
+      for (const { path, temporary } of files) renameSync(temporary, path);
+    } catch (error) {
+      for (const { temporary } of files) rmSync(temporary, { force: true });
+      throw fileError(error, `cannot write to ${this.shown}`);
+    }
+  }
+}
+
+const table = "table.txt";

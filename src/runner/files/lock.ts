@@ -1,0 +1,102 @@
+import { mkdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { dirname } from "node:path";
+import { UserError } from "../../kernel/user-error.ts";
+import { fileError } from "../../node/files/file-error.ts";
+import { readTextFile } from "../../node/files/read-file.ts";
+import { isAlive, temporaryName } from "./temporary-names.ts";
+
+/** Milliseconds between signs of life, and after which a silent owner counts as dead, on whatever machine it was. */
+const heartbeatInterval = 10_000;
+const patience = 60_000;
+
+/**
+ * Holds a lock on a file for as long as `action` lasts: a file `<path>.lock` with the owner's process id and host. Takes over the lock of a dead
+ * owner. Rejects with a `UserError` that names a living one. `shown` names the file in messages.
+ */
+export async function withLock<Result>(path: string, shown: string, action: () => Promise<Result>): Promise<Result> {
+  const lock = `${path}.lock`;
+  createFolder(dirname(path), shown);
+  acquire(lock, shown);
+  const heartbeat = setInterval(() => touch(lock), heartbeatInterval);
+  heartbeat.unref();
+  try {
+    return await action();
+  } finally {
+    clearInterval(heartbeat);
+    if (readText(lock) === owner()) rmSync(lock, { force: true });
+  }
+}
+
+function createFolder(folder: string, shown: string): void {
+  try {
+    mkdirSync(folder, { recursive: true });
+  } catch (error) {
+    throw fileError(error, `cannot write to ${shown}`);
+  }
+}
+
+function acquire(lock: string, shown: string): void {
+  for (;;) {
+    try {
+      writeFileSync(lock, owner(), { flag: "wx" });
+      return;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EEXIST") {
+        // Half written, it would look like that of somebody else.
+        rmSync(lock, { force: true });
+        throw fileError(error, `cannot write to ${shown}.lock`);
+      }
+    }
+    const text = readText(lock);
+    // Released in the meantime.
+    if (text === null) continue;
+    if (isHeld(lock, text)) {
+      throw new UserError(`${shown} is in use by ${text.trim().slice(0, 100)}; wait for it, or choose another --out`);
+    }
+    breakLock(lock, text);
+  }
+}
+
+/** Renames the lock away before deleting it, since another process may have replaced it after it was read. */
+function breakLock(lock: string, seen: string): void {
+  const taken = temporaryName(lock, "old");
+  try {
+    renameSync(lock, taken);
+  } catch {
+    return;
+  }
+  if (readText(taken) === seen) rmSync(taken, { force: true });
+  else renameSync(taken, lock);
+}
+
+function owner(): string {
+  return `process ${process.pid} on ${hostname()}\n`;
+}
+
+function isHeld(lock: string, text: string): boolean {
+  const [, pid, host] = /^process (\d{1,10}) on (.*)\n$/.exec(text) ?? [];
+  if (pid === undefined) return age(lock) < patience;
+  // A process id may have been given to another process since: the age decides, too.
+  return age(lock) < patience && (host !== hostname() || isAlive(Number(pid)));
+}
+
+function age(path: string): number {
+  return Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0);
+}
+
+function touch(path: string): void {
+  try {
+    utimesSync(path, new Date(), new Date());
+  } catch {
+    // Somebody has deleted the lock: the journal itself allows several writers.
+  }
+}
+
+function readText(path: string): string | null {
+  try {
+    return readTextFile(path, 1000);
+  } catch {
+    return null;
+  }
+}

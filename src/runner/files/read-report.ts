@@ -1,0 +1,142 @@
+import * as z from "zod";
+import { maxSeed } from "../../kernel/max-seed.ts";
+import { SystemError, UserError } from "../../kernel/user-error.ts";
+import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
+import { formatAge, newerFormat } from "../../report/migrations/formats.ts";
+import { migratedReport, oldReportFormat } from "../../report/migrations/old-reports.ts";
+import { reportFormat as format, type Report } from "../../report/run/report.ts";
+import { unlimitedWord } from "../../scenario/outline.ts";
+
+/**
+ * Reads a report.json of any release that may come from anywhere, and checks everything in it that comparisons and charts use. `shown` names it in messages.
+ * Throws `UserError`.
+ */
+export function readReport(path: string, shown: string): Report {
+  const text = textOf(path, shown).replace(/^\ufeff/, "");
+  const found = /^\s*\{\s*"format":\s*"([^"]{0,60})"/.exec(text)?.[1];
+  if (found === undefined) throw new UserError(`${shown}: not a gossipsim report`);
+  if (found !== format && found !== oldReportFormat) throw new UserError(`${shown}: ${otherFormat(found)}`);
+  const damaged = (where: string) => damagedReport(shown, where);
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    throw damaged("");
+  }
+  if (isTooDeep(value, maxDepth)) throw damaged("");
+  value = migratedReport(value);
+  const { error } = reportSchema.safeParse(value);
+  const [issue] = error?.issues ?? [];
+  if (issue !== undefined) throw damaged(` at ${issue.path.join(".").slice(0, 60)}`);
+  // Not the parsed copy: digests of the settings depend on the order of all members.
+  const report = value as Report;
+  for (const run of report.runs) restoreInfinity(run.metrics as Record<string, unknown>, () => infinite);
+  restoreSettings(report.scenario);
+  return report;
+}
+
+/** `detail` continues the sentence that says so. */
+export function damagedReport(shown: string, detail: string): UserError {
+  return new UserError(`${shown}: the report is damaged${detail}; "gossipsim run" recreates it`);
+}
+
+function textOf(path: string, shown: string): string {
+  try {
+    return readTextFile(path, sizeLimit.report);
+  } catch (error) {
+    const message = `${shown}: cannot read report.json: ${(error as Error).message}`;
+    throw error instanceof SystemError ? new SystemError(message) : new UserError(message);
+  }
+}
+
+function otherFormat(found: string): string {
+  if (formatAge(found, format) === "other") return `not a report: its format is ${JSON.stringify(found)}`;
+  return (
+    newerFormat(found, format) ??
+    `its format ${found} is older than any release; "gossipsim run" recreates it as ${format}`
+  );
+}
+
+/** Reports are nested less than ten deep; what is far deeper would overflow the stack. */
+const maxDepth = 50;
+
+function isTooDeep(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return depth === 0 || Object.values(value).some((member) => isTooDeep(member, depth - 1));
+}
+
+/** JSON has no infinity; reports have a word instead. */
+function restoreInfinity(values: Record<string, unknown>, wordOf: (name: string) => string | undefined): void {
+  for (const [name, value] of Object.entries(values)) {
+    if (typeof value === "string" && value === wordOf(name)) values[name] = Number.POSITIVE_INFINITY;
+  }
+}
+
+/** Puts infinity back into the settings of a parsed report. The words are those of scenarios: a key may expire `never`. */
+export function restoreSettings(value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  for (const member of Object.values(value)) restoreSettings(member);
+  if (!Array.isArray(value)) restoreInfinity(value as Record<string, unknown>, unlimitedWord);
+}
+
+const infinite = "unlimited";
+
+const maxRuns = 100_000;
+const maxItems = 10_000_000;
+const time = z.number().min(0);
+const timeOrNull = time.nullable();
+const seed = z.int().min(0).max(maxSeed);
+const series = z.array(z.number()).max(maxItems);
+
+/** What a digest trail can hold: three characters a mark, of which there are a few hundred for any number of events. */
+const trail = z.object({ events: z.int().min(0), marks: z.string().max(10_000) });
+
+const measurements = z.looseObject({
+  endTime: time,
+  membership: z.looseObject({
+    time: timeOrNull,
+    changes: z.array(z.looseObject({ time, complete: z.boolean() })).max(maxItems),
+    series: z.array(z.looseObject({ time, share: z.number().min(0).max(1) })).max(maxItems),
+  }),
+  settled: z.looseObject({ time: timeOrNull }),
+  dissemination: z.looseObject({ cdf: z.array(z.looseObject({ time, share: z.number() })).max(maxItems) }),
+  faults: z.array(z.looseObject({ from: time, to: timeOrNull, words: z.string() })),
+  bytes: z.looseObject({
+    sentPerNode: series,
+    receivedPerNode: series,
+    infosByKey: z.array(z.looseObject({ key: z.string().max(10_000), bytes: z.number(), infos: z.number() })),
+    perSecond: z.looseObject({
+      bin: z.number().min(1),
+      infos: series,
+      stamps: series,
+      identity: series,
+      envelope: series,
+      wire: series,
+    }),
+  }),
+});
+
+const run = z.looseObject({
+  seed,
+  fingerprint: z.string().regex(/^[\da-f]{1,64}$/),
+  course: trail,
+  metrics: z.record(z.string().max(200), z.number().nullable().or(z.literal(infinite))),
+  measurements,
+});
+
+const reportSchema = z.looseObject({
+  scenario: z.looseObject({
+    // Names a folder under --out.
+    name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,99}$/),
+    description: z.string(),
+    cluster: z.looseObject({ nodes: z.int().min(1) }),
+    protocol: z.looseObject({}),
+  }),
+  runs: z
+    .array(run)
+    .min(1)
+    .max(maxRuns)
+    .refine((runs) => new Set(runs.map((one) => one.seed)).size === runs.length),
+  verdicts: z.array(z.looseObject({ subject: z.string(), met: z.boolean(), finding: z.string() })),
+  failed: z.array(z.looseObject({ seed })).optional(),
+});

@@ -1,0 +1,80 @@
+import {
+  accessSync,
+  appendFileSync,
+  constants,
+  mkdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { UserError } from "../../kernel/user-error.ts";
+import { fileError } from "../../node/files/file-error.ts";
+import { leftoversOf, temporaryName } from "./temporary-names.ts";
+
+/** Throws `UserError` unless the file can be written and its folders created. Removes what a killed process has left there. `shown` names it in messages. */
+export function checkReportFile(path: string, shown: string): void {
+  attempt(shown, () => {
+    const found = statSync(path, { throwIfNoEntry: false });
+    if (found?.isDirectory()) throw new UserError(`cannot write to ${shown}: it is a folder, expected a file`);
+    if (found !== undefined) accessSync(path, constants.W_OK);
+    if (found !== undefined && !found.isFile()) return;
+    for (const leftover of leftoversOf(target(path))) rmSync(leftover.path, { force: true });
+    // Permissions are not enough: some file systems reject every new file.
+    const probe = temporaryName(join(existingFolder(dirname(target(path))), basename(path)), "probe");
+    try {
+      writeFileSync(probe, "", { flag: "wx" });
+    } finally {
+      rmSync(probe, { force: true });
+    }
+  });
+}
+
+/** Writes the file completely or not at all, and creates its folders. A pipe or device is written to directly. Throws `UserError`. */
+export function writeReportFile(path: string, shown: string, content: string | Uint8Array): void {
+  attempt(shown, () => {
+    const found = statSync(path, { throwIfNoEntry: false });
+    if (found !== undefined && !found.isFile()) return writeFileSync(path, content);
+    const file = target(path);
+    mkdirSync(dirname(file), { recursive: true });
+    const temporary = temporaryName(file, "new");
+    try {
+      writeFileSync(temporary, content, { flag: "wx" });
+      renameSync(temporary, file);
+    } catch (error) {
+      rmSync(temporary, { force: true });
+      throw error;
+    }
+  });
+}
+
+/** Appends to a file that others write to as well. Throws `UserError`. */
+export function appendToFile(path: string, shown: string, text: string): void {
+  attempt(shown, () => appendFileSync(path, text));
+}
+
+/** Bytes; 0 where there is no such file. */
+export function sizeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+}
+
+function attempt(shown: string, action: () => void): void {
+  try {
+    action();
+  } catch (error) {
+    throw fileError(error, `cannot write to ${shown}`);
+  }
+}
+
+/** A link to a file elsewhere stays a link. */
+function target(path: string): string {
+  return statSync(path, { throwIfNoEntry: false }) === undefined ? path : realpathSync(path);
+}
+
+function existingFolder(folder: string): string {
+  let path = folder;
+  while (statSync(path, { throwIfNoEntry: false }) === undefined && dirname(path) !== path) path = dirname(path);
+  return path;
+}

@@ -1,0 +1,25 @@
+import { basename, join } from "node:path";
+import { readRegularFile } from "../../node/files/read-file.ts";
+
+/** Name of the file in which a report keeps what its interactive page shows. */
+export const recordingFile = "recording.bin";
+
+/** Name of the file in which a report keeps what nodes knew at some moments. */
+export const statusFile = "status.zip";
+
+/** Larger files are not from a report. */
+const maxSize = 64 * 1024 * 1024;
+
+/** A picture that a summary.md in `folder` names; null when it is not there. */
+export function readPicture(folder: string, name: string): Uint8Array | null {
+  return basename(name) === name && name.endsWith(".png") ? readPart(join(folder, name)) : null;
+}
+
+/** A page without it is still useful, so a file that cannot be read counts as missing. */
+function readPart(path: string): Uint8Array | null {
+  try {
+    return readRegularFile(path, maxSize);
+  } catch {
+    return null;
+  }
+}

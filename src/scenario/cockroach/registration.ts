@@ -1,0 +1,30 @@
+import { releaseNames, releases, steps } from "../../gossip/releases/versions.ts";
+import type { ProtocolDeclarations } from "../../protocols/protocol.ts";
+import type { RegisteredProtocol } from "../protocol/rules.ts";
+import { cockroachKinds } from "./metrics.ts";
+import { cockroachRules } from "./rules.ts";
+import { cockroachTunable, writtenRegionalDefaults } from "./tunable.ts";
+
+/** `protocol.ts` adds the code, which only threads that simulate load. */
+export const cockroachDeclarations: ProtocolDeclarations = {
+  name: "cockroach",
+  kinds: cockroachKinds,
+  // Nodes that started together publish their clients keys together.
+  period: ({ clientsInterval }) => Number(clientsInterval),
+};
+
+export const cockroach: RegisteredProtocol = {
+  protocol: cockroachDeclarations,
+  presets: Object.fromEntries(
+    releaseNames.map((name) => [
+      name,
+      {
+        description: name === "greatdb" ? "GreatDB." : `CockroachDB ${steps[name].covers}.`,
+        options: { ...releases[name] },
+      },
+    ]),
+  ),
+  rules: cockroachRules,
+  tunable: cockroachTunable,
+  defaults: writtenRegionalDefaults,
+};

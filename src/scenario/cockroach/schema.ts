@@ -1,0 +1,143 @@
+import * as z from "zod";
+import type { ProtocolOptions } from "../../gossip/releases/options.ts";
+import { type Release, releaseNames, steps } from "../../gossip/releases/versions.ts";
+import { defaults } from "../defaults.ts";
+import {
+  boolean,
+  duration,
+  enumOf,
+  mapping,
+  oneOf,
+  positiveDuration,
+  positiveDurationOr,
+  share,
+  whole,
+} from "../fields.ts";
+import { suggestion } from "../nearest-name.ts";
+import { show } from "../written.ts";
+import { policyField, policyName, regionalFields } from "./policy-schema.ts";
+
+/** The releases whose protocol can be simulated, by name or by number: `cockroach-25.4`, `25.4`. */
+export const version = () =>
+  z.preprocess(
+    releaseName,
+    z.enum(releaseNames, { error: ({ input }) => unknownRelease(input) }),
+  ) as z.ZodType as z.ZodType<Release, Release | number | `${number}`>;
+
+/**
+ * The full name for the number of a release; any other value as it is. YAML reads an unquoted 2.0 as 2, which is the number of no
+ * release, so that it is refused rather than guessed.
+ */
+function releaseName(value: unknown): unknown {
+  if (typeof value !== "string" && typeof value !== "number") return value;
+  return releaseNames.find((name) => name === `cockroach-${value}`) ?? value;
+}
+
+/** Releases that behave alike share a name, so that "cockroach-23.2" is an easy mistake. */
+function unknownRelease(value: unknown): string {
+  const [newest] = releaseNames;
+  const message = `expected a release such as ${newest}${value === undefined ? "" : `, found ${show(value)}`}`;
+  if (typeof value !== "string" && typeof value !== "number") return message;
+  const wanted = orderOf(String(value));
+  if (wanted === null) return `${message}${suggestion(String(value), releaseNames)}`;
+  const near = releaseNames.find((name) => (orderOf(name) ?? Number.POSITIVE_INFINITY) <= wanted) ?? "cockroach-1.0";
+  return `${message}; did you mean ${near}${coverOf(near)}?`;
+}
+
+function coverOf(release: Release): string {
+  return release === "greatdb" ? "" : `, which stands for ${steps[release].covers}`;
+}
+
+/** Grows with the number of the release in a name; null for a name without one. */
+function orderOf(name: string): number | null {
+  const [, major, minor = "0"] = /(\d+)(?:\.(\d+))?/.exec(name) ?? [];
+  return major === undefined ? null : 100 * Number(major) + Number(minor);
+}
+
+/** One field for each option, of the same type: an option without a field does not compile. */
+const options = {
+  maxHops: whole(1, 100).exactOptional().describe("Nodes further away than this are dialled directly."),
+  minPeers: whole(1, 1000).exactOptional().describe("Minimum of the limit on a node's connections in each direction."),
+  peersRoot: whole(1, 10)
+    .exactOptional()
+    .describe("A node allows as many connections as this root of the number of nodes."),
+  resend: enumOf("ratchet", "replace")
+    .exactOptional()
+    .describe(
+      "Whether a sender remembers what it has sent (`ratchet`), or relies on the last high-water stamps that its peer sent (`replace`).",
+    ),
+  highWaterStamps: enumOf("full", "delta")
+    .exactOptional()
+    .describe(
+      "Whether a message has all high-water stamps (`full`), or only those that have changed since the last one on its stream (`delta`).",
+    ),
+  identity: enumOf("every-request", "first-request")
+    .exactOptional()
+    .describe("When a client states its address and cluster id."),
+  startMarkers: boolean().exactOptional().describe("Whether the first delta of a stream repeats all node descriptors."),
+  firstSend: enumOf("after-reply", "at-once").exactOptional().describe("When a client sends its first delta."),
+  emptyFirstReply: boolean()
+    .exactOptional()
+    .describe("Whether a server answers a new stream at once even when it has no infos to send."),
+  clientsInterval: positiveDurationOr("off")
+    .exactOptional()
+    .describe("How often a node publishes whom it is connected to, or `off`."),
+  clientsTtl: positiveDuration().exactOptional().describe("How long that information lives."),
+  stallInterval: positiveDuration().exactOptional().describe("How often a node checks whether it is cut off."),
+  bootstrapInterval: positiveDuration()
+    .exactOptional()
+    .describe("How long a node that is cut off waits between two addresses."),
+  cullInterval: positiveDuration()
+    .exactOptional()
+    .describe("How often a node with no room left hangs up on its least useful peer."),
+  jitter: share().exactOptional().describe("Relative half-width of the jitter of the stall and cull timers."),
+  batchDelay: duration().exactOptional().describe("How long a sender waits for more to send along."),
+  tightenInterval: duration()
+    .exactOptional()
+    .describe("How long a node waits after a search for distant nodes that found none."),
+  incomingSlack: whole(0, 1000)
+    .exactOptional()
+    .describe("How many more incoming than outgoing connections a node allows."),
+  callbacks: enumOf("changed-or-redundant", "all")
+    .exactOptional()
+    .describe(
+      "Whether an info with an unchanged value calls all callbacks, or only those that asked for redundant ones.",
+    ),
+  callbackWorkers: enumOf("one", "per-registration")
+    .exactOptional()
+    .describe("Whether all callbacks of a node wait for one worker, or each has its own; see `host.callbacks`."),
+  dialBreaker: oneOf({ pause: boolean(), probe: enumOf("probe") }, (value) =>
+    typeof value === "boolean" ? "pause" : value === "probe" ? "probe" : { expected: "true, false or probe" },
+  )
+    .exactOptional()
+    .describe(
+      "What follows a failed dial. `true`: a pause of 0.5 s to 1 s for that address. `probe`: dials to it fail at once, also after a lost connection, until a probe that one of them starts has connected. `false`: nothing.",
+    ),
+} satisfies { readonly [Name in keyof ProtocolOptions]: z.ZodType<ProtocolOptions[Name]> };
+
+/** `protocol` of a group; its preset is that of the cluster unless it names one. */
+export const groupProtocolSchema = mapping({
+  preset: version().exactOptional().describe("The release that the nodes of the group run."),
+  ...options,
+  policy: policyName().exactOptional().describe("The policy of the group's nodes; `custom` is the cluster's module."),
+  ...regionalFields,
+});
+
+/** Options of other gossip protocols that people may look for here. */
+const noRounds = (key: string): [string, string] => [
+  key,
+  `there is no "${key}": this protocol has no rounds: nodes send new infos immediately over open connections; see "minPeers", "peersRoot" and "batchDelay"`,
+];
+
+/** `protocol` with a release of CockroachDB. */
+export const releaseSchema = mapping(
+  {
+    preset: version().prefault(defaults.preset).describe("The release whose options hold where none is given here."),
+    ...options,
+    policy: policyField,
+    ...regionalFields,
+  },
+  new Map(["fanout", "gossipInterval", "interval", "rounds", "period", "gossipNodes"].map(noRounds)),
+);
+
+export type DeclaredRelease = z.output<typeof releaseSchema>;

@@ -1,0 +1,40 @@
+import type { RegionalSettings } from "../../gossip/policy/regional/settings.ts";
+import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
+import type { GossipOptions } from "../../gossip/releases/options.ts";
+import type { Release } from "../../gossip/releases/versions.ts";
+
+/** The options of a release, with those of the scenario laid over them. */
+export interface ProtocolSettings extends GossipOptions, Partial<RegionalSettings> {
+  readonly preset: Release;
+  /** Absent: the shipped one. */
+  readonly policy?: Exclude<PolicyName, "shipped">;
+}
+
+export type PolicyName = "shipped" | "regional" | "custom";
+
+/** What the nodes of a release publish by themselves, with the scenario's changes. */
+export interface BackgroundSettings extends BackgroundOptions {
+  readonly use: Release;
+}
+
+/** The release of a node, with its options. */
+export interface NodeRelease {
+  readonly protocol: ProtocolSettings;
+  /** What it publishes by itself; null for nothing. */
+  readonly background: BackgroundSettings | null;
+}
+
+/** The release of a group whose nodes run another one than the rest of the cluster, or the same with other options. */
+export interface GroupRelease extends NodeRelease {
+  readonly group: string;
+}
+
+/** For code that only runs of CockroachDB's protocol reach. */
+export function cockroachSettings({
+  protocol,
+}: {
+  readonly protocol: ProtocolSettings | { readonly preset: string; readonly options: object };
+}): ProtocolSettings {
+  if ("options" in protocol) throw new TypeError(`expected a release of CockroachDB, found ${protocol.preset}`);
+  return protocol;
+}

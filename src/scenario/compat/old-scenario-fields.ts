@@ -1,0 +1,48 @@
+import type { Entry, Written, WrittenMapping } from "../written.ts";
+
+/** They stood beside `use` in an item of the workload, and are now options within it. */
+const besideUse: readonly string[] = ["storesPerNode", "storeSize"];
+
+/**
+ * A scenario with the fields of commit 2e5641a moved to where they belong today; values keep their places in the file. An old field wins over the
+ * present one, since both are there only when an old `--set` meets a newer file.
+ */
+export function withPresentFields(tree: WrittenMapping): WrittenMapping {
+  const withWorkload = changedEntry(tree, "workload", (workload) =>
+    workload.kind === "list" ? { ...workload, items: workload.items.map(withOptionsInUse) } : workload,
+  );
+  return changedEntry(withWorkload, "sweep", withMetrics);
+}
+
+/** The steps of a path that a sweep varies, as the schema has them today. */
+export function presentPath(steps: readonly string[]): readonly string[] {
+  const [section, index = "", field = "", ...rest] = steps;
+  return section === "workload" && besideUse.includes(field) ? [section, index, "use", field, ...rest] : steps;
+}
+
+function withOptionsInUse(item: Written): Written {
+  if (item.kind !== "mapping" || !item.entries.has("use")) return item;
+  const all = [...item.entries];
+  const moved = all.filter(([key]) => besideUse.includes(key));
+  if (moved.length === 0) return item;
+  const rest = { ...item, entries: new Map(all.filter((entry) => !moved.includes(entry))) };
+  return changedEntry(rest, "use", (use) => {
+    const version: [string, Entry] = ["version", { keyPlace: use.place, value: use }];
+    const options = use.kind === "mapping" ? [...use.entries] : [version];
+    return { kind: "mapping", place: use.place, entries: new Map([...options, ...moved]) };
+  });
+}
+
+function withMetrics(sweep: Written): Written {
+  const figures = sweep.kind === "mapping" ? sweep.entries.get("figures") : undefined;
+  if (sweep.kind !== "mapping" || figures === undefined) return sweep;
+  const entries = new Map(sweep.entries).set("metrics", figures);
+  entries.delete("figures");
+  return { ...sweep, entries };
+}
+
+function changedEntry(mapping: WrittenMapping, key: string, change: (value: Written) => Written): WrittenMapping {
+  const entry = mapping.entries.get(key);
+  if (entry === undefined) return mapping;
+  return { ...mapping, entries: new Map(mapping.entries).set(key, { ...entry, value: change(entry.value) }) };
+}

@@ -1,0 +1,41 @@
+import { cockroachKinds, cockroachMetrics } from "../cockroach/metrics.ts";
+import { metrics } from "./catalog.ts";
+
+/** What decides which metrics the runs of a scenario have. */
+export interface MetricContext {
+  readonly cluster: { readonly descriptors: boolean };
+  /** Every protocol but CockroachDB's has its settings in `options`. */
+  readonly protocol: object;
+}
+
+const listedOwn = [...cockroachMetrics, ...cockroachKinds.flatMap((kind) => [`bytes.${kind}`, `messages.${kind}`])];
+const isListedOwn = (name: string) => listedOwn.some((own) => name === own || name.startsWith(`${own}.`));
+const ofOverlay = /^(?:connections\.|overlay\.|detection\.connections)/;
+const ofOthers = /^(?:protocol\.|membership\.(?:suspicions|false)|detection\.dead)/;
+const ofMembership = /^(?:membership|coldStart)\./;
+/** Without lasting connections, views are what settles, and what detects a failure. */
+const ofViews = /^(?:settled\.|detection\.|recovery\.(?:membership|connections))/;
+
+/** Why the runs of a scenario do not have a metric; null if they do. */
+export function whyNotMeant(name: string, { cluster, protocol }: MetricContext): string | null {
+  if (!("options" in protocol)) {
+    if (ofOthers.test(name)) return "has no meaning for CockroachDB's protocol";
+    return cluster.descriptors || !ofMembership.test(name)
+      ? null
+      : "has no meaning where nodes publish no descriptors (cluster.descriptors: false)";
+  }
+  if (isListedOwn(name) || ofOverlay.test(name)) return "has a meaning for CockroachDB's protocol only";
+  return cluster.descriptors || !(ofMembership.test(name) || ofViews.test(name))
+    ? null
+    : "has no meaning where membership is not measured (protocol.membership, cluster.descriptors)";
+}
+
+export function isMeant(name: string, scenario: MetricContext): boolean {
+  return whyNotMeant(name, scenario) === null;
+}
+
+/** The metrics that a run with these values would have, if today's gossipsim had made it. */
+export function dueMetrics(values: object): readonly string[] {
+  const names = Object.keys(values);
+  return names.some((name) => name.startsWith("protocol.")) ? names : metrics.map(({ name }) => name);
+}

@@ -1,0 +1,57 @@
+import { countOf, formatMetric } from "../../report/format.ts";
+import { aligned } from "../../report/text-layout.ts";
+import { type ExplorationResult, type ExploredRun, isAsWritten, notable, worstOf } from "./found.ts";
+import type { Goal } from "./goal.ts";
+
+/** What an exploration has found, for the terminal. `file` is the shrunk scenario in the folder of the report; null for none. */
+export function explorationText(
+  result: ExplorationResult,
+  { folder, file }: { readonly folder: string; readonly file: string | null },
+): string {
+  const { name, goal, runs, worst, shrunk } = result;
+  const asWritten = runs.filter(isAsWritten);
+  const usual = worstOf(asWritten);
+  const rows: [string, string][] = [];
+  if (usual !== null) {
+    rows.push(["as written", `${goalValueInWords(goal, usual)}, the worst of ${countOf(asWritten.length, "seed")}`]);
+    if (usual.shortfall !== undefined) rows.push(["", usual.shortfall]);
+  }
+  if (worst === null) {
+    rows.push(["found", goal.kind === "violation" ? "every expectation met" : "no run is worse"]);
+  } else {
+    rows.push([
+      "found",
+      `${goalValueInWords(goal, worst)}${timesAsBad(usual, worst)}, in run ${runs.indexOf(worst) + 1}`,
+    ]);
+    if (worst.shortfall !== undefined && worst !== usual) rows.push(["", worst.shortfall]);
+    rows.push(["with", [`seed ${worst.seed}`, ...worst.settings].join(", ")]);
+    for (const { text } of goal.kind === "violation" ? worst.failures.slice(0, 3) : [])
+      rows.push(["wrong", text.split("\n")[0] ?? ""]);
+  }
+  if (shrunk !== null && file !== null) {
+    const unfinished = shrunk.isMinimal ? "" : "; more runs may make it smaller (--shrink)";
+    rows.push(["smaller", `${file}, after ${countOf(shrunk.runs, "more run")}${unfinished}`]);
+  }
+  const last = runs.findLastIndex((run, index) => run.situations > (runs[index - 1]?.situations ?? 0));
+  rows.push(["coverage", `${countOf(runs.at(-1)?.situations ?? 0, "situation")}, the last new one in run ${last + 1}`]);
+  rows.push(["report", folder]);
+  return [`${name}: ${goalInWords(goal)} (${countOf(runs.length, "run")})`, ...aligned(rows), ""].join("\n");
+}
+
+export function goalInWords(goal: Goal): string {
+  return goal.kind === "violation" ? "can an expectation be violated?" : `how bad can ${goal.metric.name} get?`;
+}
+
+export function goalValueInWords(goal: Goal, { badness, atLeast, failures }: ExploredRun): string {
+  if (goal.kind === "violation") return failures.length === 0 ? "every expectation met" : "an expectation violated";
+  if (atLeast !== undefined) return formatMetric(atLeast, goal.metric.unit, true);
+  if (!Number.isFinite(badness)) return badness > 0 ? "never" : "no value";
+  return formatMetric(Math.abs(badness), goal.metric.unit);
+}
+
+function timesAsBad(usual: ExploredRun | null, worst: ExploredRun): string {
+  const times = usual === null || usual.badness <= 0 ? Number.NaN : worst.badness / usual.badness;
+  if (!Number.isFinite(times)) return "";
+  const compared = `, ${formatMetric(times, "ratio")} as much`;
+  return times < notable ? `${compared} (no run is ${notable} times as bad)` : compared;
+}

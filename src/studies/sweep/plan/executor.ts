@@ -1,0 +1,61 @@
+import { countOf } from "../../../report/format.ts";
+import type { Io } from "../../../runner/io.ts";
+import { localRunner } from "../../../runner/jobs/local-runner.ts";
+import type { SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
+import type { QueueAddress } from "../../../runner/queue/queue-address.ts";
+import type { Signer } from "../../../runner/queue/signature.ts";
+import { withSimulator } from "../../../runner/with-simulator.ts";
+import type { Study } from "../../../scenario/sweep/study.ts";
+import { estimateRuns, type SweepEstimate } from "./estimate.ts";
+
+/** Executes the runs of a sweep, and estimates how long they take. */
+export interface Executor {
+  readonly runner: SweepRunner;
+  /** For messages: `on 2 threads`. */
+  readonly where: string;
+  /** Of the runs of these points; null when there is no way to tell. */
+  readonly estimate: (points: readonly number[]) => Promise<SweepEstimate | null>;
+}
+
+/** The threads of this machine, `jobs` runs at a time (null: one per core), or the workers of a queue. */
+export type ExecutorChoice =
+  | { readonly kind: "threads"; readonly jobs: number | null }
+  | { readonly kind: "queue"; readonly address: QueueAddress; readonly signer: Signer };
+
+interface Work {
+  /** Whose points `estimate` tries, with this seed. */
+  readonly study: Study;
+  readonly seed: number;
+  /** How many there may be. */
+  readonly runs: number;
+  readonly quiet: boolean;
+}
+
+/** Provides an executor for as long as `action` lasts. */
+export async function withExecutor<Result>(
+  choice: ExecutorChoice,
+  { study, seed, runs, quiet }: Work,
+  io: Io,
+  action: (executor: Executor) => Promise<Result>,
+): Promise<Result> {
+  if (choice.kind === "queue") {
+    const { queueRunner } = await import("../../../runner/queue/queue-runner.ts");
+    const warn = (text: string): void => {
+      if (!quiet) io.err(`gossipsim: ${text}\n`);
+    };
+    const runner = await queueRunner(choice.address, { study: study.scenario.name, signer: choice.signer, warn });
+    try {
+      return await action({ runner, where: `by the workers at ${choice.address.shown}`, estimate: async () => null });
+    } finally {
+      await runner.close();
+    }
+  }
+  const width = Math.min(choice.jobs ?? io.cores, runs);
+  return withSimulator(io, { min: width, max: width }, (simulator) =>
+    action({
+      runner: localRunner(simulator, width),
+      where: `on ${countOf(width, "thread")}`,
+      estimate: (points) => estimateRuns(study, points, { seed, simulator, width, io }),
+    }),
+  );
+}

@@ -1,0 +1,62 @@
+import type { ExpectedValue } from "../../../measure/measurements.ts";
+import { isCensored } from "../../../measure/metric-values.ts";
+import { type MeasuredRun, verdictsOn } from "../../../report/run/verdicts.ts";
+import { expectationId, invariantsId, isMeasuredApart } from "../../../runner/jobs/run-expectations.ts";
+import type { Expectation } from "../../../scenario/expect/settings.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import type { Study } from "../../../scenario/sweep/study.ts";
+import { notRecorded, type PointVerdict, type SweepRun } from "../report/sweep.ts";
+
+/** The verdicts that `run` would give on these finished runs of a point. What cannot be judged is not met. */
+export function judgePoint(study: Study, point: number, runs: readonly SweepRun[]): PointVerdict[] {
+  try {
+    const scenario = study.expectingAt(point);
+    return [
+      ...(scenario.invariants === null ? [] : [invariantsVerdict(runs)]),
+      ...scenario.expect.map((expectation) => verdictOn(expectation, scenario, runs)),
+    ];
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return [unjudged("expect", `does not apply here: ${error.problem}`)];
+  }
+}
+
+function verdictOn(expectation: Expectation, scenario: Scenario, runs: readonly SweepRun[]): PointVerdict {
+  const measured = measuredFor(expectation, scenario, runs);
+  const [verdict] = measured.length < runs.length ? [] : verdictsOn([expectation], measured);
+  if (verdict === undefined) return unjudged(expectation.metric, notRecorded);
+  const { subject, met, finding, bounds } = verdict;
+  const misses = bounds.map(({ met, value, limit, censored }) =>
+    met ? 0 : value === null || censored ? Number.MAX_VALUE : Math.abs(value - limit) / (Math.abs(limit) || 1),
+  );
+  return { subject, met, finding, miss: Math.max(...misses) };
+}
+
+/** What `verdictsOn` needs of each run that has recorded the value of one expectation. */
+export function measuredFor(expectation: Expectation, scenario: Scenario, runs: readonly SweepRun[]): MeasuredRun[] {
+  const id = isMeasuredApart(expectation, scenario) ? expectationId(expectation) : null;
+  return runs.flatMap((run) => {
+    const value = id === null ? valueIn(run, expectation.metric) : run.expected?.[id];
+    const endTime = run.curves?.bytes.at(-1)?.[0] ?? scenario.duration;
+    return value === undefined ? [] : [{ seed: run.seed, measurements: { expected: [value], endTime } }];
+  });
+}
+
+function valueIn(run: SweepRun, metric: string): ExpectedValue {
+  const value = run.metrics[metric] ?? null;
+  if (value === null)
+    return { value, why: /^(?:membership|settled|coldStart|overlay)\./.test(metric) ? "never" : "nothing" };
+  return isCensored(run, metric) ? { value, censored: true } : { value };
+}
+
+export function invariantsVerdict(runs: readonly SweepRun[]): PointVerdict {
+  if (runs.some(({ expected }) => expected?.[invariantsId] === undefined)) return unjudged("invariants", notRecorded);
+  const broken = runs.find(({ expected }) => expected?.[invariantsId]?.value !== 0);
+  if (broken === undefined) return { subject: "invariants", met: true, finding: "all hold", miss: 0 };
+  return unjudged("invariants", `broken with seed ${broken.seed}`);
+}
+
+function unjudged(subject: string, finding: string): PointVerdict {
+  return { subject, met: false, finding, miss: Number.MAX_VALUE };
+}

@@ -1,0 +1,104 @@
+import { setImmediate } from "node:timers/promises";
+import { UserError } from "../../../kernel/user-error.ts";
+import { codeOption, runCommand, sweepCommand } from "../../../runner/command-lines.ts";
+import { readSource } from "../../../runner/files/load-scenario.ts";
+import type { Source } from "../../../runner/files/piped.ts";
+import { whyHopeless } from "../../../runner/hopeless.ts";
+import { runKeys } from "../../../runner/jobs/run-key.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import type { Study } from "../../../scenario/sweep/study.ts";
+import { readWithDigest } from "./source-digest.ts";
+
+/** A study with its seeds, and the shell commands that repeat it. */
+export interface SeededStudy {
+  readonly study: Study;
+  readonly seeds: readonly number[];
+  /** Digest of the scenario as it is written, by which runs of another version are recognized. */
+  readonly source: string;
+  /** Repeats the whole sweep. */
+  readonly command: string;
+  /** Repeats one run. */
+  readonly commandFor: (point: number, seed: number) => string;
+}
+
+/** A sweep with all runs that belong to it. */
+export interface Plan extends SeededStudy {
+  /** Each point once for each seed, grouped by seed, so that the first runs cover the whole grid. */
+  readonly runs: readonly PlannedRun[];
+  /** The points that need far more memory than this machine has, with what they need. */
+  readonly hopeless: ReadonlyMap<number, string>;
+}
+
+export interface PlannedRun {
+  readonly point: number;
+  readonly seed: number;
+  readonly key: string;
+}
+
+/** Reads the sweep of a scenario file. Without `seeds` the scenario's own are used. Throws `UserError`. */
+export function loadSweep(
+  file: string,
+  { overrides, seeds }: { readonly overrides: readonly string[]; readonly seeds: readonly number[] | null },
+  source: Source,
+): SeededStudy {
+  try {
+    const { study, digest } = readWithDigest(readSource(file, overrides, source));
+    return {
+      study,
+      source: digest,
+      seeds: seeds ?? study.scenario.seeds,
+      command: sweepCommand(file, seeds, overrides, ...codeOption(source)),
+      commandFor: (point, seed) =>
+        runCommand(file, seed, [...overrides, ...study.settingsAt(point)], ...codeOption(source)),
+    };
+  } catch (error) {
+    throw asUserError(error);
+  }
+}
+
+/**
+ * Computes the key of every run. This resolves the scenario of every point, so mistakes at any point surface before the first run.
+ * Rejects with a `UserError`, or with the reason of `interrupted`.
+ */
+export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
+  const keys: ((seed: number) => string)[] = [];
+  const hopeless = new Map<number, string>();
+  for (const point of sweep.study.sweep.points.keys()) {
+    const scenario = expectingScenarioOf(sweep.study, point);
+    keys.push(runKeys(scenario));
+    const why = whyHopeless(scenario);
+    if (why !== null) hopeless.set(point, why);
+    if (point % pointsPerTurn !== 0) continue;
+    await setImmediate();
+    interrupted.throwIfAborted();
+  }
+  const runs = sweep.seeds.flatMap((seed) => keys.map((keyFor, point) => ({ point, seed, key: keyFor(seed) })));
+  return { ...sweep, runs, hopeless };
+}
+
+/** Points resolved between two checks for an interrupt. */
+const pointsPerTurn = 20;
+
+/** The scenario of a point. Throws `UserError`. */
+export function scenarioOf(study: Study, point: number): Scenario {
+  try {
+    return study.scenarioAt(point);
+  } catch (error) {
+    throw asUserError(error);
+  }
+}
+
+/** The same with the expectations of the study, where they apply: a window or a list of nodes may not fit every point. Throws `UserError`. */
+export function expectingScenarioOf(study: Study, point: number): Scenario {
+  try {
+    return study.expectingAt(point);
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return scenarioOf(study, point);
+  }
+}
+
+function asUserError(error: unknown): unknown {
+  return error instanceof ScenarioError ? new UserError(...error.lines) : error;
+}

@@ -1,0 +1,107 @@
+import { present } from "../../../kernel/assert.ts";
+import { countOf } from "../../../report/format.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { choicesIn, withoutLosers } from "./choices.ts";
+import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import { limitedMetrics, type SweepResult } from "./sweep.ts";
+import { meanInWords, pointInWords, someLevelsInWords } from "./words.ts";
+
+/** What a sweep says about the scenario's `expect`. */
+export interface Best {
+  /** By number, the points that meet it. */
+  readonly meeting: readonly number[];
+  /** What is to be as good as possible within it; null where the sweep draws only metrics without a direction. */
+  readonly objective: MetricName | null;
+  /** One for each environment in which there is a choice, or one for the whole sweep where there is none. */
+  readonly groups: readonly BestOfGroup[];
+}
+
+export interface BestOfGroup {
+  /** By axis, the levels of the environment; null where one can choose. */
+  readonly levels: readonly (number | null)[];
+  /** The best that meets `expect`; where none does, the one that misses it by least. */
+  readonly point: number;
+  readonly meets: boolean;
+  /** As `--set` takes them. */
+  readonly settings: readonly string[];
+}
+
+/** Null for a scenario without `expect`. */
+export function bestOf({ sweep, points }: SweepStatistics): Best | null {
+  const judged = points.filter((point) => meetsExpect(point) !== null);
+  if (judged.length === 0) return null;
+  const objectives = objectivesOf(sweep);
+  const choices = choicesIn(sweep.axes, judged);
+  const groups = choices.length > 0 ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
+  return {
+    meeting: judged.filter(meetsExpect).map(({ point }) => point),
+    objective: objectives[0] ?? null,
+    groups: groups.map(({ levels, points }) => {
+      const best = bestAmong(points, objectives);
+      return { levels, point: best.point, meets: meetsExpect(best) === true, settings: settingsOf(sweep, best) };
+    }),
+  };
+}
+
+/** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */
+function objectivesOf(sweep: SweepResult): MetricName[] {
+  const limited = limitedMetrics(sweep);
+  const directed = sweep.metrics.filter((name) => metricByName.get(name)?.worse !== "neither");
+  return [...directed.filter((name) => !limited.includes(name)), ...directed.filter((name) => limited.includes(name))];
+}
+
+function bestAmong(points: readonly PointStatistics[], objectives: readonly MetricName[]): PointStatistics {
+  const whole = new Set(withoutLosers(points));
+  const costsOf = (point: PointStatistics) => [
+    Number(!meetsExpect(point)),
+    Number(!whole.has(point)),
+    Math.max(0, ...point.verdicts.map(({ miss }) => miss)),
+    ...objectives.map((name) => {
+      const mean = exactMean(metricAt(point, name));
+      return mean === null ? Number.MAX_VALUE : metricByName.get(name)?.worse === "lower" ? -mean : mean;
+    }),
+  ];
+  const ranked = points.map((point) => ({ point, costs: costsOf(point) }));
+  ranked.sort((a, b) => a.costs.reduce((order, cost, index) => order || cost - (b.costs[index] ?? 0), 0));
+  return present(ranked[0]).point;
+}
+
+function settingsOf({ axes }: SweepResult, { levels }: PointStatistics): string[] {
+  return axes.flatMap(({ paths, levels: all }, axis) =>
+    paths.map((path, column) => `${path}=${all[levels[axis] ?? 0]?.values[column]}`),
+  );
+}
+
+/** A sentence without a full stop; the `--set` line that goes with it, if it names a point to use. */
+export interface BestLine {
+  readonly words: string;
+  readonly settings: readonly string[] | null;
+}
+
+/** Writes settings as the options of a shell command. */
+export type SetLine = (settings: readonly string[]) => string;
+
+/** How many points meet `expect`, then the best of each group. */
+export function bestInWords({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
+  const lines = groups.slice(0, maxGroups).map(({ levels, point: number, meets, settings }): BestLine => {
+    const point = present(points[number]);
+    const environment = someLevelsInWords(sweep, levels);
+    const where = environment === "" ? "" : ` with ${environment}`;
+    const name = pointInWords(sweep, point.levels);
+    const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
+    if (!meets) return { words: `closest${where}: ${name}, but ${violationsInWords(point)}${less}`, settings: null };
+    const value = objective === null ? "" : ` (${objective} ${meanInWords(metricAt(point, objective))})`;
+    return { words: `best${where}: ${name}${value}${less}`, settings };
+  });
+  const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
+  const more = groups.length > maxGroups ? [`and ${groups.length - maxGroups} more in sweep.json`] : [];
+  return [{ words: count, settings: null }, ...lines, ...more.map((words) => ({ words, settings: null }))];
+}
+
+const maxGroups = 6;
+
+/** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty for a point that meets `expect`. */
+export function violationsInWords({ verdicts }: PointStatistics): string {
+  const violated = verdicts.filter(({ met }) => !met);
+  return violated.map(({ subject, finding }) => `${subject}: ${finding}`).join("; ");
+}

@@ -1,0 +1,51 @@
+import { present } from "../../../kernel/assert.ts";
+import type { Picture } from "../../../report/charts/picture.ts";
+import { maxLines } from "../../../report/charts/style.ts";
+import { convergencePicture } from "../../../report/compare/chart-convergence.ts";
+import { meanValueOf } from "../../../report/compare/mean-value.ts";
+import { metricNamed } from "../../../report/run/record.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { shortened, sweepHeading } from "./chart-words.ts";
+import { evenlyPicked, variedAxes } from "./grid.ts";
+import { incompleteInWords, levelsLabel, sizeInWords } from "./words.ts";
+
+/** The curves of every point or, of too many, those of the best points and of others across the sweep. Null where no run has any. */
+export function pointsPicture(analysis: SweepAnalysis): Picture | null {
+  const { sweep, points, best, front } = analysis;
+  const finished = points.filter(({ seeds }) => seeds.length > 0).map(({ point }) => point);
+  const count = finished.length <= maxLines ? maxLines : manyPoints;
+  const leading = new Set([
+    ...(best?.groups.map(({ point }) => point) ?? []),
+    ...evenlyPicked(front?.points ?? [], count / 2),
+  ]);
+  const others = evenlyPicked(
+    finished.filter((point) => !leading.has(point)),
+    Math.max(2, count - leading.size),
+  );
+  const shown = [...leading, ...others].slice(0, count).sort((a, b) => a - b);
+  const series = shown.map((point) => {
+    const { levels, loss } = present(points[point]);
+    const runs = sweep.runsOf(point);
+    return {
+      label: shortened(levelsLabel(sweep, levels), 40),
+      runs: runs.flatMap(({ curves }) => curves ?? []),
+      bound: meanValueOf(runs, metricNamed("bound.time")).value,
+      deliveredLess: loss !== null,
+    };
+  });
+  const drawn = series.filter(({ runs }) => runs.length > 0);
+  const some = drawn.length < points.length ? `${drawn.length} points are drawn` : null;
+  return convergencePicture(drawn, {
+    heading: sweepHeading(analysis, "convergence"),
+    notes: [[sizeInWords(analysis), some, incompleteInWords(analysis)].filter((note) => note !== null).join(" · ")],
+    legendTitle: shortened(
+      variedAxes(sweep.axes)
+        .map((axis) => sweep.axes[axis]?.name)
+        .join(" · "),
+      110,
+    ),
+  });
+}
+
+/** Where points have to be left out anyway, fewer curves are easier to read. */
+const manyPoints = 8;

@@ -1,0 +1,47 @@
+import type { ChartAxis } from "../../../report/charts/picture.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { shortened } from "./chart-words.ts";
+
+/** The position of a level on a chart's axis: its number, or even steps for names. */
+export function levelPosition({ scale, levels }: Axis, level: number): number {
+  return scale === "names" ? level : (levels[level]?.number ?? 0);
+}
+
+export function levelPositions(axis: Axis): number[] {
+  return axis.levels.map((_, level) => levelPosition(axis, level));
+}
+
+/** Whether its places are drawn on a logarithmic axis: 0 has none there. */
+export function isLogarithmic(axis: Axis): boolean {
+  return axis.scale === "log" && levelPositions(axis).every((place) => place > 0);
+}
+
+/** A label at each level; the ends are a little beyond the outermost, so that their points are whole. */
+export function levelAxis(axis: Axis, columns: number): ChartAxis {
+  const places = levelPositions(axis);
+  const room = axis.scale === "names" ? Math.max(14, Math.floor(130 / columns / places.length) - 1) : 16;
+  const ticks = axis.levels.map(({ label }, level) => ({
+    value: levelPosition(axis, level),
+    label: wrapped(label, room),
+  }));
+  const [min, max] = [Math.min(...places), Math.max(...places)];
+  const logarithmic = isLogarithmic(axis);
+  const shared = { title: axis.name, quantity: axis.unit, logarithmic, ticks };
+  if (logarithmic) {
+    const factor = max > min ? Math.exp(0.03 * Math.log(max / min)) : 2;
+    return { ...shared, from: min / factor, to: max * factor };
+  }
+  const margin = axis.scale === "names" ? 0.5 : max > min ? (max - min) * 0.04 : Math.abs(min) / 10 || 1;
+  return { ...shared, from: min - margin, to: max + margin };
+}
+
+/** In at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that is too long. */
+function wrapped(label: string, room: number): string[] {
+  const lines: string[] = [];
+  for (const word of label.split(" ").flatMap((word) => (word.length > room ? word.split(/(?<=-)/) : word))) {
+    const joined = `${lines.at(-1) ?? ""}${/\w-$/.test(lines.at(-1) ?? "") ? "" : " "}${word}`;
+    if (lines.length > 0 && (joined.length <= room || lines.length === 3)) lines.splice(-1, 1, joined);
+    else lines.push(word);
+  }
+  return lines.map((line) => shortened(line, room));
+}

@@ -1,0 +1,249 @@
+import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
+import { colours, looksOf, maxLines, paler } from "../../../report/charts/style.ts";
+import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { boundInWords, boundOf, meanAt } from "./chart-bounds.ts";
+import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
+import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
+import { absentInWords, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { evenlyPicked } from "./grid.ts";
+import type { PointStatistics, SweepStatistics } from "./statistics.ts";
+
+/**
+ * A metric against the parameters of a grid: means with their confidence intervals along one axis, a line for each level of a
+ * second one, a panel for each combination of others. Null where no run has a value.
+ */
+export function linesPicture(statistics: SweepStatistics, name: MetricName): Picture | null {
+  const metric = metricByName.get(name);
+  const layout = layoutOf(statistics.sweep.axes);
+  if (metric === undefined || layout === null) return null;
+  const allPanels = groupsBy(statistics.points, layout.panels);
+  const panels = evenlyPicked(allPanels, maxPanels);
+  const columns = columnsFor(panels.length);
+  const shown = panels.flat();
+  const means = shown.flatMap((point) => meanAt(point, name) ?? []);
+  if (means.length === 0) return null;
+  const bound = boundOf(name);
+  const lowest = Math.min(...shown.flatMap((point) => (bound === null ? [] : (meanAt(point, bound.name) ?? []))));
+  // One far below the data would squeeze them against the far edge: it is a remark instead of a line.
+  const isNear =
+    lowest > 0 && Number.isFinite(lowest) && (isNamed(layout.along.axis) || Math.min(...means) <= 10 * lowest);
+  const logarithmic = isLogarithmic(layout.along.axis);
+  const limits = limitsOn(statistics.sweep, name);
+  const y = reachingLimits(
+    valueAxis(shown, metric, { logarithmic, atMost: isNear ? lowest : Number.POSITIVE_INFINITY }),
+    limits,
+  );
+  const lines = layout.lines === null ? 1 : layout.lines.axis.levels.length;
+  const x = levelAxis(layout.along.axis, columns);
+  const drawn = panels.map((points): Panel => {
+    const { curves, bounds, labels } = seriesOf(points, name, layout, isNear ? bound : null);
+    return {
+      title: titleOf(points, layout.panels),
+      x,
+      y,
+      curves: [...bounds, ...limitCurves(limits, { x, y }, "y"), ...curves],
+      marks: marksOf(points, name, layout.along),
+      labels,
+    };
+  });
+  const title = `${metric.label} against ${layout.along.axis.name}`;
+  const hasIntervals = shown.some(({ metrics }) => metrics.get(name)?.over?.interval);
+  const [missing] = drawn.flatMap(({ marks = [] }) => marks);
+  return {
+    file: name,
+    title,
+    heading: sweepHeading(statistics, title),
+    notes: sweepNotes(statistics, [
+      hasIntervals
+        ? `${isNamed(layout.along.axis) ? "upright lines" : "shaded"}: 95 % confidence interval of the mean`
+        : null,
+      caveatsNote(shown),
+      layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),
+      missing === undefined
+        ? null
+        : `× ${missing.label}: ${absentInWords(name)} in ${missing.label.replace("/", " of ")} runs, which are not in the mean`,
+      lines > maxLines ? `${maxLines} of ${lines} levels of ${layout.lines?.axis.name} are drawn` : null,
+      panels.length < allPanels.length ? `${panels.length} of ${allPanels.length} combinations are drawn` : null,
+      isNear ? null : boundInWords(shown, name),
+    ]),
+    panels: drawn,
+    columns,
+    ...(layout.lines === null ? {} : { legendTitle: layout.lines.axis.name }),
+  };
+}
+
+/** An axis of the sweep with its number. */
+interface Numbered {
+  readonly axis: Axis;
+  readonly index: number;
+}
+
+/** What each axis of a grid becomes. */
+interface Layout {
+  /** From left to right. */
+  readonly along: Numbered;
+  /** A line for each level. */
+  readonly lines: Numbered | null;
+  /** A panel for each combination of their levels. */
+  readonly panels: readonly Numbered[];
+  /** Have one level only. */
+  readonly fixed: readonly Numbered[];
+}
+
+/**
+ * From left to right goes the axis of numbers with most levels, or without numbers the one with most levels; the next one makes lines
+ * (one with too many levels only where there is no other), all others panels.
+ */
+function layoutOf(axes: readonly Axis[]): Layout | null {
+  const all = axes.map((axis, index) => ({ axis, index }));
+  const varied = all.filter(({ axis }) => axis.levels.length > 1);
+  const numeric = varied.filter(({ axis }) => !isNamed(axis));
+  const [along] = (numeric.length > 0 ? numeric : all).toSorted((a, b) => b.axis.levels.length - a.axis.levels.length);
+  if (along === undefined) return null;
+  const others = varied.filter(({ index }) => index !== along.index);
+  const lines = others.find(({ axis }) => axis.levels.length <= maxLines) ?? others[0] ?? null;
+  return {
+    along,
+    lines,
+    panels: others.filter((other) => other !== lines),
+    fixed: all.filter(({ axis, index }) => axis.levels.length === 1 && index !== along.index),
+  };
+}
+
+/** More panels than this in one picture are too small to read. */
+export const maxPanels = 9;
+
+/** How many of these panels are side by side. */
+export function columnsFor(panels: number): number {
+  return panels === 4 ? 2 : Math.min(panels, 3);
+}
+
+/** Between names there is nothing that a line or an area could stand for. */
+function isNamed({ scale }: Axis): boolean {
+  return scale === "names";
+}
+
+/** The points that share their levels on these axes, in the order of those. */
+function groupsBy(points: readonly PointStatistics[], axes: readonly Numbered[]): PointStatistics[][] {
+  const groups = new Map<string, PointStatistics[]>();
+  const levelsOf = (point: PointStatistics | undefined) => axes.map(({ index }) => point?.levels[index] ?? 0);
+  for (const point of points) {
+    const id = levelsOf(point).join();
+    groups.set(id, [...(groups.get(id) ?? []), point]);
+  }
+  return [...groups.values()].sort((a, b) => {
+    const [levels, others] = [levelsOf(a[0]), levelsOf(b[0])];
+    return levels.reduce((order, level, index) => order || level - (others[index] ?? 0), 0);
+  });
+}
+
+/** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
+function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
+  return axes.map(({ axis, index }) => `${axis.name} ${axis.levels[point?.levels[index] ?? 0]?.label}`).join(" · ");
+}
+
+/**
+ * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a decade. A share that is nearly whole is not
+ * measured from 0 either: what matters of it is what is missing.
+ */
+function valueAxis(
+  points: readonly PointStatistics[],
+  { name, label, unit }: Metric,
+  options: { readonly logarithmic: boolean; readonly atMost: number },
+): ChartAxis {
+  const over = points.flatMap(({ metrics }) => metrics.get(name as MetricName)?.over ?? []);
+  const [min, max] = [Math.min(...over.map(({ mean }) => mean)), Math.max(...over.map(({ mean }) => mean))];
+  const logarithmic = options.logarithmic && min > 0 && max > 10 * min;
+  // A wide interval may leave the picture, which is there for the means.
+  const low = Math.min(...over.map(({ mean, interval }) => Math.max(min / 2, interval?.[0] ?? mean)));
+  const to = Math.max(...over.map(({ mean, interval }) => Math.min(interval?.[1] ?? mean, 1.5 * max)));
+  const start = logarithmic || (unit === "share" && min >= 0.8) ? low : Math.min(0, min);
+  const from = Math.min(start, options.atMost);
+  return { title: label, quantity: unit, from, to, logarithmic };
+}
+
+/** Side by side where the places are names, so that intervals do not lie on each other. */
+function shiftOf(along: Axis, index: number, count: number): number {
+  return isNamed(along) ? Math.min(0.08, 0.6 / count) * (index - (count - 1) / 2) : 0;
+}
+
+/** A curve for each level of the lines of a panel, their bounds, and the caveats of their points. */
+function seriesOf(points: readonly PointStatistics[], name: MetricName, layout: Layout, bound: Metric | null) {
+  const { along, lines } = layout;
+  const groups = evenlyPicked(groupsBy(points, lines === null ? [] : [lines]), maxLines);
+  const looks = looksOf(groups.length);
+  const placed = groups.map((group, index) => {
+    const shift = shiftOf(along.axis, index, groups.length);
+    const ordered = group.toSorted((a, b) => (a.levels[along.index] ?? 0) - (b.levels[along.index] ?? 0));
+    const places = ordered.map((point) => ({
+      point,
+      x: levelPosition(along.axis, point.levels[along.index] ?? 0) + shift,
+    }));
+    return { places, look: looks[index] ?? { colour: colours.first } };
+  });
+  const labels = placed.flatMap(({ places }) =>
+    places.flatMap(({ point, x }) => {
+      const [text, y] = [caveatOf(point, [name]), meanAt(point, name)];
+      return text === "" || y === null ? [] : [{ x, y, text, radius: 6, isMain: true }];
+    }),
+  );
+  return {
+    curves: placed.map((series) => curveOf(series, name, layout)),
+    bounds: bound === null ? [] : boundCurves(placed, bound, along.axis),
+    labels,
+  };
+}
+
+/** The points of one curve from left to right, each with its place. */
+interface Placed {
+  readonly places: readonly { readonly point: PointStatistics; readonly x: number }[];
+  readonly look: Curve["look"];
+}
+
+function curveOf({ places, look }: Placed, name: MetricName, { along, lines, panels }: Layout): Curve {
+  const isSmall = panels.length > 0;
+  const label = lines === null ? "" : (lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
+  return {
+    label: shortened(label, 40),
+    points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN })),
+    look,
+    width: isSmall ? 2 : 2.5,
+    radius: (isSmall ? 4 : 5.5) + (isNamed(along.axis) ? 1.5 : 0),
+    intervals: places.map(({ point }) => ({ y: point.metrics.get(name)?.over?.interval ?? null })),
+    ...(isNamed(along.axis) ? { kind: "dots" } : { kind: "line", shaded: paler(look.colour) }),
+  };
+}
+
+/** A dash below each point of a category. Along numbers, a line for each curve, or one for all where they have the same bound. */
+function boundCurves(all: readonly Placed[], bound: Metric, along: Axis): Curve[] {
+  const half = all.length > 1 ? Math.min(0.04, 0.3 / all.length) : 0.25;
+  const curves = all.map(({ places, look }): Curve => {
+    const points = places.map(({ point, x }) => ({ x, y: meanAt(point, bound.name) ?? Number.NaN }));
+    const dashes = points.flatMap(({ x, y }) => [
+      { x: x - half, y },
+      { x: x + half, y },
+      { x: x + half, y: Number.NaN },
+    ]);
+    return isNamed(along)
+      ? { label: bound.label, points: dashes, kind: "line", look: { colour: colours.guide }, width: 2 }
+      : { label: bound.label, points, kind: "line", look: { colour: look.colour, dash: [2, 4] }, width: 1.5 };
+  });
+  const [first] = curves;
+  const isLikeFirst = ({ points }: Curve) =>
+    points.every(({ y }, index) => Math.abs(y / (first?.points[index]?.y ?? 0) - 1) < 0.02);
+  if (first === undefined || isNamed(along) || !curves.every(isLikeFirst)) return curves;
+  return [{ ...first, look: { ...first.look, colour: colours.guide } }];
+}
+
+/** A cross where seeds have no value, with their number over all lines. */
+function marksOf(points: readonly PointStatistics[], name: MetricName, { axis, index }: Numbered): Mark[] {
+  return axis.levels.flatMap((_, level) => {
+    const here = points.filter(({ levels }) => levels[index] === level);
+    const missing = here.reduce((sum, { metrics }) => sum + (metrics.get(name)?.missing.length ?? 0), 0);
+    const all = here.reduce((sum, { seeds }) => sum + seeds.length, 0);
+    return missing === 0
+      ? []
+      : { x: levelPosition(axis, level), label: `${missing}/${all}`, kind: "cross", colour: colours.second };
+  });
+}

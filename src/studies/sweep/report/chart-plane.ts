@@ -1,0 +1,161 @@
+import { isWide } from "../../../report/charts/axis.ts";
+import type { ChartAxis, Curve, Interval, Picture } from "../../../report/charts/picture.ts";
+import { colours, looksOf } from "../../../report/charts/style.ts";
+import { countOf } from "../../../report/format.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { boundInWords } from "./chart-bounds.ts";
+import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
+import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { isEnvironment } from "./choices.ts";
+import type { Front } from "./pareto.ts";
+import { meanOfAll, meetsExpect, type PointStatistics } from "./statistics.ts";
+import { someLevelsInWords } from "./words.ts";
+
+/**
+ * All points by their time and their bytes, with the Pareto-optimal ones and the limits of `expect`. Null without a time or a size, or where no
+ * point has both with every seed.
+ */
+export function planePicture(statistics: SweepAnalysis): Picture | null {
+  const { sweep, points, front } = statistics;
+  const spots = front === null ? [] : points.flatMap((point) => spotOf(statistics, point, front));
+  if (front === null || spots.length === 0) return null;
+  const { groups } = front;
+  const others = spots.filter(({ point }) => !front.points.includes(point));
+  const main = [
+    ...new Set([...spots.filter(({ isBest }) => isBest), ...spots.filter((spot) => !others.includes(spot))]),
+  ];
+  // With more points only those of the fronts have labels and intervals.
+  const isCrowded = spots.length > 30;
+  const looks = looksOf(groups.length <= maxNamed ? groups.length : 1);
+  const hasNumbers = sweep.axes.some(
+    (axis) => axis.scale !== "names" && axis.levels.length > 1 && !isEnvironment(axis),
+  );
+  const fronts = groups.map(({ levels, points }, index): Curve => {
+    const where = groups.length <= maxNamed ? someLevelsInWords(sweep, levels) : "";
+    const look = looks[index % looks.length] ?? { colour: colours.first };
+    const best = points.flatMap((point) => spots.filter((spot) => spot.point === point));
+    return {
+      label: where === "" ? "Pareto front" : shortened(where, 40),
+      ...curveOf(best),
+      // There is nothing between two categories.
+      kind: hasNumbers ? "steps" : "dots",
+      look,
+      radius: 8,
+    };
+  });
+  const rest = { ...curveOf(others), kind: "dots" as const, look: { colour: "rgba(120, 120, 120, 0.6)" }, radius: 4 };
+  const [time, bytes] = [front.time, front.bytes].map((name) => metricByName.get(name)?.label ?? name);
+  const title = `${bytes} against ${time}`;
+  const missing = points.length - spots.length;
+  const varied = sweep.axes.filter(({ levels }) => levels.length > 1);
+  const limits = { x: limitsOn(sweep, front.time), y: limitsOn(sweep, front.bytes) };
+  // Labels stand to the right of their points, and would hide the arrows.
+  const x = reachingLimits(
+    axisOver(
+      front.time,
+      spots.map(({ x }) => x),
+      2,
+    ),
+    limits.x,
+  );
+  const y = reachingLimits(
+    axisOver(
+      front.bytes,
+      spots.map(({ y }) => y),
+    ),
+    limits.y,
+  );
+  const leaves = spots.some(({ intervals }) => isBeyond(x, intervals.x) || isBeyond(y, intervals.y));
+  return {
+    file: "time-and-bytes",
+    title,
+    heading: sweepHeading(statistics, title.length > 66 ? "traffic against time" : title),
+    notes: sweepNotes(statistics, [
+      spots.some(({ intervals }) => intervals.x !== null)
+        ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they leave the picture" : ""}`
+        : null,
+      statistics.best === null ? null : "✓ meets expect, ✗ does not",
+      caveatsNote(points),
+      `labels: ${varied.map(({ name }) => name).join(" · ")}`,
+      missing === 0 ? null : `without ${missing} of ${countOf(points.length, "point")}: no value with some seed`,
+      ...[front.time, front.bytes].map((name) => boundInWords(points, name)),
+    ]),
+    panels: [
+      {
+        x,
+        y,
+        curves: [
+          ...limitCurves(limits.x, { x, y }, "x"),
+          ...limitCurves(limits.y, { x, y }, "y"),
+          { ...rest, label: groups.length === 0 ? "" : "others", intervals: isCrowded ? [] : rest.intervals },
+          ...fronts,
+        ],
+        labels: [...main, ...(isCrowded ? [] : spots.filter((spot) => !main.includes(spot)))].map((spot) => {
+          return {
+            x: spot.x,
+            y: spot.y,
+            text: spot.label,
+            radius: others.includes(spot) ? 4 : 8,
+            isMain: main.includes(spot),
+          };
+        }),
+      },
+    ],
+  };
+}
+
+/** More fronts look alike, and have one entry in the legend. */
+const maxNamed = 6;
+
+/** A point of the sweep on the plane, in nanoseconds and bytes. */
+interface Spot {
+  readonly point: number;
+  readonly label: string;
+  readonly isBest: boolean;
+  readonly x: number;
+  readonly y: number;
+  readonly intervals: { readonly x: Interval; readonly y: Interval };
+}
+
+function spotOf({ sweep, best }: SweepAnalysis, statistics: PointStatistics, { time, bytes }: Front): Spot[] {
+  const { point, levels, metrics } = statistics;
+  const [x, y] = [metrics.get(time), metrics.get(bytes)];
+  if (!x?.over || !y?.over || meanOfAll(x) === null || meanOfAll(y) === null) return [];
+  const labels = sweep.axes.flatMap((axis, index) =>
+    axis.levels.length > 1 ? (axis.levels[levels[index] ?? 0]?.label ?? "") : [],
+  );
+  const isBest = best?.groups.some((group) => group.meets && group.point === point) ?? false;
+  const meets = meetsExpect(statistics);
+  const mark = meets === null ? "" : isBest ? "✓ best: " : meets ? "✓ " : "✗ ";
+  const caveat = caveatOf(statistics, [time, bytes]);
+  const name = labels.map((label) => shortened(label, Math.max(10, Math.floor(48 / labels.length)))).join(" · ");
+  const intervals = { x: x.over.interval, y: y.over.interval };
+  return [
+    {
+      point,
+      label: `${mark}${name}${caveat === "" ? "" : ` (${caveat})`}`,
+      isBest,
+      x: x.over.mean,
+      y: y.over.mean,
+      intervals,
+    },
+  ];
+}
+
+function curveOf(spots: readonly Spot[]) {
+  return { points: spots.map(({ x, y }) => ({ x, y })), intervals: spots.map(({ intervals }) => intervals) };
+}
+
+function isBeyond({ from = 0, to = Number.POSITIVE_INFINITY }: ChartAxis, interval: Interval): boolean {
+  return interval !== null && (interval[0] < from || interval[1] > to);
+}
+
+/** With room for labels. Wide intervals may leave the picture, which is there for the means. */
+function axisOver(name: MetricName, means: readonly number[], room = 1): ChartAxis {
+  const { label: title = name, unit: quantity = "count" } = metricByName.get(name) ?? {};
+  const [min, max] = [Math.min(...means), Math.max(...means)];
+  if (isWide(means)) return { title, quantity, logarithmic: true, from: min / 1.3, to: max * (1 + 0.3 * room) };
+  const reach = (max - min) / 6 || max / 6;
+  return { title, quantity, from: Math.max(0, min - reach), to: max + room * reach };
+}

@@ -1,0 +1,78 @@
+import { isWide } from "../../../report/charts/axis.ts";
+import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
+import { colours } from "../../../report/charts/style.ts";
+import { countOf } from "../../../report/format.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { meanAt } from "./chart-bounds.ts";
+import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
+import { columnsFor, maxPanels } from "./chart-lines.ts";
+import { caveatOf, caveatsNote } from "./chart-marks.ts";
+import { absentInWords, sweepHeading, sweepNotes } from "./chart-words.ts";
+import type { SweepStatistics } from "./statistics.ts";
+
+/** A metric of random points against each of the axes, a panel each. Null where no run has a value. */
+export function scatterPicture(statistics: SweepStatistics, name: MetricName): Picture | null {
+  const { points, sweep } = statistics;
+  const metric = metricByName.get(name);
+  const means = points.flatMap((point) => meanAt(point, name) ?? []);
+  if (metric === undefined || means.length === 0) return null;
+  const varied = sweep.axes.map((axis, index) => ({ axis, index })).filter(({ axis }) => axis.levels.length > 1);
+  const shown = varied.slice(0, maxPanels);
+  const columns = columnsFor(shown.length);
+  const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
+  const doubtful = points.filter((point) => caveatOf(point, [name]) !== "");
+  const y: ChartAxis = { title: metric.label, quantity: metric.unit, logarithmic: isWide(means) };
+  const title = `${metric.label} of random points`;
+  return {
+    file: name,
+    title,
+    heading: sweepHeading(statistics, title),
+    notes: sweepNotes(statistics, [
+      countOf(points.length, "point"),
+      caveatsNote(points),
+      doubtful.length === 0 ? null : "triangles: censored, or delivered less",
+      absent.length === 0 ? null : `×: ${absentInWords(name)} with some seed of ${countOf(absent.length, "point")}`,
+      shown.length < varied.length ? `${shown.length} of ${varied.length} axes are drawn` : null,
+    ]),
+    panels: shown.map(({ axis, index }): Panel => {
+      const at = (levels: readonly number[]) => levelPosition(axis, levels[index] ?? 0);
+      const dots = (some: typeof points, look: Curve["look"]): Curve => ({
+        label: "",
+        points: some.map((point) => ({ x: at(point.levels), y: meanAt(point, name) ?? Number.NaN })),
+        kind: "dots",
+        look,
+        radius: 5,
+      });
+      return {
+        x: xAxis(axis, columns),
+        y,
+        curves: [
+          dots(
+            points.filter((point) => !doubtful.includes(point)),
+            { colour: "rgba(23, 63, 95, 0.5)" },
+          ),
+          ...(doubtful.length === 0
+            ? []
+            : [dots(doubtful, { colour: colours.limit, shape: { style: "triangle", turn: 0 } })]),
+        ],
+        marks: marksAt(absent.map(({ levels }) => at(levels))),
+      };
+    }),
+    columns,
+  };
+}
+
+/** A cross at each place, with a count where there would be several. */
+function marksAt(places: readonly number[]): Mark[] {
+  return [...new Set(places)].map((x) => {
+    const count = places.filter((place) => place === x).length;
+    return { x, label: `${count}`, kind: "cross", colour: colours.second };
+  });
+}
+
+/** Round numbers, since the levels are not. */
+function xAxis(along: Axis, columns: number): ChartAxis {
+  if (along.scale === "names") return levelAxis(along, columns);
+  return { title: along.name, quantity: along.unit, logarithmic: isLogarithmic(along) };
+}

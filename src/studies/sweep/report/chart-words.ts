@@ -1,0 +1,41 @@
+import { absentMetric } from "../../../report/format.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { runCounts } from "./analysis.ts";
+import type { SweepStatistics } from "./statistics.ts";
+import { incompleteInWords } from "./words.ts";
+
+/** "regions: settled against cluster.nodes", cut where it would not fit on one line. */
+export function sweepHeading({ sweep }: SweepStatistics, shows: string): string {
+  const what = shortened(shows, 66);
+  return `${shortened(sweep.name, 82 - what.length)}: ${what}`;
+}
+
+/** How many seeds, the remarks, and what did not finish: in as few lines as they fit into, longer ones cut. */
+export function sweepNotes(statistics: SweepStatistics, remarks: readonly (string | null)[]): string[] {
+  const { seeds } = statistics.sweep;
+  const perPoint = seeds.length === 1 ? `seed ${seeds[0]}` : `mean of ${seeds.length} seeds`;
+  const lines: string[] = [];
+  for (const remark of [perPoint, ...remarks, incompleteInWords({ runs: runCounts(statistics) })]) {
+    if (remark === null) continue;
+    const text = shortened(remark, maxChars);
+    const joined = `${lines.at(-1) ?? ""}${lines.length === 0 ? "" : " · "}${text}`;
+    if (joined.length <= maxChars) lines.splice(-1, 1, joined);
+    else lines.push(text);
+  }
+  return lines;
+}
+
+/** On one line below the heading. */
+const maxChars = 132;
+
+/** What a run without a value of the metric did: "never", "no value". */
+export function absentInWords(name: MetricName): string {
+  return absentMetric(name) === "never" ? "never" : "no value";
+}
+
+/** A cut in the middle, since names of a kind often begin or end alike. */
+export function shortened(text: string, max: number): string {
+  if (text.length <= max) return text;
+  const end = Math.floor((max - 1) / 2);
+  return `${text.slice(0, max - 1 - end).trimEnd()}…${text.slice(text.length - end).trimStart()}`;
+}

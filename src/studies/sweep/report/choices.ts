@@ -1,0 +1,40 @@
+import { lossesAmong } from "../../../report/compare/delivery-gap.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import type { PointStatistics } from "./statistics.ts";
+
+/** Points that are real alternatives: they differ only in what one can choose. */
+export interface Choices {
+  /** By axis, the levels that they share; null where one can choose. */
+  readonly levels: readonly (number | null)[];
+  readonly points: readonly PointStatistics[];
+}
+
+/** Fields that describe the environment of a cluster. Their best value is not a choice, only the easiest task. */
+export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
+  return paths.every((path) =>
+    /^(?:network|faults|workload|host|duration|cluster\.(?:nodes|groups|scale))\b/.test(path),
+  );
+}
+
+/** A group for each environment that leaves a choice, in the order of the levels that they share. */
+export function choicesIn(axes: readonly Axis[], points: readonly PointStatistics[]): Choices[] {
+  const groups = new Map<string, { levels: readonly (number | null)[]; points: PointStatistics[] }>();
+  for (const point of points) {
+    const levels = point.levels.map((level, index) => {
+      const axis = axes[index];
+      return axis !== undefined && axis.levels.length > 1 && isEnvironment(axis) ? level : null;
+    });
+    const group = groups.get(levels.join());
+    if (group === undefined) groups.set(levels.join(), { levels, points: [point] });
+    else group.points.push(point);
+  }
+  const order = (a: readonly (number | null)[], b: readonly (number | null)[]) =>
+    a.reduce<number>((order, level, index) => order || (level ?? 0) - (b[index] ?? 0), 0);
+  return [...groups.values()].filter(({ points }) => points.length > 1).sort((a, b) => order(a.levels, b.levels));
+}
+
+/** Those that may be called the fastest or the cheapest of them. */
+export function withoutLosers(points: readonly PointStatistics[]): PointStatistics[] {
+  const losses = lossesAmong(points.map(({ delivery }) => delivery));
+  return points.filter((_, index) => losses[index] === null);
+}

@@ -1,0 +1,107 @@
+import { present } from "../../../kernel/assert.ts";
+import { replicate } from "../../../measure/statistics.ts";
+import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { linesAlong } from "./grid.ts";
+import {
+  type MetricStatistics,
+  metricAt,
+  type PointStatistics,
+  type SeedValue,
+  type SweepStatistics,
+} from "./statistics.ts";
+
+/**
+ * What another level of one axis does to a metric while all other axes stay, seed by seed: two runs with one seed draw the same wherever the
+ * level does not matter, so their difference is the effect of the level, without random variation between seeds. Each level is compared with the
+ * first of its axis, so the usual value should come first.
+ */
+export interface LevelDifference {
+  readonly metric: MetricName;
+  /** By number; `point` differs from `reference` on it alone. */
+  readonly axis: number;
+  readonly point: number;
+  readonly reference: number;
+  /** Seeds for which both have a value: the mean is over them. */
+  readonly count: number;
+  readonly mean: number | null;
+  /** Of the mean, 95 % (Student); null for fewer than two seeds, and where a value is censored. */
+  readonly interval: readonly [number, number] | null;
+  /** The mean over that of the reference over the same seeds; null where that is 0. */
+  readonly relative: number | null;
+  /**
+   * How many of the seeds that finished at both points are better, worse, or as they were. A value where there was none, or a censored one, is
+   * better, and none any more is worse. Null of a metric that merely describes.
+   */
+  readonly seeds: { readonly better: number; readonly worse: number; readonly equal: number } | null;
+  /** How `point` delivered less than `reference`, which any gain has to be read with; null if it did not. */
+  readonly deliveredLess: DeliveryGap | null;
+}
+
+/** By axis, point and metric, of those that are drawn. None of a random sample, and none between points that no seed has in common. */
+export function levelDifferences({ sweep, points }: SweepStatistics): LevelDifference[] {
+  return sweep.axes.flatMap((_, axis) =>
+    linesAlong(sweep, axis).flatMap(([reference, ...others]) =>
+      others
+        .filter((point) => commonSeeds(present(points[point]), present(points[present(reference)])).length > 0)
+        .flatMap((point) =>
+          sweep.metrics.map((metric) => ({
+            metric,
+            axis,
+            point,
+            reference: present(reference),
+            ...pairedDifference(metric, present(points[present(reference)]), present(points[point])),
+          })),
+        ),
+    ),
+  );
+}
+
+/** Whether the level has an effect: the interval does not contain zero. A single seed shows none. */
+export function isClear({ interval }: Pick<LevelDifference, "interval">): boolean {
+  return interval !== null && (interval[0] > 0 || interval[1] < 0);
+}
+
+function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {
+  const seeds = new Set(b.seeds);
+  return a.seeds.filter((seed) => seeds.has(seed));
+}
+
+/** Of `after` less `before`, over the seeds that finished at both. */
+export function pairedDifference(name: MetricName, before: PointStatistics, after: PointStatistics) {
+  const { worse } = present(metricByName.get(name));
+  const [old, now] = [valuesBySeed(metricAt(before, name)), valuesBySeed(metricAt(after, name))];
+  const seeds = commonSeeds(after, before);
+  const pairs = seeds.filter((seed) => old.has(seed) && now.has(seed));
+  const over = replicate(
+    pairs.map((seed) => {
+      const [a, b] = [present(old.get(seed)), present(now.get(seed))];
+      return { seed, value: b.value - a.value, censored: a.censored || b.censored };
+    }),
+  );
+  const base = pairs.reduce((sum, seed) => sum + present(old.get(seed)).value, 0) / pairs.length;
+  // What never happens, or had not yet, is worse than any value.
+  const cost = (found: SeedValue | undefined) =>
+    found === undefined || found.censored ? Number.POSITIVE_INFINITY : worse === "lower" ? -found.value : found.value;
+  const count = (fits: (before: number, after: number) => boolean) =>
+    seeds.filter((seed) => fits(cost(old.get(seed)), cost(now.get(seed)))).length;
+  return {
+    count: pairs.length,
+    mean: over?.mean ?? null,
+    interval: over?.interval ?? null,
+    relative: over === null || base === 0 ? null : over.mean / Math.abs(base),
+    seeds:
+      worse === "neither"
+        ? null
+        : {
+            better: count((before, after) => after < before),
+            worse: count((before, after) => after > before),
+            equal: count((before, after) => after === before),
+          },
+    deliveredLess: deliveryGapOf(after.delivery, before.delivery),
+  };
+}
+
+function valuesBySeed({ values }: MetricStatistics): Map<number, SeedValue> {
+  return new Map(values.map((found) => [found.seed, found]));
+}

@@ -1,0 +1,210 @@
+import { present } from "../../../kernel/assert.ts";
+import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { relativeInWords, signed } from "../../../report/compare/change-words.ts";
+import { deliveredLessInWords, deliveryGapOf, lossInWords } from "../../../report/compare/delivery-gap.ts";
+import { countOf, formatMetric } from "../../../report/format.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { isClear, type LevelDifference } from "./differences.ts";
+import { levelAt, variedAxes } from "./grid.ts";
+import type { Growth } from "./growth.ts";
+import type { FrontGroup } from "./pareto.ts";
+import type { PowerLaw } from "./power-law.ts";
+import { exactMean, isCensoredAt, metricAt } from "./statistics.ts";
+import { pointInWords, someLevelsInWords } from "./words.ts";
+
+/** Findings about the metrics that are drawn, the most important first. Plain text without a full stop. */
+export function findings(analysis: SweepAnalysis): string[] {
+  const { axes, metrics } = analysis.sweep;
+  const effects = axes.map((_, axis) => effectsOf(analysis, axis));
+  return [
+    ...lossFindings(analysis),
+    ...metrics.flatMap((name) => [...absence(analysis, name), ...censoring(analysis, name)]),
+    ...axes.flatMap((_, axis) => metrics.flatMap((name) => growthAlong(analysis, axis, name))),
+    ...effects.flatMap(({ clear }) => clear),
+    ...front(analysis),
+    ...effects.flatMap(({ unclear }) => unclear),
+    ...metrics.flatMap((name) => range(analysis, name)),
+  ];
+}
+
+/** First of all, since it puts every other finding in doubt: a cluster that is split is fast and cheap. */
+export function lossFindings({ sweep, points }: SweepAnalysis): string[] {
+  const less = points.filter(({ loss }) => loss !== null);
+  const [first] = less;
+  if (first === undefined) {
+    const lost = lossInWords(points.flatMap(({ delivery }) => delivery));
+    return lost === null ? [] : [`over all points, ${lost}`];
+  }
+  const name = pointInWords(sweep, first.levels);
+  const who =
+    less.length === 1
+      ? `${name} delivered less`
+      : `${less.length} of ${points.length} points delivered less, such as ${name}`;
+  return [`${who}: ${first.loss}`];
+}
+
+function censoring({ points }: SweepAnalysis, name: MetricName): string[] {
+  const count = points.filter((point) => isCensoredAt(metricAt(point, name))).length;
+  return count === 0
+    ? []
+    : [`${name} is only a lower bound (>) at ${count} of ${countOf(points.length, "point")}: the runs ended first`];
+}
+
+function absence({ sweep, points, runs }: SweepAnalysis, name: MetricName): string[] {
+  const absent = points.map((point) => ({ ...point, missing: metricAt(point, name).missing.length }));
+  const count = absent.reduce((sum, { missing }) => sum + missing, 0);
+  if (count === 0) return [];
+  if (count === runs.finished) return [`${name} has no value in any run`];
+  const most = absent.reduce((a, b) => (b.missing > a.missing ? b : a));
+  const share = sweep.seeds.length === 1 ? "" : ` (${most.missing} of ${most.seeds.length})`;
+  const where = `${count === most.missing ? "at" : "the most at"} ${pointInWords(sweep, most.levels)}${share}`;
+  return [`${name} has no value in ${count} of ${countOf(runs.finished, "run")}, ${where}`];
+}
+
+/** Of several combinations of the other axes those with the least and the greatest exponent, where they differ. */
+function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, name: MetricName): string[] {
+  const laws = growths
+    .filter((growth): growth is Growth & { law: PowerLaw } => growth.law !== null)
+    .filter((growth) => growth.axis === axis && growth.metric === name)
+    .sort((a, b) => a.law.exponent - b.law.exponent);
+  const [least, most] = [laws[0], laws.at(-1)];
+  if (least === undefined || most === undefined) return [];
+  const variable = present(sweep.axes[axis]).name;
+  const words = ({ law }: typeof least) => lawInWords(variable, law);
+  const where = ({ points }: typeof least) => pointInWords(sweep, present(sweep.points[present(points[0])]), axis);
+  const place = where(least) === "" ? "" : ` at ${where(least)}`;
+  if (laws.length === 1) return [`${name} ${words(least)}${place}`];
+  if (laws.every(({ law }) => !isClear(law)))
+    return [
+      `${name} does not clearly grow or fall with ${variable} in any of ${laws.length} combinations of the other axes`,
+    ];
+  if (least.law.exponent.toFixed(1) === most.law.exponent.toFixed(1)) {
+    const others = laws.length === 2 ? `at ${where(most)}` : `in all ${laws.length} combinations of the other axes`;
+    return [`${name} ${words(least)}${place}, and much the same ${others}`];
+  }
+  const between = laws.length === 2 ? "" : `; ${countOf(laws.length - 2, "more combination")} in between`;
+  return [`${name} ${words(least)}${place}; it ${words(most)} at ${where(most)}${between}`];
+}
+
+function lawInWords(variable: string, law: PowerLaw): string {
+  const { exponent, interval, r2, between } = law;
+  const range = interval.map((end) => end.toFixed(2)).join(" to ");
+  if (r2 === null) return `does not change with ${variable}`;
+  if (!isClear(law)) return `does not clearly grow or fall with ${variable} (exponent ${range})`;
+  const steps = between.map((step) => step.toFixed(2));
+  const few = steps.length <= 5 ? steps.join(", ") : `${steps[0]} … ${steps.at(-1)}`;
+  const bend = steps.every((step) => step === steps[0]) ? "" : `; from level to level ${few}`;
+  return `${exponent > 0 ? "grows" : "falls"} as ${variable}^${exponent.toFixed(2)} (${range}${bend}; R² ${r2.toFixed(3)})`;
+}
+
+/** The largest relative effect on each metric; then the metrics without a clear effect. */
+function effectsOf(
+  { sweep, points, differences }: SweepAnalysis,
+  axis: number,
+): { clear: string[]; unclear: string[] } {
+  if (sweep.seeds.length < 2) return { clear: [], unclear: [] };
+  const { name: variable, levels } = present(sweep.axes[axis]);
+  const label = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.label ?? "";
+  /** Of the one of the two that looks better. */
+  const caveat = ({ point, reference, seeds }: LevelDifference) => {
+    const [ahead, behind] = seeds !== null && seeds.better < seeds.worse ? [reference, point] : [point, reference];
+    const shortfall = deliveryGapOf(points[ahead]?.delivery ?? [], points[behind]?.delivery ?? []);
+    // Nobody is misled where the finding says "worse", unless the reference is broken.
+    return shortfall === null || (ahead === reference && !shortfall.isLoss)
+      ? ""
+      : `, but ${label(ahead)} ${deliveredLessInWords(shortfall)}`;
+  };
+  const clear: string[] = [];
+  const unclear: MetricName[] = [];
+  for (const name of sweep.metrics) {
+    const all = differences.filter((found) => found.axis === axis && found.metric === name && found.interval !== null);
+    const largest = largestOf(all.filter(isClear));
+    if (largest !== null) {
+      const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
+      const where = pointInWords(sweep, present(sweep.points[largest.point]), axis);
+      clear.push(`${change} by ${effectInWords(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
+    } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) unclear.push(name);
+  }
+  return {
+    clear,
+    unclear: unclear.length > 0 ? [`no level of ${variable} clearly changes ${unclear.join(" or ")}`] : [],
+  };
+}
+
+function largestOf(differences: readonly LevelDifference[]): LevelDifference | null {
+  const size = ({ relative }: LevelDifference) => (relative === null ? 0 : Math.abs(relative));
+  return differences.reduce<LevelDifference | null>((a, b) => (a === null || size(b) > size(a) ? b : a), null);
+}
+
+function effectInWords({ metric, count, mean, interval, relative, seeds }: LevelDifference): string {
+  const { unit } = present(metricByName.get(metric));
+  const [low, high] = interval ?? [0, 0];
+  const range = low === high || count < minSeedsForInterval ? "" : `${signed(low, unit)} to ${signed(high, unit)}`;
+  const sides = seeds === null ? "" : sidesInWords(seeds);
+  // Above 100 %, a multiple is easier to read than a percentage.
+  const size = relative !== null && relative >= 1 ? formatMetric(1 + relative, "ratio") : relativeInWords({ relative });
+  const rest = [range, size, sides].filter((part) => part !== "");
+  return `${signed(mean ?? 0, unit)} (${rest.join("; ")})`;
+}
+
+function sidesInWords({ better, worse, equal }: NonNullable<LevelDifference["seeds"]>): string {
+  const count = better + worse + equal;
+  const most = Math.max(better, worse);
+  return `${better >= worse ? "better" : "worse"} for ${most === count ? "each" : most} of ${count} seeds`;
+}
+
+/** What one can choose, for each environment; points that may be as good as one on a front are named with it. */
+function front({ sweep, points, front }: SweepAnalysis): string[] {
+  if (front === null || front.groups.length === 0) return [];
+  const costOf = (point: number, name: MetricName) => {
+    const over = points[point]?.metrics.get(name)?.over;
+    return over ? formatMetric(over.mean, metricByName.get(name)?.unit ?? "count") : "";
+  };
+  // With several, their names are given once.
+  const choices = variedAxes(sweep.axes).filter((axis) => front.groups[0]?.levels[axis] === null);
+  const key = choices.length < 2 ? "" : ` (${choices.map((axis) => sweep.axes[axis]?.name).join(" · ")})`;
+  const listOf = ({ levels, points: best, equals }: FrontGroup, max: number) => {
+    const nameOf = (point: number) => {
+      const chosen = (sweep.points[point] ?? []).map((level, axis) => (levels[axis] === null ? level : null));
+      if (choices.length < 2) return someLevelsInWords(sweep, chosen);
+      return choices.map((axis) => levelAt(sweep.axes, sweep.points[point] ?? [], axis).label).join(" · ");
+    };
+    const list = best.slice(0, max).map((point) => {
+      const others = equals.filter(({ to }) => to === point).map((equal) => nameOf(equal.point));
+      const same = others.length === 0 ? "" : `; not clearly worse: ${others.join(", ")}`;
+      return `${nameOf(point)} (${costOf(point, front.time)}, ${costOf(point, front.bytes)}${same})`;
+    });
+    return `${list.join("; ")}${best.length > max ? `; and ${best.length - max} more` : ""}`;
+  };
+  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}${key}`;
+  const [only] = front.groups;
+  if (only !== undefined && front.groups.length === 1) return [`${optimal}: ${listOf(only, maxOnFront)}`];
+  const lists = front.groups
+    .slice(0, maxGroups)
+    .map((group) => `with ${someLevelsInWords(sweep, group.levels)}: ${listOf(group, maxOnFrontOfGroup)}`);
+  const more = front.groups.length > maxGroups ? ` | and ${front.groups.length - maxGroups} more` : "";
+  return [`${optimal}, ${lists.join(" | ")}${more}`];
+}
+
+const maxOnFront = 6;
+const maxOnFrontOfGroup = 3;
+const maxGroups = 6;
+
+/** Where its mean is least and where greatest; of a single axis the table shows that. */
+function range({ sweep, points }: SweepAnalysis, name: MetricName): string[] {
+  const means = points.flatMap(({ levels, metrics, loss }) => {
+    const mean = exactMean(present(metrics.get(name)));
+    return mean === null ? [] : [{ levels, mean, less: loss === null ? "" : " (which delivered less)" }];
+  });
+  if (sweep.axes.length < 2 || means.length < 2) return [];
+  const least = means.reduce((a, b) => (b.mean < a.mean ? b : a));
+  const most = means.reduce((a, b) => (b.mean > a.mean ? b : a));
+  const words = (mean: number) => formatMetric(mean, present(metricByName.get(name)).unit);
+  if (least.mean === most.mean && means.length < points.length) return [];
+  if (least.mean === most.mean) return [`${name} is ${words(least.mean)} at every point`];
+  const [low, high] = [least, most].map(
+    ({ levels, mean, less }) => `${words(mean)} at ${pointInWords(sweep, levels)}${less}`,
+  );
+  return [`${name} goes from ${low} to ${high}${sweep.seeds.length > 1 ? " in the mean" : ""}`];
+}

@@ -1,0 +1,45 @@
+import { present } from "../../../kernel/assert.ts";
+import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
+import type { SweepResult } from "./sweep.ts";
+
+/** The level of a point on one of the axes, by number. */
+export function levelAt(axes: readonly Axis[], levels: PointLevels, axis: number): Axis["levels"][number] {
+  return present(axes[axis]?.levels[levels[axis] ?? 0]);
+}
+
+type Grid = Pick<SweepResult, "axes" | "points">;
+
+/** Whether all combinations of levels are there, once each. A random sample has few points that share all levels but one. */
+export function isGrid({ axes, points }: Grid): boolean {
+  const combinations = axes.reduce((product, { levels }) => product * levels.length, 1);
+  return points.length === combinations && new Set(points.map((levels) => levels.join())).size === combinations;
+}
+
+/** The points that differ on this axis alone, line by line, each in the order of its levels. None of a random sample. */
+export function linesAlong({ axes, points }: Grid, axis: number): number[][] {
+  if (!isGrid({ axes, points })) return [];
+  const lines = new Map<string, number[]>();
+  for (const [point, levels] of points.entries()) {
+    const others = levels.toSpliced(axis, 1).join();
+    const line = lines.get(others);
+    if (line === undefined) lines.set(others, [point]);
+    else line.push(point);
+  }
+  const level = (point: number) => points[point]?.[axis] ?? 0;
+  return [...lines.values()].map((line) => line.sort((a, b) => level(a) - level(b)));
+}
+
+/** By number, the axes on which points differ, or all where there is but one level on each. */
+export function variedAxes(axes: readonly Axis[]): number[] {
+  const all = axes.map((_, index) => index);
+  const varied = all.filter((index) => present(axes[index]).levels.length > 1);
+  return varied.length === 0 ? all : varied;
+}
+
+/** At most `max` of them, spread evenly from the first to the last. */
+export function evenlyPicked<Item>(items: readonly Item[], max: number): readonly Item[] {
+  if (items.length <= max) return items;
+  return Array.from({ length: max }, (_, index) => Math.round((index * (items.length - 1)) / (max - 1))).flatMap(
+    (index) => items.slice(index, index + 1),
+  );
+}

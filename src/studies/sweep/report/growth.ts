@@ -1,0 +1,40 @@
+import { present } from "../../../kernel/assert.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { linesAlong } from "./grid.ts";
+import { fitPowerLaw, type PowerLaw } from "./power-law.ts";
+import { isCensoredAt, type MetricStatistics, metricAt, type SweepStatistics } from "./statistics.ts";
+
+/** How a metric grows along an axis while all other axes stay. */
+export interface Growth {
+  readonly metric: MetricName;
+  /** By number. */
+  readonly axis: number;
+  /** The points that it is over, one for each level of the axis, in their order. */
+  readonly points: readonly number[];
+  /** Over the runs that finished. Null where one of them has no value, a censored one or 0, or fewer than three levels have any. */
+  readonly law: PowerLaw | null;
+}
+
+/**
+ * By axis, line of points and metric, of those that are drawn: of each axis of positive numbers with three levels or more. Shares are left out, as they end
+ * at one; of a random sample there are none.
+ */
+export function growths({ sweep, points }: SweepStatistics): Growth[] {
+  return sweep.axes.flatMap(({ levels }, axis) => {
+    if (levels.length < 3 || !levels.every(({ number }) => number !== null && number > 0)) return [];
+    return linesAlong(sweep, axis).flatMap((line) =>
+      sweep.metrics
+        .filter((metric) => present(metricByName.get(metric)).unit !== "share")
+        .map((metric) => {
+          const x = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.number ?? 0;
+          const at = line.map((point) => ({ x: x(point), over: metricAt(points[point], metric) }));
+          return { metric, axis, points: line, law: lawOf(at) };
+        }),
+    );
+  });
+}
+
+function lawOf(line: readonly { readonly x: number; readonly over: MetricStatistics }[]): PowerLaw | null {
+  if (line.some(({ over }) => over.missing.length > 0 || isCensoredAt(over))) return null;
+  return fitPowerLaw(line.flatMap(({ x, over }) => over.values.map(({ value }) => ({ x, cost: value }))));
+}

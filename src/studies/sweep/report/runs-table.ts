@@ -1,0 +1,95 @@
+import { present } from "../../../kernel/assert.ts";
+import { oldColumns } from "../../../report/migrations/old-sweeps.ts";
+import { type Cell, type Column, nameWithUnit, type Table } from "../../../report/tables/table.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { commonUnit, quantityIn } from "../../../scenario/sweep/sweep-levels.ts";
+import { levelAt } from "./grid.ts";
+import { measuredIn, type SweepResult } from "./sweep.ts";
+
+/** A column and what it has for a point, given by its level on each axis. */
+interface SettingColumn extends Column {
+  readonly cellAt: (levels: readonly number[]) => Cell;
+}
+
+/**
+ * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels of their own, the seed, all metrics,
+ * the fingerprint, the names of the censored metrics, and the deprecated columns. A cell is empty where a metric has no value.
+ */
+export function runsTable(sweep: SweepResult): Table {
+  const { axes, points, runsOf } = sweep;
+  const metrics = measuredIn(sweep);
+  const settings = settingColumns(axes);
+  const columns: Column[] = [
+    ...settings.map(({ name, type }) => ({ name, type })),
+    { name: "seed", type: "integer" },
+    ...metrics.map(({ name, unit }) => ({ name: nameWithUnit(name, unit), type: "number" }) as const),
+    { name: "fingerprint", type: "text" },
+    { name: "censored", type: "text" },
+  ];
+  const old = oldColumns(
+    axes,
+    columns.map(({ name }) => name),
+    metrics.map(({ name }) => name),
+  );
+  return { columns: [...columns, ...old.map(({ name, type }) => ({ name, type }))], rows: rowsOf() };
+
+  function* rowsOf(): Generator<Cell[]> {
+    for (const [point, levels] of points.entries()) {
+      const cells = settings.map(({ cellAt }) => cellAt(levels));
+      for (const { seed, metrics: found, fingerprint, censored } of runsOf(point)) {
+        const values = metrics.map(({ name }) => {
+          const value = found[name] ?? null;
+          return Number.isFinite(value) ? value : null;
+        });
+        yield [
+          ...cells,
+          seed,
+          ...values,
+          fingerprint,
+          censored?.join(" ") ?? null,
+          ...old.map(({ cellOf }) => cellOf(levels, found)),
+        ];
+      }
+    }
+  }
+}
+
+function settingColumns(axes: readonly Axis[]): SettingColumn[] {
+  const paths = axes.flatMap((axis) => axis.paths);
+  const fields = axes.flatMap((axis, index) =>
+    axis.paths.flatMap((path, column) => fieldColumns(axes, { index, path, column })),
+  );
+  const labels = axes.flatMap((axis, index): SettingColumn[] => {
+    if (!isLabelled(axis)) return [];
+    // An axis called like one of its fields still needs another name for its labels.
+    const name = paths.includes(axis.name) ? `${axis.name} label` : axis.name;
+    return [{ name, type: "text", cellAt: (levels) => levelAt(axes, levels, index).label }];
+  });
+  return [...fields, ...labels];
+}
+
+/** Quantities are numbers in a column of their own, beside that for words such as `unlimited`. */
+function fieldColumns(
+  axes: readonly Axis[],
+  { index, path, column }: { readonly index: number; readonly path: string; readonly column: number },
+): SettingColumn[] {
+  const texts = present(axes[index]).levels.map(({ values }) => present(values[column]));
+  const quantities = texts.map(quantityIn);
+  const textAt = (levels: readonly number[]) => present(levelAt(axes, levels, index).values[column]);
+  const words: SettingColumn = { name: path, type: "text", cellAt: textAt };
+  const hasWords = quantities.includes(null);
+  const unit = commonUnit(quantities.filter((quantity) => quantity !== null));
+  if (unit === null || (hasWords && unit === "count")) return [words];
+  const numbers: SettingColumn = {
+    name: nameWithUnit(path, unit),
+    type: "number",
+    cellAt: (levels) => quantityIn(textAt(levels))?.number ?? null,
+  };
+  if (!hasWords) return [numbers];
+  const wordAt = (levels: readonly number[]) => (quantityIn(textAt(levels)) === null ? textAt(levels) : null);
+  return [{ ...words, cellAt: wordAt }, numbers];
+}
+
+function isLabelled({ paths, levels }: Axis): boolean {
+  return paths.length > 1 || levels.some(({ label, values: [value] }) => label !== value);
+}

@@ -1,0 +1,135 @@
+import { present } from "../../../kernel/assert.ts";
+import { metricInWords } from "../../../report/format.ts";
+import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
+import { formatIds } from "../../../scenario/cluster/node-words.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { bestInWords, type SetLine } from "./best.ts";
+import { findings } from "./findings.ts";
+import { shownMetrics } from "./sweep.ts";
+import { sweepTable } from "./sweep-table.ts";
+import { incompleteInWords, levelsInWords, pointInWords, sizeInWords } from "./words.ts";
+
+export interface SweepSummaryOptions {
+  /** Charts that lie beside the summary; empty when they could not be drawn. */
+  readonly charts: readonly { readonly file: string; readonly title: string }[];
+  /** The command line that repeats the sweep, or resumes an interrupted one. */
+  readonly command: string;
+  /** The command line that repeats one of its runs. */
+  readonly commandOf: (point: number, seed: number) => string;
+  readonly setLine: SetLine;
+}
+
+/** `summary.md`: the sweep as a page. Ends with a newline. */
+export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOptions): string {
+  const { sweep } = analysis;
+  const parts = [
+    `# ${plain(sweep.name)}: sweep`,
+    sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
+    incomplete(analysis),
+    ...bestBlocks(analysis, options.setLine),
+    `${sizeInWords(analysis)}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
+    sweep.axes.map(axisLine).join("\n"),
+    "## Findings",
+    list(findings(analysis).map((finding) => `${plain(finding)}.`)),
+    howToRead(analysis),
+    ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
+    ...shownMetrics(sweep).flatMap((name) => [
+      `## ${present(metricByName.get(name)).label} (${code(name)})`,
+      sweepTable(analysis, name),
+    ]),
+    "## Reproduce",
+    reproduce(analysis, options),
+  ];
+  return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
+}
+
+function bestBlocks(analysis: SweepAnalysis, setLine: SetLine): string[] {
+  return (analysis.best === null ? [] : bestInWords(analysis, analysis.best)).flatMap(({ words, settings }) => [
+    `**${plain(words)}.**`,
+    ...(settings === null ? [] : [codeBlock([setLine(settings)], "sh")]),
+  ]);
+}
+
+function incomplete(analysis: SweepAnalysis): string {
+  const words = incompleteInWords(analysis);
+  if (words === null) return "";
+  const { sweep, missing } = analysis;
+  const at = (point: number) => plain(pointInWords(sweep, present(sweep.points[point])));
+  const failed = sweep.failed.map(({ point, seed, reason }) => `${at(point)}, seed ${seed}: failed: ${plain(reason)}`);
+  const absent = missing.map(
+    ({ point, seeds }) => `${at(point)}: not run: ${seeds.length === 1 ? "seed" : "seeds"} ${formatIds(seeds)}`,
+  );
+  const lines = [...failed, ...absent];
+  const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more lines in ${code("sweep.json")}`] : [];
+  return `**INCOMPLETE: ${words}.** The results cover only the runs that finished.\n\n${list([...lines.slice(0, maxLines), ...more])}`;
+}
+
+const maxLines = 20;
+
+function list(lines: readonly string[]): string {
+  return lines.map((line) => `- ${line}`).join("\n");
+}
+
+/** Of several fields that advance together also what each is at each level. */
+function axisLine(axis: Axis): string {
+  const { name, paths, levels } = axis;
+  const head = `- **${plain(name)}:** ${plain(levelsInWords(axis))}.`;
+  if (paths.length === 1) return head;
+  const fields = paths.map(
+    (path, field) => `  - ${code(path)}: ${levels.map(({ values }) => code(present(values[field]))).join(", ")}`,
+  );
+  return [head, ...fields].join("\n");
+}
+
+function howToRead({ sweep, differences, growths, best }: SweepAnalysis): string {
+  const many = sweep.seeds.length > 1;
+  const parts = [
+    many
+      ? "± and intervals are the 95 % confidence interval of a mean over seeds."
+      : "With one seed there are no intervals, and a difference may be chance.",
+    many && differences.length > 0
+      ? "A change is that over pairs of runs with the same seed, the largest of its axis."
+      : "",
+    growths.some(({ law }) => law !== null)
+      ? "An exponent is that of a power law through all runs, with its 95 % interval; where the exponents from level to level drift, it is no power law."
+      : "",
+    best === null ? "" : "✓ marks the points that meet expect, ✗ the others.",
+    `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
+  ];
+  return parts.filter((part) => part !== "").join(" ");
+}
+
+function reproduce({ sweep, points }: SweepAnalysis, { command, commandOf }: SweepSummaryOptions): string {
+  const worst = sweep.metrics.flatMap((name) => {
+    const run = worstRun(points, name);
+    if (run === null) return [];
+    const { point, seed, value, censored } = run;
+    const where = `${pointInWords(sweep, present(sweep.points[point]))}, seed ${seed}`;
+    const head = `# the worst ${name}: ${metricInWords(present(metricByName.get(name)), value, censored)} at ${where}`;
+    return ["", visibleLine(head), commandOf(point, seed)];
+  });
+  return codeBlock(["# the sweep; resumes an interrupted one", command, ...worst], "sh");
+}
+
+interface WorstRun {
+  readonly point: number;
+  readonly seed: number;
+  readonly value: number | null;
+  readonly censored?: boolean;
+}
+
+/** The first run without a value, as nothing is worse; null for what only describes, and where nothing was measured. */
+function worstRun(points: SweepAnalysis["points"], name: MetricName): WorstRun | null {
+  const { worse } = present(metricByName.get(name));
+  const candidates = points.flatMap(({ point, metrics }): WorstRun[] => {
+    const { over, missing } = present(metrics.get(name));
+    if (missing.length > 0) return [{ point, seed: present(missing[0]), value: null }];
+    return over === null ? [] : [{ point, ...over.worst, censored: over.censored?.includes("worst") ?? false }];
+  });
+  if (worse === "neither" || candidates.length === 0) return null;
+  const cost = ({ value }: WorstRun) =>
+    value === null ? Number.POSITIVE_INFINITY : worse === "lower" ? -value : value;
+  return candidates.reduce((a, b) => (cost(b) > cost(a) ? b : a));
+}

@@ -1,0 +1,78 @@
+import { countOf } from "../../../report/format.ts";
+import { commandBlock } from "../../../report/html/command-block.ts";
+import { convergenceBlock } from "../../../report/html/convergence-block.ts";
+import { html, type Markup } from "../../../report/html/markup.ts";
+import { type Page, packData } from "../../../report/html/page.ts";
+import { picturesOf } from "../../../report/html/run-page.ts";
+import { dataTable } from "../../../report/html/tables.ts";
+import { withUnitsTied } from "../../../report/text-layout.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { bestInWords, type SetLine } from "./best.ts";
+import { pointsPicture } from "./chart-convergence.ts";
+import { findings, lossFindings } from "./findings.ts";
+import { type SweepPageOptions, sweepData } from "./page-data.ts";
+import { meetsExpect, metricAt } from "./statistics.ts";
+import { shownMetrics } from "./sweep.ts";
+import { incompleteInWords, levelsInWords, marksInWords, meanInWords, pointInWords, sizeInWords } from "./words.ts";
+
+/** A sweep as a page: its findings, and the points in a plane of any two metrics. */
+export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
+  const { sweep } = analysis;
+  const incomplete = incompleteInWords(analysis);
+  const curves = convergenceBlock(pointsPicture(analysis));
+  return {
+    title: `${sweep.name}: sweep`,
+    kind: "sweep",
+    data: new Map([["sweep", packData(sweepData(analysis, options), {})], ...curves.data]),
+    body: html`
+<header class="intro">
+<h1>${sweep.name}: sweep</h1>
+<p class="question">${sweep.description.trim()}</p>
+<p class="answer">${sizeInWords(analysis)}.</p>
+${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
+${verdict(analysis, options.setLine)}
+${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
+</header>
+${curves.markup}
+<h2>Trade-offs</h2>
+<div id="plane"></div>
+${picturesOf(options.pictures, true)}
+<section><h2>Findings</h2>
+<ul class="findings">${findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`)}</ul>
+</section>
+${pointTable(analysis)}
+<section><h2>Axes</h2>
+<dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${levelsInWords(axis)}</dd>`)}</dl></section>
+<section><h2>Repeat this sweep</h2>${commandBlock(options.command)}</section>`,
+  };
+}
+
+function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
+  const { best } = analysis;
+  if (best === null) return null;
+  const lines = bestInWords(analysis, best).map(
+    ({ words, settings }) =>
+      html`<p>${withUnitsTied(words)}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
+  );
+  return html`<div class="verdict is-${best.meeting.length > 0 ? "better" : "worse"}">${lines}</div>`;
+}
+
+/** Rows of a page that people read; all points are in sweep.csv. */
+const maxRows = 500;
+
+function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
+  const drawn = metrics.filter(({ name }) => shownMetrics(sweep).includes(name));
+  const rows = points.slice(0, maxRows).map((point) => {
+    const tone = meetsExpect(point) !== false && point.loss === null ? "better" : "worse";
+    return [
+      html`<span class="${tone}">${marksInWords(point)}</span> ${pointInWords(sweep, point.levels)}`,
+      ...drawn.map(({ name }) => meanInWords(metricAt(point, name))),
+    ];
+  });
+  const more = points.length - rows.length;
+  return html`<section><h2 id="points-title">Points</h2>${dataTable({
+    titleId: "points-title",
+    columns: [{ name: "point" }, ...drawn.map(({ label }) => ({ name: label, isNumber: true }))],
+    rows,
+  })}${more === 0 ? null : html`<p class="note">And ${countOf(more, "more point")} in sweep.csv.</p>`}</section>`;
+}

@@ -1,0 +1,88 @@
+import type { ConvergenceCurves } from "../../../measure/convergence-curves.ts";
+import type { ExpectedValue } from "../../../measure/measurements.ts";
+import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts";
+import type { Expectation } from "../../../scenario/expect/settings.ts";
+import { type Metric, type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
+
+/** A sweep and its results so far. */
+export interface SweepResult {
+  /** Of the scenario that is swept. */
+  readonly name: string;
+  readonly description: string;
+  readonly axes: readonly Axis[];
+  /** Every point of the grid, or every sample, by its number from 0. */
+  readonly points: readonly PointLevels[];
+  /** Of each point, the same. */
+  readonly seeds: readonly number[];
+  /** What is drawn against the parameters; not empty. The first time and the first size, or else rate, make the plane of time against bytes. */
+  readonly metrics: readonly MetricName[];
+  /** The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory at once. */
+  readonly runsOf: (point: number) => readonly SweepRun[];
+  /** The names of the metrics that some run has; by default those of CockroachDB's protocol. */
+  readonly measured?: readonly string[];
+  /** By point, then by seed. Runs that are neither here nor finished are missing: the sweep was interrupted. */
+  readonly failed: readonly FailedSweepRun[];
+  /** Absent where the scenario expects nothing. */
+  readonly expect?: {
+    /** The expectations that are about the metrics themselves, not about some keys, nodes or another time. */
+    readonly limits: readonly Expectation[];
+    /** A verdict on each expectation, given at least one finished run of the point. */
+    readonly judge: (point: number, runs: readonly SweepRun[]) => readonly PointVerdict[];
+  };
+}
+
+export interface PointVerdict {
+  /** The metric and the part of the run. */
+  readonly subject: string;
+  readonly met: boolean;
+  /** What was measured, in words. */
+  readonly finding: string;
+  /** By what share of the limit it is missed: 0 where it is met, and the largest number where there is no telling. */
+  readonly miss: number;
+}
+
+/** Those on which `expect` sets a limit. */
+export function limitedMetrics({ expect }: SweepResult): MetricName[] {
+  return [...new Set(expect?.limits.map(({ metric }) => metric as MetricName))];
+}
+
+/** Those that are drawn, then the others that have a limit. */
+export function shownMetrics(sweep: SweepResult): MetricName[] {
+  return [...new Set([...sweep.metrics, ...limitedMetrics(sweep)])];
+}
+
+/** One finished run. */
+export interface SweepRun extends RunMetrics {
+  readonly seed: number;
+  /** Digest of everything that happened. */
+  readonly fingerprint: string;
+  /** Absent from runs of older versions, as is `expected`. */
+  readonly curves?: ConvergenceCurves;
+  /** The values of the expectations that are not among the metrics, for `judge`. */
+  readonly expected?: Readonly<Record<string, ExpectedValue>>;
+  /** All of the list, by name. */
+  readonly metrics: MetricValues;
+}
+
+export interface FailedSweepRun {
+  readonly point: number;
+  readonly seed: number;
+  /** In one line. */
+  readonly reason: string;
+}
+
+/** How many runs there are to be, and what came of them. */
+export interface RunCounts {
+  readonly total: number;
+  readonly finished: number;
+  readonly failed: number;
+  readonly missing: number;
+}
+
+/** The finding for an expectation that merged runs of an older version cannot show to be met. */
+export const notRecorded = "not recorded by the version that ran it";
+
+export function measuredIn({ measured = [] }: SweepResult): readonly Metric<MetricName>[] {
+  return measured.length === 0 ? metrics : metricsNamed(measured);
+}

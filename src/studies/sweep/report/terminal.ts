@@ -1,0 +1,151 @@
+import { present } from "../../../kernel/assert.ts";
+import { countOf } from "../../../report/format.ts";
+import { hanging, wrap } from "../../../report/text-layout.ts";
+import { alignedTable } from "../../../report/text-table.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { bestInWords, type SetLine } from "./best.ts";
+import { findings } from "./findings.ts";
+import { levelAt } from "./grid.ts";
+import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
+import { limitedMetrics, notRecorded, shownMetrics } from "./sweep.ts";
+import { incompleteInWords, levelsInWords, meanInWords, pointInWords, sizeInWords } from "./words.ts";
+
+/** Plain text of at most `width` columns and about 30 lines: the axes and the results. Ends with a newline. */
+export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: SetLine): string {
+  const { sweep, best } = analysis;
+  const lines = [
+    ...wrap(`${sweep.name}: ${sizeInWords(analysis)}`, width),
+    ...incomplete(analysis).flatMap((line) => indented(line, width)),
+    ...sweep.axes.flatMap((axis) => indented(`${axis.name}: ${levelsInWords(axis)}`, width)),
+    ...table(analysis, width),
+    ...conclusions(analysis, width),
+    // Last, where the eye rests; the line to copy is never wrapped.
+    ...(best === null ? [] : bestInWords(analysis, best)).flatMap(({ words, settings }) => [
+      ...indented(words, width),
+      ...(settings === null ? [] : [`    ${setLine(settings)}`]),
+    ]),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function incomplete(analysis: SweepAnalysis): string[] {
+  const words = incompleteInWords(analysis);
+  if (words === null) return [];
+  const { sweep } = analysis;
+  const failed = sweep.failed
+    .slice(0, maxFailed)
+    .map(
+      ({ point, seed, reason }) =>
+        `failed: ${pointInWords(sweep, present(sweep.points[point]))}, seed ${seed}: ${reason}`,
+    );
+  const more = sweep.failed.length > maxFailed ? [`and ${sweep.failed.length - maxFailed} more failed`] : [];
+  return [`INCOMPLETE: ${words}`, ...failed, ...more];
+}
+
+const maxFailed = 3;
+
+/** Means of as many metrics as fit, at all points or at those that matter most. Those with a limit are the last to go. */
+function table(analysis: SweepAnalysis, width: number): string[] {
+  const { sweep } = analysis;
+  const { which, points } = shownPoints(analysis);
+  const limited = limitedMetrics(sweep);
+  const names = shownMetrics(sweep);
+  const fits = (lines: readonly string[]) => lines.every((line) => line.length <= width);
+  const linesOf = () => {
+    const plain = tableLines(analysis, points, names, (name) => [name]);
+    return fits(plain) ? plain : tableLines(analysis, points, names, brokenName);
+  };
+  while (!fits(linesOf())) {
+    const last = names.findLastIndex((name) => !limited.includes(name));
+    if (last <= 0) break;
+    names.splice(last, 1);
+  }
+  const more = shownMetrics(sweep).length - names.length;
+  return [
+    `  ${which}${keyInWords(analysis)}${more > 0 ? ` (${countOf(more, "more metric")} in summary.md)` : ""}`,
+    ...linesOf(),
+  ];
+}
+
+/** A mean within its limit can stand beside a ✗. */
+function keyInWords({ sweep, best }: SweepAnalysis): string {
+  const isByWorst = sweep.seeds.length > 1 && sweep.expect?.limits.every(({ over }) => over === "worst");
+  return best === null ? "" : `; ✓ meets expect${isByWorst ? " with every seed" : ""}`;
+}
+
+/** What the columns do not show. */
+function noteOf({ verdicts, loss }: PointStatistics, names: readonly string[]): string {
+  const hidden = verdicts.find(({ met, subject }) => !met && !names.includes(subject));
+  return [
+    ...(hidden === undefined
+      ? []
+      : [hidden.finding === notRecorded ? `${hidden.subject} not recorded` : `violates ${hidden.subject}`]),
+    ...(loss === null ? [] : ["delivered less"]),
+  ].join("; ");
+}
+
+function tableLines(
+  { sweep }: SweepAnalysis,
+  points: readonly PointStatistics[],
+  names: readonly MetricName[],
+  linesOf: (name: string) => readonly string[],
+): string[] {
+  const heads = ["", ...sweep.axes.map(({ name }) => name), ...names, ""].map(linesOf);
+  const height = Math.max(...heads.map(({ length }) => length));
+  const rows = points.map((point) => [
+    meetsExpect(point) === null ? "" : meetsExpect(point) ? "✓" : "✗",
+    ...point.levels.map((_, axis) => levelAt(sweep.axes, point.levels, axis).label),
+    ...names.map((name) => meanInWords(metricAt(point, name))),
+    noteOf(point, names),
+  ]);
+  const head = Array.from({ length: height }, (_, line) =>
+    heads.map((lines) => lines[line - height + lines.length] ?? ""),
+  );
+  const align = `ll${"r".repeat(heads.length - 3)}l`;
+  return alignedTable(align, [...head, ...rows]).map((line) => `  ${line}`);
+}
+
+/** In two lines, after its first dot. */
+function brokenName(name: string): string[] {
+  const at = name.indexOf(".") + 1;
+  return at === 0 ? [name] : [name.slice(0, at), name.slice(at)];
+}
+
+const maxPoints = 12;
+
+function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
+  which: string;
+  points: readonly PointStatistics[];
+} {
+  const means = sweep.seeds.length > 1 ? "means ± 95 %" : "values";
+  if (points.length <= maxPoints) return { which: means, points };
+  const at = (numbers: readonly number[]) =>
+    [...new Set(numbers)].slice(0, maxPoints).map((point) => present(points[point]));
+  if (best !== null) {
+    const shown = at([...best.groups.map(({ point }) => point), ...(front?.points ?? []), ...best.meeting]);
+    return {
+      which: `${means} of ${shown.length} of ${points.length} points, the best first`,
+      points: shown,
+    };
+  }
+  if (front !== null && front.points.length > 0) {
+    return {
+      which: `${means} on the Pareto front${front.groups.length === 1 ? "" : "s"} of ${front.time} and ${front.bytes}`,
+      points: at(front.points),
+    };
+  }
+  return { which: `${means} of the first ${maxPoints} of ${points.length} points`, points: points.slice(0, maxPoints) };
+}
+
+function conclusions(analysis: SweepAnalysis, width: number): string[] {
+  const all = findings(analysis);
+  // With a budget, the best point is the answer.
+  const maxFindings = analysis.best === null ? 8 : 3;
+  const more = all.length > maxFindings ? [`and ${all.length - maxFindings} more in summary.md`] : [];
+  return [...all.slice(0, maxFindings), ...more].flatMap((text) => hanging("  - ", text, width));
+}
+
+function indented(text: string, width: number): string[] {
+  return wrap(text, width - 4).map((line, index) => `${index === 0 ? "  " : "    "}${line}`);
+}

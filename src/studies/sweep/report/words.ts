@@ -1,0 +1,81 @@
+import { present } from "../../../kernel/assert.ts";
+import { shareInWords } from "../../../report/compare/delivery-gap.ts";
+import { absentMetric, countOf, formatMetric } from "../../../report/format.ts";
+import { formatIds } from "../../../scenario/cluster/node-words.ts";
+import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
+import { isGrid, levelAt, variedAxes } from "./grid.ts";
+import { isCensoredAt, type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
+import type { RunCounts, SweepResult } from "./sweep.ts";
+
+/**
+ * `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Without the axis `except`, where another place
+ * names its level.
+ */
+export function pointInWords({ axes }: Pick<SweepResult, "axes">, levels: PointLevels, except?: number): string {
+  return variedAxes(axes)
+    .filter((axis) => axis !== except)
+    .map((axis) => `${present(axes[axis]).name} ${levelAt(axes, levels, axis).label}`)
+    .join(" · ");
+}
+
+/** `195 · v2.1, delta`: the same without the names of the axes, for a legend that has them. */
+export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLevels): string {
+  return variedAxes(axes)
+    .map((axis) => levelAt(axes, levels, axis).label)
+    .join(" · ");
+}
+
+/** `pointInWords` of the axes for which there is a level. */
+export function someLevelsInWords({ axes }: Pick<SweepResult, "axes">, levels: readonly (number | null)[]): string {
+  const known = levels.flatMap((level, axis) => {
+    const { name = "", levels = [] } = axes[axis] ?? {};
+    return level === null || levels.length < 2 ? [] : [`${name} ${levels[level]?.label ?? ""}`];
+  });
+  return known.join(" · ");
+}
+
+/** `65, 130, 195`; of very many the ends and their number. */
+export function levelsInWords({ levels, scale }: Axis): string {
+  const labels = levels.map(({ label }) => label);
+  if (labels.length <= 12) return labels.join(scale === "names" ? "; " : ", ");
+  return `${labels.slice(0, 3).join(", ")} … ${labels.at(-1)} (${labels.length} levels)`;
+}
+
+/** "9 points × 20 seeds (1–20): 180 runs". */
+export function sizeInWords({ sweep, runs }: { readonly sweep: SweepResult; readonly runs: RunCounts }): string {
+  const points = `${countOf(sweep.points.length, isGrid(sweep) ? "point" : "random point")}`;
+  const seeds =
+    sweep.seeds.length === 1 ? `seed ${sweep.seeds[0]}` : `${sweep.seeds.length} seeds (${formatIds(sweep.seeds)})`;
+  return `${points} × ${seeds}: ${countOf(runs.total, "run")}`;
+}
+
+/** "177 of 180 runs finished, 1 failed, 2 were not run"; null when all finished. */
+export function incompleteInWords({
+  runs: { total, finished, failed, missing },
+}: {
+  readonly runs: RunCounts;
+}): string | null {
+  if (finished === total) return null;
+  const parts = [
+    `${finished} of ${countOf(total, "run")} finished`,
+    ...(failed > 0 ? [`${failed} failed`] : []),
+    ...(missing > 0 ? [`${missing} ${missing === 1 ? "was" : "were"} not run`] : []),
+  ];
+  return parts.join(", ");
+}
+
+/** `3.21 MiB ± 120 KiB`: the mean with half its interval, and how many seeds have no value. */
+export function meanInWords(statistics: MetricStatistics): string {
+  const { name, unit, over, missing, isMeasured } = statistics;
+  if (over === null) return missing.length === 0 ? "no run" : isMeasured ? absentMetric(name) : "not measured";
+  const half = over.interval === null ? 0 : over.interval[1] - over.mean;
+  const mean = unit === "share" ? shareInWords(over.mean) : formatMetric(over.mean, unit, isCensoredAt(statistics));
+  const absent = missing.length === 0 ? "" : ` (${missing.length} × ${absentMetric(name)})`;
+  return `${half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`}${absent}`;
+}
+
+/** `✓` or `✗` for `expect`, and whether it delivered less than others; empty where there is nothing to say. */
+export function marksInWords(point: PointStatistics): string {
+  const meets = meetsExpect(point);
+  return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : ["delivered less"])].join(" ");
+}

@@ -1,0 +1,120 @@
+import { notNull, present } from "../../../kernel/assert.ts";
+import { logarithm } from "../../../kernel/distributions.ts";
+import { exactPercent, formatCount } from "../../../kernel/units.ts";
+import type { ExpectedValue } from "../../../measure/measurements.ts";
+import { percentDown, tallyOf } from "../../../report/run/tally.ts";
+import { type BoundVerdict, type MeasuredRun, type Verdict, verdictsOn } from "../../../report/run/verdicts.ts";
+import type { Expectation } from "../../../scenario/expect/settings.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { invariantsVerdict, measuredFor } from "../../sweep/plan/judge-point.ts";
+import type { SweepRun } from "../../sweep/report/sweep.ts";
+import { valuesIn } from "../report/compared.ts";
+import { leastShare, versionsToShow } from "../report/confidence.ts";
+import type { Requirement } from "../report/result.ts";
+import { average } from "../search/standings.ts";
+
+/** A requirement on some seeds, with what a search needs to know beyond the verdict; see `Assessment`. */
+export interface Judged extends Requirement {
+  readonly excess: number;
+  readonly isRefuted: boolean;
+}
+
+/** The `excess` of what has no measure: far within a limit, or far beyond it. */
+export const far = 2;
+
+export interface Judging {
+  /** Seeds that are still to run. */
+  readonly missing: number;
+  /** Whether a share of versions gets its confidence limit, which seeds that chose the candidate would flatter. */
+  readonly needsConfidence: boolean;
+}
+
+/** The verdicts that `run` would give. */
+export function judgeExpectations(scenario: Scenario, runs: readonly SweepRun[], judging: Judging): Judged[] {
+  const judged = scenario.expect.map((expectation) =>
+    judge(expectation, measuredFor(expectation, scenario, runs), judging),
+  );
+  if (scenario.invariants === null) return judged;
+  const { subject, met, finding } = invariantsVerdict(runs);
+  return [{ subject, met, finding, excess: met ? -far : far, isRefuted: !met }, ...judged];
+}
+
+function judge(expectation: Expectation, runs: readonly MeasuredRun[], { missing, needsConfidence }: Judging): Judged {
+  const verdict = verdictOf(expectation, runs);
+  const { subject, met, finding, bounds } = verdict;
+  const luck = missing === 0 ? 0 : luckIn(expectation, runs);
+  const excess = Math.max(...bounds.map((bound) => excessOf(bound, verdict, luck)));
+  const atBest = (bound: BoundVerdict["bound"]) => [...runs, ...idealRuns(runs, bound, missing)];
+  const isRefuted = bounds.some(
+    ({ bound, met }) =>
+      !met && verdictOf(expectation, atBest(bound)).bounds.some((one) => one.bound === bound && !one.met),
+  );
+  const judged = { subject, met, finding, excess, isRefuted };
+  const { share, over } = expectation;
+  if (share === undefined || !met || !needsConfidence || (over !== "mean" && over !== "worst")) return judged;
+  return { ...judged, finding: `${finding}; ${confidenceInWords(share, runs)}` };
+}
+
+function verdictOf(expectation: Expectation, runs: readonly MeasuredRun[]): Verdict {
+  return present(verdictsOn([expectation], runs)[0]);
+}
+
+/** The best that the missing seeds can bring. */
+function idealRuns(runs: readonly MeasuredRun[], bound: BoundVerdict["bound"], missing: number): MeasuredRun[] {
+  const count = Math.ceil(tallyOf(valuesOf(runs)).count / runs.length);
+  const value: ExpectedValue =
+    count > 0 ? { value: 1, count } : { value: bound === "max" ? 0 : Number.MAX_SAFE_INTEGER };
+  return Array.from({ length: missing }, () => ({ seed: 0, measurements: { expected: [value], endTime: 0 } }));
+}
+
+function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
+  return runs.flatMap(({ measurements }) => measurements.expected);
+}
+
+/**
+ * 999 of 1,000 meets `expect`, but is no evidence of 99.9 %. The verdict stays that of `run`: the best settings lie so near their limit that
+ * demanding confidence would leave the answer to luck.
+ */
+function confidenceInWords(share: number, runs: readonly MeasuredRun[]): string {
+  const tally = tallyOf(valuesOf(runs));
+  const least = leastShare(tally);
+  const shown = `with 99 % confidence at least ${percentDown(least)}`;
+  if (least >= share || share === 1) return shown;
+  const needed = versionsToShow(share);
+  return tally.count < needed
+    ? `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`
+    : `${shown}: too near the limit to show ${exactPercent(share)}, so try a larger --confirm`;
+}
+
+/** One standard deviation of a share of versions that is just at its limit: among few versions, one that is late says little. */
+function luckIn({ share }: Expectation, runs: readonly MeasuredRun[]): number {
+  const { count } = tallyOf(valuesOf(runs));
+  return share === undefined || count === 0 ? 0 : Math.sqrt((share * (1 - share)) / count);
+}
+
+function excessOf({ bound, limit, value, censored, met }: BoundVerdict, { unit }: Verdict, luck: number): number {
+  if (!met && (value === null || (censored === true && bound === "max"))) return far;
+  const found = notNull(value) + (met ? 0 : luck);
+  // Near 100 % what matters is the rest, which varies by orders of magnitude.
+  const excess =
+    bound === "max"
+      ? logRatio(found, limit)
+      : unit === "share"
+        ? logRatio(1 - found, 1 - limit) / 3
+        : logRatio(limit, found);
+  return met
+    ? Math.max(-far, Math.min(excess, -0.001))
+    : Math.max(0.001, Math.min(excess, far - 1 / (1 + Math.abs(excess))));
+}
+
+/** With nothing allowed there is no ratio, but more is still worse. */
+export function logRatio(amount: number, allowed: number): number {
+  if (amount <= 0) return -3 * far;
+  return allowed > 0 ? logarithm(amount / allowed) : 0.3 + logarithm(1 + amount) / 5;
+}
+
+/** Null unless every run has a value. */
+export function meanIn(runs: readonly SweepRun[], name: string): number | null {
+  const values = valuesIn(runs, name);
+  return values === null ? null : average(values);
+}

@@ -1,0 +1,127 @@
+import { present } from "../../../kernel/assert.ts";
+import { paretoFront } from "../../../report/charts/pareto-front.ts";
+import { lossInWords } from "../../../report/compare/delivery-gap.ts";
+import { comparedMetrics } from "../report/compared.ts";
+import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
+import { underWayInWords } from "../report/under-way.ts";
+import type { Levels, SearchStage } from "../search/problem.ts";
+import type { Entrant } from "../search/race.ts";
+import type { Searched } from "../search/search.ts";
+import { meanCosts } from "../search/standings.ts";
+import { finishedAmong } from "./candidate-runs.ts";
+import { configurationFor } from "./declared.ts";
+import { judgeCandidate, type RunsOf } from "./judge.ts";
+import type { TuningPlan } from "./plan.ts";
+
+/** A candidate that was skipped before its first run. */
+export interface Unrun extends Omit<SkippedCandidate, "settings"> {
+  readonly levels: Levels;
+}
+
+/** What a finished search has found. */
+export function tuningResult(
+  plan: TuningPlan,
+  searched: Searched,
+  runsOf: RunsOf,
+  unrun: readonly Unrun[],
+): TuningResult {
+  const { scenario, space, objectives, seeds, budget } = plan;
+  const { race, finalists, nearest } = searched;
+  const describe = (one: Entrant) =>
+    described(plan, runsOf, one, one.confirmation === null ? "search" : "confirmation");
+  const usual = describe(race.present);
+  const passed = finalists.filter((one) => race.isConfirmed(one)).map(describe);
+  const recommended =
+    objectives.length > 1
+      ? frontOf([...(usual.meets ? [usual] : []), ...passed], plan)
+      : passed.filter((one) => !usual.meets || isGain(one, plan));
+  const isTuned = recommended.some((one) => one !== usual);
+  return {
+    format: "gossipsim-tuning/1",
+    name: scenario.name,
+    outcome: nearest !== null ? "infeasible" : isTuned ? "tuned" : usual.meets ? "unchanged" : "unconfirmed",
+    objectives: objectives.map(({ metric: { name, unit }, direction }) => ({ metric: name, unit, direction })),
+    axes: space.axes.map(({ path, values, presentValue }) => ({ path, values, present: presentValue })),
+    seeds,
+    runs: { budget, done: race.spent },
+    present: usual,
+    recommended: isTuned ? recommended : [],
+    rejected: [
+      ...finalists.filter((one) => !race.isConfirmed(one)).map(describe),
+      ...passed.filter((one) => !recommended.includes(one)),
+    ],
+    nearest: nearest === null ? null : describe(nearest),
+    candidates: race.candidates.map((one) => ({
+      settings: space.settingsAt(one.levels),
+      foundAt: one.foundAt,
+      seeds: one.search.seeds,
+      meets: one.search.meets,
+      safeguards: safeguardsAgainst(one, plan, runsOf),
+      means: one.search.costs === null ? null : meanCosts(one).map((cost, index) => signOf(plan, index) * cost),
+    })),
+    skipped: [
+      ...unrun.map(({ levels, kind, reason }) => ({ settings: space.settingsAt(levels), kind, reason })),
+      ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf)),
+    ],
+  };
+}
+
+function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: SearchStage): TunedSettings {
+  const { space, objectives } = plan;
+  const { levels } = entrant;
+  const settings = space.settingsAt(levels);
+  const runs = finishedAmong(runsOf(stage, levels));
+  const usual = finishedAmong(runsOf(stage, space.presentPoint));
+  // Only the present settings get to the confirmation without having met the requirements before.
+  const judgedOn = !entrant.search.meets && entrant.confirmation?.meets !== false ? "search" : stage;
+  const { requirements, meets } = judgeCandidate(plan, runsOf, judgedOn, levels);
+  const seeds = runsOf(stage, levels).map(({ seed }) => seed);
+  return {
+    settings,
+    values: space.axes.map(({ values, presentValue }, axis) => values[present(levels[axis])] ?? presentValue),
+    set: plan.setLine(settings),
+    command: plan.commandFor(settings, seeds),
+    configuration: configurationFor(
+      space.scenarioAt(levels),
+      space.axes.map(({ path }) => path),
+    ),
+    seeds,
+    meets,
+    requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
+    loss: lossInWords(runs) ?? underWayInWords(runs, usual),
+    metrics: comparedMetrics(
+      objectives.map(({ metric }) => metric.name),
+      runs,
+      usual,
+    ),
+  };
+}
+
+function safeguardsAgainst({ levels, search }: Entrant, plan: TuningPlan, runsOf: RunsOf): string[] {
+  if (search.meets) return [];
+  const unmet = judgeCandidate(plan, runsOf, "search", levels).requirements.filter(({ met }) => !met);
+  return unmet.every(({ isImplied }) => isImplied) ? unmet.map(({ subject }) => subject) : [];
+}
+
+function signOf({ objectives }: TuningPlan, objective: number): number {
+  return objectives[objective]?.direction === "maximize" ? -1 : 1;
+}
+
+/** Whether the whole interval of the difference lies on the better side. */
+function isGain({ metrics: [first] }: TunedSettings, plan: TuningPlan): boolean {
+  return first?.change?.interval?.every((end) => signOf(plan, 0) * end < 0) ?? false;
+}
+
+/** By the means on the new seeds. */
+function frontOf(passed: readonly TunedSettings[], plan: TuningPlan): TunedSettings[] {
+  const costOf = ({ metrics }: TunedSettings, objective: number) =>
+    signOf(plan, objective) * Number(metrics[objective]?.mean);
+  return paretoFront(passed, (one) => [costOf(one, 0), costOf(one, 1)]);
+}
+
+function failureOf(levels: Levels, { space }: TuningPlan, runsOf: RunsOf): SkippedCandidate[] {
+  const run = [...runsOf("search", levels), ...runsOf("confirmation", levels)].find((one) => "failure" in one);
+  if (run === undefined) return [];
+  const kind = run.isAbandoned ? "abandoned" : "failed";
+  return [{ settings: space.settingsAt(levels), kind, reason: `${run.failure} (seed ${run.seed})` }];
+}

@@ -1,0 +1,115 @@
+import { formatMean } from "../../../report/format.ts";
+import { percentDown } from "../../../report/run/tally.ts";
+import type { Expectation } from "../../../scenario/expect/settings.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import type { SweepRun } from "../../sweep/report/sweep.ts";
+import { underWayIn, underWayTolerance } from "../report/under-way.ts";
+import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
+
+// The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is with the present settings.
+
+interface Safeguard {
+  readonly subject: string;
+  /** Less is better. Null without a value. */
+  readonly lossIn: (runs: readonly SweepRun[]) => number | null;
+  /** From the loss of the present settings. */
+  readonly allowed: (usual: number) => number;
+  /** A loss that counts as one when candidates are compared. */
+  readonly unit: number;
+  readonly finding: (loss: number, allowed: number) => string;
+}
+
+/** Runs of one cluster with the same seeds and other settings lose about the same, not exactly. */
+const noise = 1.1;
+
+/** Where `expect` says nothing of a working cluster, the present settings may be broken too. */
+const mostLost = 0.01;
+
+const times = /^dissemination\.t\d/;
+const losses = /^dissemination\.(?:delivered|(?:in)?complete)/;
+
+function safeguardsOf({ expect, cluster, stop }: Scenario): Safeguard[] {
+  // An expectation on some keys or nodes says nothing of the others.
+  const general = expect.filter(({ scope }) => scope.keys === null && scope.nodes === null);
+  const limits = (names: RegExp) => general.some(({ metric }) => names.test(metric));
+  const isSilent = !expect.some(
+    ({ metric }) => times.test(metric) || losses.test(metric) || metric === "membership.share",
+  );
+  const most = isSilent ? mostLost : 1;
+  const replaceable = [
+    // A limit on a quantile tolerates stragglers, but not a cluster that loses whatever lies beyond it.
+    ...(limits(losses) || general.some(countsLosses)
+      ? []
+      : [share("dissemination.delivered", limits(times) ? mostLost : 0, most)]),
+    share("membership.share", 0.001, most),
+    count("membership.falseDeaths"),
+    count("detection.undetected"),
+  ];
+  // A run that stops by itself does so in the middle of whatever is going on.
+  const isFree = stop !== null || limits(times) || limits(/^dissemination\.complete/);
+  return [
+    ...replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject)),
+    ...(cluster.nodes.length > 1 ? [underWay(isFree ? 1 : underWayTolerance)] : []),
+  ];
+}
+
+function countsLosses({ metric, share }: Expectation): boolean {
+  return share !== undefined && metric.startsWith("dissemination.t100");
+}
+
+const unlessExpected = "required unless expect has a limit for it";
+
+/** Of a metric that should be 100 %. A loss of `least` is always allowed, and one above `most` never. */
+function share(metric: string, least: number, most: number): Safeguard {
+  return {
+    subject: metric,
+    lossIn(runs) {
+      const mean = meanIn(runs, metric);
+      return mean === null ? null : 1 - mean;
+    },
+    allowed: (usual) => Math.min(Math.max(least, noise * usual), most),
+    unit: 0.001,
+    finding: (loss, allowed) => `${percentDown(1 - loss)}, at least ${percentDown(1 - allowed)} ${unlessExpected}`,
+  };
+}
+
+function count(metric: string): Safeguard {
+  return {
+    subject: metric,
+    lossIn: (runs) => meanIn(runs, metric),
+    allowed: (usual) => noise * usual,
+    unit: 1,
+    finding: (loss, allowed) => `${formatMean(loss)}, at most ${formatMean(allowed)} ${unlessExpected}`,
+  };
+}
+
+/** A run in which no version arrives shows nothing, whatever the present settings do. */
+function underWay(tolerance: number): Safeguard {
+  return {
+    subject: "versions under way at the end",
+    lossIn: underWayIn,
+    allowed: (usual) => Math.min(usual + tolerance, 0.9999),
+    unit: 0.001,
+    finding: (loss, allowed) =>
+      `${percentDown(loss)}${loss < 1 ? `, at most ${percentDown(allowed)} allowed` : ""}; give them time with a longer duration, or an earlier measure.to`,
+  };
+}
+
+/** `usual`: the runs of the present settings on all seeds of the stage, of which `runs` are the first. */
+export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
+  return safeguardsOf(scenario).flatMap(({ subject, lossIn, allowed: allowedBy, unit, finding }) => {
+    const inAll = lossIn(usual);
+    // There is nothing to lose, or `cluster.nodes: 1` has nobody to tell.
+    if (inAll === null) return [];
+    const [loss, allowed] = [lossIn(runs) ?? 1, allowedBy(lossIn(usual.slice(0, runs.length)) ?? inAll)];
+    const met = loss <= allowed;
+    return {
+      subject,
+      met,
+      finding: finding(loss, allowed),
+      excess: met ? -far : Math.min(far, Math.max(0.001, logRatio(loss / unit, allowed / unit) / 3)),
+      isRefuted: !met && loss * runs.length > allowedBy(inAll) * usual.length,
+      isImplied: true,
+    };
+  });
+}

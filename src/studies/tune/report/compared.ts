@@ -1,0 +1,61 @@
+import { notNull, present } from "../../../kernel/assert.ts";
+import { isCensored } from "../../../measure/metric-values.ts";
+import { replicate } from "../../../measure/statistics.ts";
+import { metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { SweepRun } from "../../sweep/report/sweep.ts";
+import type { ComparedMetric, MetricChange } from "./result.ts";
+
+/** What a gain in another metric is mostly paid with. */
+const sideEffects = [
+  "membership.time",
+  "dissemination.t100.p50",
+  "dissemination.t100.max",
+  "bytes.wire",
+  "bytes.perNode.max",
+  "detection.dead.max",
+];
+
+/** The objectives and the side effects of `runs`, against the `usual` runs with the same seeds. */
+export function comparedMetrics(
+  objectives: readonly string[],
+  runs: readonly SweepRun[],
+  usual: readonly SweepRun[],
+): ComparedMetric[] {
+  const isMeasured = (name: string) => [...runs, ...usual].some(({ metrics }) => (metrics[name] ?? null) !== null);
+  const before = runs.flatMap(({ seed }) => usual.find((run) => run.seed === seed) ?? []);
+  return [...new Set([...objectives, ...sideEffects.filter(isMeasured)])].map((name) => {
+    const [now, old] = [valuesIn(runs, name), valuesIn(before, name)];
+    const isExact = ![...runs, ...before].some((run) => isCensored(run, name));
+    return {
+      name,
+      unit: present(metricByName.get(name)).unit,
+      mean: now === null ? null : over(now).mean,
+      missing: runs.filter(({ metrics }) => (metrics[name] ?? null) === null).length,
+      censored: runs.some((run) => isCensored(run, name)),
+      change: now === null || old === null || !isExact ? null : changeOf(old, now),
+    };
+  });
+}
+
+/** Null unless every run has a value. */
+export function valuesIn(runs: readonly SweepRun[], name: string): number[] | null {
+  const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
+  return values.length > 0 && values.length === runs.length ? values : null;
+}
+
+function over(values: readonly number[]) {
+  return notNull(replicate(values.map((value, seed) => ({ seed, value }))));
+}
+
+/** The relative interval is of the ratio of the means, by the delta method. */
+function changeOf(old: readonly number[], now: readonly number[]): MetricChange {
+  const differences = now.map((value, index) => value - present(old[index]));
+  const { mean, interval } = over(differences);
+  const base = over(old).mean;
+  if (base <= 0) return { mean, interval, relative: null, relativeInterval: null };
+  const relative = mean / base;
+  const errors = differences.map(
+    (difference, index) => relative + (difference - relative * present(old[index])) / base,
+  );
+  return { mean, interval, relative, relativeInterval: over(errors).interval };
+}

@@ -1,0 +1,43 @@
+import { formatPercent } from "../../../kernel/units.ts";
+import { countOf, formatMetric, metricInWords } from "../../../report/format.ts";
+import type { ComparedMetric, TuningResult } from "./result.ts";
+
+/** `least membership.time against least bytes.wire`. */
+export function aimInWords(
+  objectives: readonly Pick<TuningResult["objectives"][number], "metric" | "direction">[],
+): string {
+  const aims = objectives.map(
+    ({ metric, direction }) => `${direction === "minimize" ? "least" : "greatest"} ${metric}`,
+  );
+  return aims.join(" against ");
+}
+
+export function comparedMeanInWords(metric: ComparedMetric | undefined): string {
+  if (metric === undefined) return "–";
+  const words = metricInWords(metric, metric.mean, metric.censored);
+  return metric.missing === 0 ? words : `${words === "–" ? "no value" : words} in ${countOf(metric.missing, "seed")}`;
+}
+
+/** `−31.2 % (−33 % to −29.4 %)`; empty without a change. */
+export function intervalInWords({ change, unit }: ComparedMetric): string {
+  if (change === null) return "";
+  const { mean, interval, relative, relativeInterval } = change;
+  const write = (value: number) => {
+    const size =
+      relative === null ? formatMetric(Math.abs(value), unit) : formatPercent(Math.round(Math.abs(value) * 1e4) / 1e4);
+    return `${value < 0 ? "−" : "+"}${size}`;
+  };
+  if (mean === 0 && interval?.[0] === 0) return "the same";
+  const ends = relative === null ? interval : relativeInterval;
+  return `${write(relative ?? mean)}${ends === null ? "" : ` (${write(ends[0])} to ${write(ends[1])})`}`;
+}
+
+/** `gossipNodes` for `protocol.gossipNodes`. */
+export function shortPath(path: string): string {
+  return path.replace(/^protocol\.(?:options\.)?/, "");
+}
+
+/** `gossipNodes=2, retransmitMult=5`. */
+export function changesInWords(settings: readonly string[]): string {
+  return settings.length === 0 ? "the present settings" : settings.map(shortPath).join(", ");
+}

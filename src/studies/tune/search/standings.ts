@@ -1,0 +1,113 @@
+import { notNull, present } from "../../../kernel/assert.ts";
+import { logarithm } from "../../../kernel/distributions.ts";
+import { paretoFront } from "../../../report/charts/pareto-front.ts";
+import type { Entrant, Race } from "./race.ts";
+
+/** The mean of each objective over the first seeds of the search; by default over all that it has run. */
+export function meanCosts({ search }: Entrant, seeds = search.seeds): number[] {
+  return notNull(search.costs).map((costs) => average(costs.slice(0, seeds)));
+}
+
+export function average(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+/** The candidates that hold and are Pareto-optimal, by their first objective: with one objective, the best. Of equal ones the earliest. */
+export function leaders(race: Race): Entrant[] {
+  const costsOf = (candidate: Entrant) => {
+    const [first = 0, second = 0] = meanCosts(candidate);
+    return [first, second] as const;
+  };
+  const front = paretoFront(
+    race.candidates.filter((candidate) => race.holds(candidate)),
+    costsOf,
+  );
+  return front.filter((one, index) => index === 0 || costsOf(one)[0] !== costsOf(present(front[index - 1]))[0]);
+}
+
+/** The candidates of a race at one moment, on scales on which objectives and different numbers of seeds can be compared. */
+export class Standings {
+  /** The scores of the leaders. */
+  readonly front: readonly (readonly number[])[];
+  readonly #race: Race;
+  readonly #scales: readonly ((cost: number) => number)[];
+  readonly #errors = new Map<number, readonly SeedError[]>();
+
+  constructor(race: Race) {
+    this.#race = race;
+    const ranked = race.candidates.filter(({ search }) => search.costs !== null);
+    this.#scales = Array.from({ length: race.problem.objectives }, (_, objective) => scaleOf(ranked, objective));
+    this.front = leaders(race).map((leader) => this.scores(leader));
+  }
+
+  /** What its objectives will come to on all seeds, `hope` standard errors better. Less is better. */
+  scores(candidate: Entrant, hope = 0): number[] {
+    const errors = this.#errorsAt(candidate.search.seeds);
+    return this.#scaled(meanCosts(candidate)).map((score, objective) => {
+      const { bias, deviation } = present(errors[objective]);
+      return score - bias - hope * deviation;
+    });
+  }
+
+  #scaled(costs: readonly number[]): number[] {
+    return this.#scales.map((scale, objective) => scale(present(costs[objective])));
+  }
+
+  /** All candidates have the same seeds, so those that ran them all show how the first few mislead. */
+  #errorsAt(seeds: number): readonly SeedError[] {
+    const known = this.#errors.get(seeds);
+    if (known !== undefined) return known;
+    const race = this.#race;
+    const complete = race.candidates.filter((one) => race.isComplete(one) && one.search.costs !== null);
+    const errors = this.#scales.map((scale, objective) =>
+      seedError(
+        complete.map(({ search }) => present(search.costs?.[objective])),
+        seeds,
+        scale,
+      ),
+    );
+    this.#errors.set(seeds, errors);
+    return errors;
+  }
+}
+
+/** By how much these scores would have to worsen until a point of the front is as good in all; negative if one is already. */
+export function leadOver(front: Standings["front"], scores: readonly number[]): number {
+  let least = Number.POSITIVE_INFINITY;
+  for (const point of front) {
+    let most = Number.NEGATIVE_INFINITY;
+    for (const [objective, score] of scores.entries()) most = Math.max(most, present(point[objective]) - score);
+    least = Math.min(least, most);
+  }
+  return least;
+}
+
+/** Of the mean over the first seeds, against that over all. */
+interface SeedError {
+  readonly bias: number;
+  readonly deviation: number;
+}
+
+function seedError(samples: readonly (readonly number[])[], seeds: number, scale: (cost: number) => number): SeedError {
+  const [first] = samples;
+  if (first === undefined) return { bias: 0, deviation: 0 };
+  const errors = samples.map((costs) => scale(average(costs.slice(0, seeds))) - scale(average(costs)));
+  const bias = (average(errors) * errors.length) / (errors.length + 1);
+  // What independent seeds would give counts as one more observation.
+  const independent = average(samples.map((costs) => varianceOf(costs.map(scale)))) * (1 / seeds - 1 / first.length);
+  return { bias, deviation: Math.sqrt(varianceOf(errors) + independent / errors.length) };
+}
+
+function varianceOf(values: readonly number[]): number {
+  const mean = average(values);
+  return average(values.map((value) => (value - mean) * (value - mean)));
+}
+
+/** Logarithmic where the costs allow it, and in standard deviations among the candidates. */
+function scaleOf(ranked: readonly Entrant[], objective: number): (cost: number) => number {
+  const costs = ranked.map(({ search }) => present(search.costs?.[objective]));
+  const sign = [1, -1].find((sign) => costs.every((some) => some.every((cost) => sign * cost > 0)));
+  const bend = (cost: number) => (sign === undefined ? cost : sign * logarithm(sign * cost));
+  const deviation = Math.sqrt(varianceOf(costs.map((some) => bend(average(some))))) || 1;
+  return (cost) => bend(cost) / deviation;
+}

@@ -1,0 +1,3 @@
+import { worlds } from "../../studies/explore/worlds.ts";
+
+worlds(1, "regional");

@@ -1,0 +1,247 @@
+import { connect as connectHttp2 } from "node:http2";
+import { connect, type Socket } from "node:net";
+import { afterEach, describe, expect, test } from "vitest";
+import { Info } from "../../../src/gossip/info.ts";
+import { later, never } from "../../../src/gossip/stamp.ts";
+import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
+import { makeRequest, type Request } from "../../../src/gossip/wire/messages.ts";
+import { Codec } from "../../../src/gossip/wire/wire.ts";
+import { announcedVersion, encodePing, unmeasured } from "../../../src/node/grpc/heartbeat.ts";
+import { withHead } from "../../../src/node/grpc/message-reader.ts";
+import type { NetworkNode, NetworkNodeSettings } from "../../../src/node/grpc/network-node.ts";
+import { paths } from "../../../src/node/grpc/paths.ts";
+import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
+import { compressFrames } from "../../../src/node/grpc/snappy-frames.ts";
+import { type LogLine, listeningNode, until } from "./support.ts";
+
+// What hostile peers try, and what it costs: a bounded amount of memory, and one line in the log for each.
+
+const codec = new Codec("v2");
+const kibibyte = 1024;
+const mebibyte = 1024 * kibibyte;
+const nodes: NetworkNode[] = [];
+const closing: (() => void)[] = [];
+
+afterEach(async () => {
+  for (const close of closing.splice(0)) close();
+  await Promise.all(nodes.splice(0).map((node) => node.stop()));
+});
+
+async function victim(settings: Partial<NetworkNodeSettings> = {}): Promise<{ node: NetworkNode; lines: LogLine[] }> {
+  const listening = await listeningNode(settings);
+  nodes.push(listening.node);
+  return listening;
+}
+
+const warnings = (lines: readonly LogLine[]) => lines.filter(({ level }) => level === "warning");
+
+/** Resolves to the only warning, as soon as there is one. */
+async function warningOf(lines: readonly LogLine[]): Promise<LogLine & { readonly reason?: string }> {
+  await until(() => warnings(lines).length > 0);
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  expect(warnings(lines)).toHaveLength(1);
+  return warnings(lines)[0]!;
+}
+
+/** A connection without any protocol. */
+function rawSocket(node: NetworkNode): Socket {
+  const socket = connect(node.listensAt.port, "127.0.0.1");
+  socket.on("error", () => {});
+  // Its end is noticed only once everything before it has been read.
+  socket.resume();
+  closing.push(() => socket.destroy());
+  return socket;
+}
+
+/** A stream for gossip on which any bytes can be sent. */
+function rawStream(node: NetworkNode, encoding = "identity") {
+  const session = connectHttp2(`http://${node.address}`);
+  session.on("error", () => {});
+  const stream = session.request({
+    ":method": "POST",
+    ":path": paths.gossip,
+    "content-type": "application/grpc",
+    "grpc-encoding": encoding,
+  });
+  stream.on("error", () => {});
+  closing.push(() => session.destroy());
+  return stream;
+}
+
+function requestOf(parts: Partial<Parameters<typeof makeRequest>[0]>): Request {
+  const identity = { address: "127.0.0.1:1", clusterId: new Uint8Array(16) };
+  const stamps = new StampList([]);
+  return makeRequest({ kind: "request-first", nodeId: 66, identity, stamps, delta: [], ...parts } as Parameters<
+    typeof makeRequest
+  >[0]);
+}
+
+/** An info as a peer has it; its time is `ahead` nanoseconds from now. */
+function infoOf(node: NetworkNode, { key = "a", ahead = 0, nodeId = 66, size = 5 }): Info {
+  const time = later(node.environment.wallTime(), ahead);
+  const value = { bytes: new Uint8Array(size), time };
+  return Info.of({ key, value, originStamp: time, ttlStamp: never, nodeId, hops: 0, peerId: 0 }, "v2");
+}
+
+/** The node still takes in others. */
+async function stillServes(node: NetworkNode): Promise<void> {
+  const client = new RpcClient(node.address, defaultClientOptions, { connected() {}, disconnected() {} });
+  closing.push(() => client.close());
+  const ping = encodePing({
+    offset: unmeasured,
+    address: "",
+    maxOffset: 0n,
+    clusterId: new Uint8Array(16),
+    version: announcedVersion,
+  });
+  await client.call(paths.ping, ping, 600_000);
+}
+
+describe("a hostile peer", () => {
+  test("that does not speak HTTP/2 is cut off", async () => {
+    const { node, lines } = await victim();
+    const socket = rawSocket(node);
+    socket.write("GET / HTTP/1.1\r\nhost: here\r\n\r\n".repeat(100));
+    await new Promise((resolve) => socket.on("close", resolve));
+    expect((await warningOf(lines)).event).toMatch(/^connection (?:ended|refused)$/);
+    await stillServes(node);
+  });
+
+  test("that sends invalid frames after a valid beginning is cut off", { tags: "slow" }, async () => {
+    const { node, lines } = await victim();
+    const socket = rawSocket(node);
+    socket.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+    socket.write(Buffer.from("000000040000000000", "hex"));
+    // A data frame of a stream that was never opened.
+    socket.write(Buffer.from("0000040000000000070badf00d", "hex"));
+    await new Promise((resolve) => socket.on("close", resolve));
+    expect((await warningOf(lines)).event).toBe("connection ended");
+    await stillServes(node);
+  });
+
+  test.each([
+    ["opens a stream and says nothing", Buffer.alloc(0)],
+    ["stops in the middle of a message", withHead(new Uint8Array(1000), false).subarray(0, 500)],
+  ])("that %s loses the stream", async (_, begin) => {
+    const { node, lines } = await victim({ limits: { patience: 200 } });
+    const stream = rawStream(node);
+    if (begin.length > 0) stream.write(begin);
+    expect(await warningOf(lines)).toMatchObject({ event: "stream ended", reason: expect.stringContaining("0.2 s") });
+    await stillServes(node);
+  });
+
+  test("that announces a message of a gigabyte is refused before sending it", async () => {
+    const { node, lines } = await victim();
+    const stream = rawStream(node);
+    const head = Buffer.alloc(5);
+    head.writeUInt32BE(1024 * mebibyte, 1);
+    stream.write(head);
+    expect((await warningOf(lines)).reason).toBe("a message of 1073741824 bytes; the limit is 67108864");
+    await stillServes(node);
+  });
+
+  test("that sends a snappy bomb is refused before decompression", { tags: "slow" }, async () => {
+    const { node, lines } = await victim({ limits: { maxMessage: mebibyte } });
+    const stream = rawStream(node, "snappy");
+    const bomb = compressFrames(new Uint8Array(10 * mebibyte));
+    expect(bomb.length).toBeLessThan(mebibyte);
+    stream.write(withHead(bomb, true));
+    expect((await warningOf(lines)).reason).toBe("message is too long after decompression");
+    await stillServes(node);
+  });
+
+  test("that does not read uses at most one message beyond the quota, and is cut off", async () => {
+    const { node, lines } = await victim({ limits: { patience: 300 } });
+    node.gossip.start([]);
+    const stream = rawStream(node);
+    stream.write(withHead(codec.encodeRequest(requestOf({})), false));
+    await until(() => node.gossip.server.incoming.has(66));
+    const before = process.memoryUsage().arrayBuffers;
+    const publish = setInterval(() => node.gossip.addInfo("large", new Uint8Array(mebibyte), 0), 5);
+    closing.push(() => clearInterval(publish));
+    await until(() => warnings(lines).length > 0);
+    clearInterval(publish);
+    expect(warnings(lines)[0]).toMatchObject({ reason: "the peer has read nothing for 0.3 s" });
+    expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100 * mebibyte);
+    await stillServes(node);
+  });
+
+  // Takes seconds.
+  test.runIf(process.env.TEST_ALL === "1")(
+    "that opens 10,000 connections gets as many as there may be, and a line in the log",
+    async () => {
+      const { node, lines } = await victim({ limits: { maxConnections: 100 } });
+      let refused = 0;
+      for (let asked = 500; asked <= 10_000; asked += 500) {
+        for (let count = 0; count < 500; count++) rawSocket(node).on("close", () => refused++);
+        await until(() => refused >= asked - 100);
+      }
+      const refusals = warnings(lines).filter(({ event }) => /^connections? refused$/.test(event));
+      expect(refusals.length).toBeLessThan(100);
+      expect(refusals[0]).toMatchObject({ event: "connection refused", reason: "100 connections are open" });
+      for (const close of closing.splice(0)) close();
+      // The node notices one after the other that they are gone.
+      let serves = false;
+      while (!serves)
+        serves = await stillServes(node).then(
+          () => true,
+          () => false,
+        );
+    },
+  );
+
+  test.each([
+    ["keys", "more than 3 keys", (index: number) => ({ key: `made-up-${index}` })],
+    ["nodes", "more than 3 nodes", (index: number) => ({ key: `of-${index}`, nodeId: 100 + index })],
+    ["large values", "more than 5000 bytes of infos", (index: number) => ({ key: `large-${index}`, size: 2000 })],
+  ])("that brings endless %s is cut off at the limit", async (what, reason, parts) => {
+    const { node, lines } = await victim({
+      limits: { maxKeys: what === "keys" ? 3 : 100, maxNodes: 3, maxStore: 5000 },
+    });
+    node.gossip.start([]);
+    const stream = rawStream(node);
+    for (let index = 0; index < 10 && warnings(lines).length === 0; index++) {
+      const { size } = node.gossip.store;
+      const request = Buffer.from(codec.encodeRequest(requestOf({ delta: [infoOf(node, parts(index))] })));
+      stream.write(withHead(request, false));
+      await until(() => node.gossip.store.size > size || warnings(lines).length > 0);
+    }
+    expect((await warningOf(lines)).reason).toBe(reason);
+    expect(node.gossip.store.size).toBeLessThanOrEqual(4);
+    await stillServes(node);
+  });
+
+  test("whose infos are from the future is logged once", async () => {
+    const { node, lines } = await victim();
+    const stream = rawStream(node);
+    const delta = ["a", "b"].map((key) => infoOf(node, { key, ahead: 3600e9 }));
+    stream.write(withHead(codec.encodeRequest(requestOf({ delta })), false));
+    const line = await warningOf(lines);
+    expect(line).toMatchObject({ event: "info from the future", origin: 66, key: "a" });
+    await stillServes(node);
+  });
+
+  test("whose pings allow a different clock offset is answered, and logged once", async () => {
+    const { node, lines } = await victim();
+    const client = new RpcClient(node.address, defaultClientOptions, { connected() {}, disconnected() {} });
+    closing.push(() => client.close());
+    const clusterId = new Uint8Array(16);
+    for (const maxOffset of [500_000_000n, 250_000_000n, 1n]) {
+      const ping = encodePing({ offset: unmeasured, address: "x:1", maxOffset, clusterId, version: announcedVersion });
+      await client.call(paths.ping, ping, 600_000);
+    }
+    expect(await warningOf(lines)).toMatchObject({ event: "peers tolerate different clock offsets", maxOffsetMs: 250 });
+  });
+
+  test("that claims the id of another node gets no connection of its own", async () => {
+    const { node, lines } = await victim();
+    node.gossip.start([]);
+    for (const _ of [1, 2]) {
+      const stream = rawStream(node);
+      stream.write(withHead(codec.encodeRequest(requestOf({})), false));
+    }
+    await until(() => lines.some(({ event }) => event === "duplicate"));
+    expect(node.gossip.server.incoming.size).toBe(1);
+    expect(lines.filter(({ event }) => event === "duplicate")).toHaveLength(1);
+  });
+});

@@ -1,3 +1,0 @@
-import { worlds } from "../explore/worlds.ts";
-
-worlds(1, "regional");

@@ -1,0 +1,71 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { type Browser, chromium, type Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { checkPage } from "../../../src/report/html/check-page.ts";
+import { renderPage } from "../../../src/report/html/page.ts";
+import { pageTemplate } from "../../../src/runner/files/page-template.ts";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+import { madeChecks } from "../made-checks.ts";
+
+const executablePath = "/usr/bin/chromium";
+const isMissing = !existsSync(executablePath) && process.env.CI !== "true";
+const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
+let browser: Browser;
+beforeAll(async () => {
+  if (!isMissing) browser = await chromium.launch({ executablePath });
+});
+afterAll(() => browser?.close());
+
+/** Opens every folded part too, and checks that the page runs, fits and is accessible. */
+async function onPhone(file: string): Promise<Page> {
+  const errors: string[] = [];
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
+  page.on("pageerror", (error) => errors.push(String(error)));
+  await page.goto(`file://${file}`);
+  await page.evaluate(axe);
+  const violations = 'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => id + " " + nodes[0].html))';
+  expect(await page.evaluate(violations)).toEqual([]);
+  await page.evaluate('for (const part of document.querySelectorAll("details")) part.open = true');
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  expect(errors).toEqual([]);
+  return page;
+}
+
+const overlays = `name: overlays
+duration: 2 s
+cluster: { nodes: 5, overlay: ring }
+network: { sites: { latency: 5 ms } }
+expect: { bytes.total: { max: 1 MiB } }
+sweep: { cluster.overlay: [line, ring, star] }
+`;
+
+describe.skipIf(isMissing)("at 390 px", () => {
+  test("the page of a check lists the worst first, and filters by result and name", async () => {
+    const file = join(folderWith(), "check.html");
+    const all = Object.values(madeChecks).map((make) => make());
+    writeFileSync(file, renderPage(pageTemplate(), checkPage(all, { recording: "none", commandOf: () => "run" })));
+    const page = await onPhone(file);
+    const shown = () => page.locator(".checked:visible .scenario strong").allTextContents();
+    expect((await shown())[0]).toBe("failed-run");
+    await page.getByRole("button", { name: "delivered less 1" }).click();
+    expect(await shown()).toEqual(["split"]);
+    await page.getByRole("button", { name: /^all/ }).click();
+    await page.getByRole("searchbox").fill("tolera");
+    expect(await shown()).toEqual(["beyond-tolerance", "tolerated"]);
+  });
+
+  test.each([
+    ["compare", "overlays-compared", [], /^fastest /],
+    ["sweep", "overlays-sweep", ["--pages", "0"], /^3\sof 3\spoints meet expect/],
+  ])("the page of %s opens with its verdict, and draws the curves", async (command, written, more, verdict) => {
+    const folder = folderWith({ "s.yaml": overlays });
+    await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
+    const page = await onPhone(join(folder, "reports", written, "report.html"));
+    expect(await page.locator(".verdict").textContent()).toMatch(verdict);
+    expect(await page.locator("#convergence button").allTextContents()).toEqual(["line", "ring", "star"]);
+    expect(await page.locator("#convergence canvas").count()).toBe(3);
+  });
+});

@@ -1,0 +1,76 @@
+import { table } from "../../../scripts/docs/blocks.mjs";
+import {
+  backgrounds,
+  connectionTimers,
+  type Release,
+  type ReleaseChange,
+  releaseNames,
+  releases,
+  steps,
+} from "../../../src/gossip/releases/versions.ts";
+import { exactDuration } from "../../../src/kernel/units.ts";
+import { backgroundOptions, presetOptions } from "../../../src/scenario/cockroach/preset-options.ts";
+
+/** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
+const rules: Readonly<Record<string, string>> = {
+  dialect: "encoding of timestamps",
+  deletesOnGet: "S3",
+  ownMayBeDistant: "S9",
+  ratchetsClock: "S5",
+  stallsAlone: "Q1",
+  redrawsIntervals: "M1",
+  descriptorTtl: "of node descriptors",
+  addressReuse: "D4",
+  dialsUnresolved: "T2, L2",
+  heartbeat: "`network.keepalive`",
+  connectTimeout: "`network`",
+};
+
+const names = releaseNames.filter((name) => name !== "greatdb").reverse();
+
+/** The block `presets` of docs/releases.md. */
+export function presetsTable(): string {
+  const covered = names.map((name) => [`\`${name}\``, coversOf(name)]);
+  const greatdb = ["`greatdb`", "GreatDB, with CockroachDB's gossip of March 2017 to August 2018: the same as 2.0"];
+  return [
+    table("ll", ["preset", "stands for"], [...covered, greatdb]),
+    table("llll", ["preset", "option", "change", "evidence"], names.slice(1).flatMap(changesOf)),
+  ].join("\n\n");
+}
+
+type Step = { covers: string; note?: string; protocol?: Changes; background?: Changes; connections?: Changes };
+type Changes = Readonly<Record<string, ReleaseChange<unknown>>>;
+
+function stepOf(name: Release): Step {
+  return steps[name as keyof typeof steps] as Step;
+}
+
+function coversOf(name: Release): string {
+  const { covers, note } = stepOf(name);
+  return note === undefined ? covers : `${covers}. ${note}`;
+}
+
+function changesOf(name: Release, index: number): string[][] {
+  const [before, now] = [valuesOf(names[index]!), valuesOf(name)];
+  const { protocol = {}, background = {}, connections = {} } = stepOf(name);
+  return Object.entries({ ...protocol, ...connections, ...background }).map(([option, [, sure, source]], row) => [
+    row === 0 ? name.replace("cockroach-", "") : "",
+    `\`${option}\`${option in rules ? ` (${rules[option]})` : ""}`,
+    `${shown(option, before)} → ${shown(option, now)}`,
+    source === `code of ${name.replace("cockroach-", "")}` ? sure : `${sure}: ${source}`,
+  ]);
+}
+
+/** Options as a scenario writes them, and the others as they are. */
+function valuesOf(release: Release): ReadonlyMap<string, unknown> {
+  const plain = Object.entries({ ...releases[release], ...backgrounds[release], ...connectionTimers[release] });
+  return new Map<string, unknown>([...plain, ...presetOptions(release), ...backgroundOptions(release)]);
+}
+
+function shown(option: string, values: ReadonlyMap<string, unknown>): string {
+  const value = values.get(option) ?? { dialsUnresolved: "none", storeChangeRule: "count" }[option];
+  if (value === null || value === undefined) return "not gossiped";
+  return ["descriptorTtl", "heartbeat", "connectTimeout"].includes(option)
+    ? exactDuration(value as number)
+    : String(value);
+}

@@ -1,0 +1,40 @@
+import { releaseNames } from "../../../src/gossip/releases/versions.ts";
+import type { Outline, OutlineKind } from "../../../src/scenario/outline.ts";
+
+/** The type of a field in a few words, for the scenario reference. */
+export function typeOf(outline: Outline): string {
+  return spelled(outline).replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes");
+}
+
+function spelled({ kind }: Outline): string {
+  switch (kind.type) {
+    case "mapping":
+      return "mapping";
+    case "list":
+      return `list of ${kind.least > 1 ? `${kind.least}+ ` : ""}${spelled(kind.item)}`;
+    case "any keys":
+      return `mapping to ${spelled(kind.value)}`;
+    case "forms":
+      return [...new Set([...kind.forms.values()].map(spelled))].join(" or ");
+    case "value":
+      return valueType(kind);
+  }
+}
+
+function valueType({ notation, schema }: OutlineKind & { type: "value" }): string {
+  if (notation !== undefined) {
+    return notation.unlimited === undefined ? notation.name : `${notation.name} or \`${notation.unlimited}\``;
+  }
+  const { type, title, enum: words, minimum, maximum } = schema;
+  if (Array.isArray(words)) {
+    return releaseNames.every((name) => words.includes(name))
+      ? "release"
+      : words.map((word) => `\`${word}\``).join(", ");
+  }
+  if (typeof title === "string") return title;
+  if (type === "boolean") return "boolean";
+  if (type === "string") return "text";
+  const what = type === "integer" ? "integer" : "number";
+  if (minimum === undefined) return what;
+  return `${what} ${minimum}${maximum === undefined || maximum === Number.MAX_SAFE_INTEGER ? "+" : `–${maximum}`}`;
+}

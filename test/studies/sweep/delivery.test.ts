@@ -1,0 +1,68 @@
+import { describe, expect, test } from "vitest";
+import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
+import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
+import { findings } from "../../../src/studies/sweep/report/findings.ts";
+import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
+import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
+import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
+import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
+import { makeSweep, names } from "./support.ts";
+
+const second = 1e9;
+const options = { charts: [], pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
+
+/** "split" is the fastest and the cheapest, and half of its deliveries were never made. */
+const made = makeSweep(
+  {
+    axes: [names("protocol.policy", ["slow", "fast", "split"])],
+    metrics: ["dissemination.t50.p50", "bytes.total", "dissemination.t99.max"],
+  },
+  ([level], seed) => ({
+    "dissemination.t50.p50": [3, 2, 1][level!]! * second + seed,
+    "dissemination.t99.max": [4, 3, 55][level!]! * second,
+    "dissemination.t100.p50": 5 * second,
+    "bytes.total": [2000, 3000, 1000][level!]! + seed,
+    "bound.bytes": [500, 600, 250][level!]!,
+    "dissemination.published": 100,
+    "dissemination.incomplete": level === 2 ? 80 : 0,
+    "dissemination.delivered": level === 2 ? 0.5 : 1,
+  }),
+);
+const sweep: SweepResult = {
+  ...made,
+  runsOf: (point) =>
+    made.runsOf(point).map((run) => (point === 2 ? { ...run, censored: ["dissemination.t99.max"] } : run)),
+  expect: { limits: [], judge: () => [{ subject: "bytes.total", met: true, finding: "", miss: 0 }] },
+};
+const analysis = analyseSweep(sweep);
+
+describe("a point that delivered less", () => {
+  test("is neither Pareto-optimal nor the best", () => {
+    expect(analysis.front?.points).toEqual([1, 0]);
+    expect(analysis.best?.groups).toMatchObject([{ point: 1, settings: ["protocol.policy=fast"] }]);
+  });
+
+  test("is never named in a finding without that being said", () => {
+    const naming = findings(analysis).filter((finding) => finding.includes("split"));
+    expect(naming[0]).toBe("protocol.policy split delivered less: 400 of 500 versions did not reach every node");
+    expect(naming.length).toBeGreaterThan(1);
+    for (const finding of naming) expect(finding).toContain("delivered less");
+  });
+
+  test("is marked in every table and chart, with its censored time as a lower bound", () => {
+    expect(sweepTerminal(analysis, 120, String)).toMatch(/ split .* > 55 s {2}delivered less\n/);
+    expect(sweepMarkdown(analysis, options)).toMatch(/\| split .* \\> 55 s .*delivered less/);
+    expect(sweepPage(analysis, options).body.text).toMatch(/delivered less<\/span> protocol\.policy split.*&#62; 55 s/);
+    for (const { panels } of sweepPictures(analysis)) {
+      expect(panels[0]!.labels!.filter(({ text }) => text.includes("delivered less"))).toHaveLength(1);
+    }
+  });
+});
+
+test("categories are not joined by a line, and each has its own bound", () => {
+  const pictures = sweepPictures(analysis);
+  const [bound, values] = pictures.find(({ file }) => file === "bytes.total")!.panels[0]!.curves;
+  expect(values).toMatchObject({ kind: "dots" });
+  expect(bound!.points.map(({ y }) => y)).toEqual([500, 500, Number.NaN, 600, 600, Number.NaN, 250, 250, Number.NaN]);
+  expect(pictures.at(-1)!.panels[0]!.curves.map(({ kind }) => kind)).toEqual(["dots", "dots"]);
+});
