@@ -2,6 +2,7 @@
 // Runs a scenario to its end, and estimates that from its first three seconds. Prints one line of JSON.
 
 import { measure } from "../dist/measure/measure.js";
+import { driverOf } from "../dist/runner/drivers.js";
 import { extrapolate } from "../dist/runner/extrapolate.js";
 import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
@@ -11,7 +12,7 @@ const nodes = scenario.cluster.nodes.length;
 const start = processorTime();
 const samples = [{ passed: 0, time: 0, membership: 0 }];
 const onProgress = (time, membership) => samples.push({ passed: processorTime() - start, time, membership });
-run(scenario, { seed: scenario.seeds[0], probes: measure(scenario).probes, onProgress });
+run(driverOf(scenario), { seed: scenario.seeds[0], probes: measure(driverOf(scenario)).probes, onProgress });
 const total = processorTime() - start;
 const seen = samples.filter(({ passed }) => passed <= 3000);
 // The second half of the time in which everybody knew everybody.

@@ -2,10 +2,12 @@
 // npm run bench:probes [-- --rounds 5 --core 0]
 // What the probes of `gossipsim run` add to the processor time of a simulation. The runs with and without them share one core, as in compare.mjs, since
 // runs in turn differ by more than the probes cost. This needs `taskset` (Linux); --in-turn does without.
+
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs, promisify } from "node:util";
 import { measure } from "../dist/measure/measure.js";
+import { driverOf } from "../dist/runner/drivers.js";
 import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
 import { median, v8Flags } from "./gossip/run-case.mjs";
@@ -59,9 +61,9 @@ async function timeOfProcess(name, probes) {
 function timeOfRun(name, isMeasured) {
   const [file, ...overrides] = cases[name];
   const scenario = readScenarioFile(file, overrides, { cwd: repository });
-  const probes = isMeasured ? measure(scenario).probes : [];
+  const probes = isMeasured ? measure(driverOf(scenario)).probes : [];
   const before = process.cpuUsage();
-  run(scenario, { seed: 1, probes });
+  run(driverOf(scenario), { seed: 1, probes });
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1e6;
 }

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { Random } from "../dist/kernel/random.js";
 import { alignedTable } from "../dist/report/text-table.js";
-import { runnableJob } from "../dist/runner/code/app-code.js";
 import { summarizeRun } from "../dist/runner/simulate.js";
 import { judgeCandidate } from "../dist/studies/tune/plan/judge.js";
 import { planTuning } from "../dist/studies/tune/plan/plan.js";
@@ -60,8 +59,7 @@ function landscape(name, runs) {
   for (const { size } of axes)
     points = points.flatMap((some) => Array.from({ length: size }, (_, level) => [...some, level]));
   const runAt = (/** @type {Levels} */ levels, /** @type {number} */ seed) => {
-    const simulated = () =>
-      summarizeRun(runnableJob({ scenario: plan.space.scenarioAt(levels), seed, wire: "counted" }), () => {});
+    const simulated = () => summarizeRun({ scenario: plan.space.scenarioAt(levels), seed, wire: "counted" }, () => {});
     runs[`${levels} ${seed}`] ??= { ...simulated(), curves: undefined, seed };
     return runs[`${levels} ${seed}`];
   };

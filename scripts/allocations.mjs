@@ -1,9 +1,11 @@
 // npm run allocations -- scenarios/thirteen-regions.yaml 1.6 [--set path=value …]
 // Which functions allocate how much for each message, over the first virtual seconds of a scenario. Unlike times, these numbers do not depend on what else
 // the machine does.
+
 import { Session } from "node:inspector/promises";
 import { parseArgs } from "node:util";
 import { measure } from "../dist/measure/measure.js";
+import { driverOf } from "../dist/runner/drivers.js";
 import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
 import { run } from "../dist/simulation/run.js";
 
@@ -13,7 +15,7 @@ const { values, positionals } = parseArgs({
 });
 const [file = "scenarios/thirteen-regions.yaml", seconds = "1"] = positionals;
 const scenario = { ...readScenarioFile(file, values.set, { cwd: process.cwd() }), duration: Number(seconds) * 1e9 };
-const measured = measure(scenario);
+const measured = measure(driverOf(scenario));
 let messages = 0;
 const counter = {
   borrowsMessages: true,
@@ -29,7 +31,7 @@ await session.post("HeapProfiler.startSampling", {
   includeObjectsCollectedByMajorGC: true,
   includeObjectsCollectedByMinorGC: true,
 });
-run(scenario, { seed: 1, probes: [...measured.probes, counter] });
+run(driverOf(scenario), { seed: 1, probes: [...measured.probes, counter] });
 const { profile } = await session.post("HeapProfiler.stopSampling");
 
 const bytes = new Map();

@@ -5,209 +5,97 @@ import { describe, expect, test } from "vitest";
 
 const src = fileURLToPath(new URL("../src/", import.meta.url));
 
-/** What each folder may import beside itself: other folders, and packages. Types alone: "type:". */
-const allowed: Record<string, readonly string[]> = {
+/** The rooms of `src` in their order, each with the packages that it may use. A room imports only from earlier ones. */
+const packagesOf: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
-  metrics: ["protocols/metrics.ts"],
-  protocol: ["kernel"],
+  network: [],
   gossip: ["protobufjs", "crc-32", "long"],
-  // Old names and formats, as plain data. Every layer that reads or writes one may import it.
-  compat: ["kernel", "type:scenario"],
-  // What applications see of a node, on either host.
-  app: ["kernel", "gossip", "protobufjs"],
-  compression: ["snappy"],
-  network: ["kernel"],
-  scenario: [
-    "compat",
-    "kernel",
-    "metrics",
-    "protocol",
-    "protocols/registry.ts",
-    "protocols/fields.ts",
-    "type:protocols/settings.ts",
-    "yaml",
-    "zod",
-    "fast-xml-parser",
-    "papaparse",
-    "graphology",
-    "graphology-components",
-  ],
-  simulation: ["kernel", "network", "protocol", "scenario", "protocols/drivers.ts", "type:protocols/settings.ts"],
-  // The composition root: only these files say which protocols there are.
-  "protocols/registry.ts": ["type:scenario", "protocols/cockroach", "protocols/memberlist"],
-  "protocols/metrics.ts": ["protocols/cockroach"],
-  "protocols/fields.ts": ["protocols/cockroach"],
-  "protocols/settings.ts": ["type:gossip", "type:protocols/cockroach"],
-  "protocols/drivers.ts": [
-    "kernel",
-    "protocol",
-    "scenario",
-    "simulation",
-    "protocols/cockroach",
-    "protocols/registry.ts",
-  ],
-  // What a user's module could import too.
-  "protocols/memberlist": ["kernel", "protocol", "yaml"],
-  "protocols/cockroach": [
-    "app",
-    "compression",
-    "kernel",
-    "metrics",
-    "protocol",
-    "gossip",
-    "grpc",
-    "network",
-    "scenario",
-    "simulation",
-    "exports",
-    "report",
-    "fflate",
-    "zod",
-  ],
-  measure: ["kernel", "metrics", "network", "type:protocol", "simulation", "scenario", "protocols/drivers.ts"],
-  exports: ["kernel", "simulation", "scenario", "measure", "report", "protocols/drivers.ts", "protobufjs", "zod"],
-  charts: ["kernel", "metrics", "chart.js", "chartjs-node-canvas", "@napi-rs/canvas"],
+  node: ["protobufjs", "crc-32", "snappy"],
+  protocols: ["yaml"],
+  scenario: ["yaml", "zod", "fast-xml-parser", "papaparse", "graphology", "graphology-components"],
+  simulation: [],
+  measure: [],
   report: [
-    "compat",
-    "kernel",
-    "metrics",
-    "scenario",
-    "measure",
-    "charts",
-    "type:protocol",
-    "protocols/registry.ts",
-    "type:protocols/settings.ts",
+    "chart.js",
+    "chartjs-node-canvas",
+    "@napi-rs/canvas",
+    "protobufjs",
     "yaml",
     "zod",
     "fast-xml-builder",
     "fflate",
     "hyparquet-writer",
   ],
-  explore: ["kernel", "metrics", "scenario", "simulation", "measure", "charts", "report"],
-  tune: ["kernel", "report"],
-  // Runs in a browser.
-  web: ["kernel", "measure", "report", "chart.js", "fflate"],
-  files: ["compat", "kernel", "metrics", "scenario", "report", "type:measure", "yauzl", "zod", "node"],
-  grpc: ["compression", "gossip", "protobufjs", "crc-32", "node"],
-  "real-node": ["kernel", "gossip", "app", "grpc", "files", "node"],
-  runner: [
-    "app",
-    "compat",
-    "kernel",
-    "metrics",
-    "protocol",
-    "protocols/cockroach",
-    "gossip",
-    "grpc",
-    "network",
-    "scenario",
-    "simulation",
-    "measure",
-    "exports",
-    "report",
-    "explore",
-    "tune",
-    "protocols/registry.ts",
-    "files",
-    "sucrase",
-    "piscina",
-    "crc-32",
-    "zod",
-    "bullmq",
-    "ioredis",
-    "node",
-  ],
-  commands: [
-    "app",
-    "compat",
-    "kernel",
-    "metrics",
-    "protocol",
-    "protocols/cockroach",
-    "protocols/registry.ts",
-    "gossip",
-    "grpc",
-    "real-node",
-    "scenario",
-    "simulation",
-    "measure",
-    "charts",
-    "exports",
-    "report",
-    "explore",
-    "tune",
-    "files",
-    "runner",
-    "zod",
-    "node",
-  ],
-  library: [
-    "app",
-    "protocol",
-    "compat",
-    "kernel",
-    "metrics",
-    "scenario",
-    "measure",
-    "report",
-    "files",
-    "runner",
-    "node",
-  ],
-  cli: [
-    "kernel",
-    "exports",
-    "metrics",
-    "scenario",
-    "simulation",
-    "measure",
-    "charts",
-    "report",
-    "files",
-    "gossip",
-    "grpc",
-    "runner",
-    "commands",
-    "yargs",
-    "zod",
-    "node",
-  ],
-  // What the library hands to programs stands beside it.
-  "compat/definitions.ts": ["scenario"],
-  "compat/results.ts": [
-    "type:protocols/metrics.ts",
-    "type:protocols/settings.ts",
-    "type:metrics",
-    "type:scenario",
-    "type:measure",
-    "type:report",
-  ],
-  "compat/exports.ts": ["metrics", "report", "library", "type:measure"],
-  "index.ts": ["type:app", "type:protocol", "compat", "kernel", "metrics", "scenario", "measure", "report", "library"],
+  cockroach: ["fflate", "zod"],
+  runner: ["sucrase", "piscina", "crc-32", "yauzl", "zod", "bullmq", "ioredis"],
+  studies: ["zod"],
+  library: [],
+  cli: ["yargs", "zod"],
+};
+const rooms = Object.keys(packagesOf);
+
+/** Rooms that may use only some of the earlier ones. */
+const narrower: Record<string, readonly string[]> = {
+  gossip: [],
+  node: ["kernel", "gossip"],
+  // A shipped protocol gets no more than a user's module could.
+  protocols: ["kernel"],
 };
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
 const impure = (file: string) =>
-  /^(?:cli|commands|library|runner|files|grpc|real-node|web|compression)\//.test(file) || file === "charts/render.ts";
+  /^(?:cli|library|runner|node(?!\/app)|report\/web|studies\/\w+\/plan)\//.test(file) ||
+  ["report/charts/render.ts", "report/package-folder.ts"].includes(file);
 
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => file.endsWith(".ts"))
-  .map((file) => ({ file, folder: layerOf(file), text: readFileSync(join(src, file), "utf8") }));
+  .map((file) => ({ file, text: readFileSync(join(src, file), "utf8") }));
 
-describe("layers", () => {
-  test.each(files)("$file imports what its layer may", ({ file, folder, text }) => {
-    const wrong = importsOf(text)
-      .map(({ source, typeOnly }) => ({ target: targetOf(file, source), typeOnly }))
-      .filter(({ target }) => target !== folder && !(target === "node" && impure(file)))
-      .filter(({ target, typeOnly }) => !allows(file in allowed ? file : folder, target, typeOnly));
-    expect(wrong).toEqual([]);
+/** The rooms and packages that a file imports against the rules. */
+function forbiddenImports(file: string, text: string): string[] {
+  const room = roomOf(file);
+  const earlier = rooms.slice(0, rooms.indexOf(room)).filter((other) => narrower[room]?.includes(other) ?? true);
+  const allowed = [room, ...earlier, ...packagesOf[room]!, ...(impure(file) ? ["node:"] : [])];
+  return importsOf(text)
+    .map(({ source }) => targetOf(file, source))
+    .filter((target) => !allowed.includes(target));
+}
+
+const foldersIn = (folder: string) =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
+describe("rooms", () => {
+  test("are the folders of src, and test mirrors them", () => {
+    expect(new Set(foldersIn(src))).toEqual(new Set(rooms));
+    // These two test the package as a whole.
+    expect(new Set(foldersIn(join(src, "../test")))).toEqual(new Set([...rooms, "compat", "package"]));
   });
 
-  test("the simulator's layers may import no particular protocol", () => {
-    const isParticular = (target: string) => /^(?:type:)?(?:gossip|app|protocols\/\w+)$/.test(target);
-    const layers = ["metrics", "network", "scenario", "simulation", "measure", "exports", "report", "explore", "web"];
-    expect(layers.flatMap((layer) => allowed[layer]).filter((target) => isParticular(target!))).toEqual([]);
+  test("stand in the manual in the same order", () => {
+    const page = readFileSync(join(src, "../docs/architecture.md"), "utf8");
+    expect([...page.matchAll(/^\| \[?`src\/(\w+)`/gm)].map(([, room]) => room)).toEqual(rooms);
+  });
+
+  test.each(files)("$file imports only from earlier rooms", ({ file, text }) => {
+    expect(forbiddenImports(file, text)).toEqual([]);
+  });
+
+  test("no two may import each other, not even for a type", () => {
+    const may = (from: string, to: string) =>
+      forbiddenImports(`${from}/a.ts`, `import type { B } from "../${to}/b.ts";`).length === 0;
+    expect(may("measure", "simulation")).toBe(true);
+    expect(circlesOf(new Map(rooms.map((from) => [from, rooms.filter((to) => may(from, to))])))).toEqual([]);
+  });
+
+  test("the simulator runs no particular protocol's code", () => {
+    const particular = files
+      .filter(({ file }) => /^(?:simulation|measure|report)\//.test(file))
+      .flatMap(({ file, text }) => importsOf(text).map((one) => ({ file, ...one })))
+      .filter(({ source, typeOnly }) => !typeOnly && /\.\.\/(?:gossip|node|protocols\/memberlist)\//.test(source));
+    expect(particular).toEqual([]);
   });
 
   test("clients, servers and policies reach records through the store alone", () => {
@@ -260,18 +148,16 @@ function loadedBy(entry: string): string[] {
 }
 
 test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
-  const parts = loadedBy("real-node/index.ts").map((name) => name.split(/[/:]/)[0]);
-  const own = ["app", "compression", "files", "gossip", "grpc", "kernel", "real-node"];
-  expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "node", "protobufjs"]));
+  const parts = loadedBy("node/index.ts").map((name) => name.split(/[/:]/)[0]);
+  const own = ["gossip", "kernel", "node"];
+  expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "protobufjs"]));
 });
 
 describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
     const loaded = loadedBy("runner/simulation-worker.ts");
     expect(loaded.length).toBeGreaterThan(100);
-    expect(loaded.filter((name) => /^(?:exports|report|charts|commands)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual(
-      [],
-    );
+    expect(loaded.filter((name) => /^(?:report|studies|cli)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
   });
 });
 
@@ -286,7 +172,8 @@ describe("exported names", () => {
   test("mean one thing each", () => {
     const places = new Map<string, Set<string>>();
     // The library and the commands may give what they wrap its name, and old names are not ours to choose.
-    const wrappers = /^(?:library|cli|compat|protocol)\/|^real-node\/index/;
+    const wrappers =
+      /^(?:library|scenario\/compat|report\/migrations)\/|^(?:cli(?:\/commands)?|protocols)\/[^/]+$|\/command\.ts$|^node\/index/;
     for (const { file, text } of files.filter(({ file }) => !wrappers.test(file)))
       for (const name of exportsOf(text)) places.set(name, (places.get(name) ?? new Set()).add(file));
     const repeated = [...places]
@@ -342,7 +229,7 @@ const forbidden: readonly { what: string; pattern: RegExp; except?: readonly str
     what: "a transcendental function",
     pattern: /\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|asin|acos|atan|atan2|cbrt|sinh|cosh|tanh)\b/,
     // The last one is of results, and rounds what it finds.
-    except: ["kernel/distributions.ts", "kernel/sphere.ts", "report/sweep/power-law.ts"],
+    except: ["kernel/distributions.ts", "kernel/sphere.ts", "studies/sweep/report/power-law.ts"],
   },
 ];
 
@@ -353,8 +240,7 @@ describe("purity", () => {
     const code = withoutTexts(text);
     // A chart of a distribution has a logarithmic axis: what a report rounds is not the run.
     const rules = forbidden.filter(
-      ({ except, what }) =>
-        !except?.includes(file) && !(what.startsWith("a trans") && /^(?:report|charts)\//.test(file)),
+      ({ except, what }) => !except?.includes(file) && !(what.startsWith("a trans") && /(?:^|\/)report\//.test(file)),
     );
     expect(rules.filter(({ pattern }) => pattern.test(code)).map(({ what }) => what)).toEqual([]);
   });
@@ -377,19 +263,13 @@ function importsOf(text: string): { source: string; typeOnly: boolean; isDynamic
 
 /** The folder or the package that `source`, imported by `file`, stands in. */
 function targetOf(file: string, source: string): string {
-  if (source.startsWith("node:")) return "node";
+  if (source.startsWith("node:")) return "node:";
   if (!source.startsWith(".")) return source.startsWith("@") ? source.split("/", 2).join("/") : source.split("/")[0]!;
-  return layerOf(new URL(source, `file:///${file}`).pathname.slice(1));
+  return roomOf(new URL(source, `file:///${file}`).pathname.slice(1));
 }
 
-/** Each protocol is a layer of its own. */
-function layerOf(file: string): string {
-  return file.split("/", file.startsWith("protocols/") ? 2 : 1).join("/");
-}
-
-function allows(folder: string, target: string, typeOnly: boolean): boolean {
-  const list = allowed[folder] ?? [];
-  return list.includes(target) || (typeOnly && list.includes(`type:${target}`));
+function roomOf(file: string): string {
+  return file === "index.ts" ? "library" : file.split("/")[0]!;
 }
 
 /** The code with its strings, comments and regular expressions blanked; what a template inserts stays. */

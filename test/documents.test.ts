@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, normalize, sep } from "node:path";
+import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 
@@ -34,34 +34,6 @@ describe("links", () => {
     expect(anchorsOf(page)).toEqual(new Set(["s4.1", "the-run-command-what-and-why", "same", "same-1"]));
   });
 });
-
-test("docs/architecture.md lists every layer, each below the layers that it imports", () => {
-  const [, table] = read("docs/architecture.md").split("## Layers");
-  const layers = [...table!.matchAll(/^\| `src\/([\w-]+)` \|/gm)].map(([, layer]) => layer!);
-  const folders = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect([...layers].sort()).toEqual(folders.map(({ name }) => name).sort());
-  const upwards = layers.flatMap((layer, index) =>
-    // Old names wrap the types and exports of later layers; architecture.test.ts says which files may.
-    (layer === "compat" ? [] : importedBy(layer))
-      // Earlier layers find a protocol through the registry; architecture.test.ts says which files may name one.
-      .filter((other) => other !== "protocols" && layers.indexOf(other) > index)
-      .map((other) => `${layer} imports ${other}`),
-  );
-  expect(upwards).toEqual([]);
-});
-
-/** Folders of src from which files of a folder import. */
-function importedBy(layer: string): string[] {
-  const files = readdirSync(join(root, "src", layer), { recursive: true, encoding: "utf8" }).filter((file) =>
-    file.endsWith(".ts"),
-  );
-  const paths = files.flatMap((file) =>
-    [...read(join("src", layer, file)).matchAll(/\bfrom "(\.[^"]+)"|\bimport\("(\.[^"]+)"\)/g)].map(
-      ([, from, loaded]) => join(layer, dirname(file), (from ?? loaded)!),
-    ),
-  );
-  return [...new Set(paths.map((path) => path.split(sep)[0]!))];
-}
 
 function resolves(page: string, link: string): boolean {
   const [path = "", anchor] = link.split("#");

@@ -4,6 +4,7 @@
 //   join    the same until everybody knows everybody
 //   light   one info through nodes that publish nothing, not even their descriptors
 // free: the simulated processors take no time, so that nodes send only what the protocol makes them send, not what waits have them send besides.
+import { driverOf } from "../../dist/runner/drivers.js";
 import { parseScenario } from "../../dist/scenario/parse.js";
 import { run } from "../../dist/simulation/run.js";
 
@@ -56,7 +57,7 @@ const counter = {
 
 const startedAt = performance.now();
 const cpuAtStart = process.cpuUsage();
-const { endTime, events } = run(scenario, { seed: 1, probes: [counter] });
+const { endTime, events } = run(driverOf(scenario), { seed: 1, probes: [counter] });
 const wall = (performance.now() - startedAt) / 1e3;
 const cpu = process.cpuUsage(cpuAtStart);
 if (kind === "light" && holders.size !== Number(nodes))

@@ -1,6 +1,5 @@
-import type { measure } from "../../src/measure/measure.ts";
 import type { parseScenario } from "../../src/scenario/parse.ts";
-import type { run } from "../../src/simulation/run.ts";
+import type { measure, run } from "../../test/running.ts";
 import type { Behaviour, Metrics, Setting } from "./catalogue.mjs";
 
 export interface Simulator {

@@ -9,7 +9,7 @@ const built = (path) => /** @type {Promise<never>} */ (import(new URL(`../../dis
 
 /** @returns {Promise<import("../fidelity/memberlist/programme.mjs").Simulator>} */
 async function simulator() {
-  const { run } = await built("simulation/run");
+  const { run } = await import("../built-simulator.mjs");
   const { Random } = await built("kernel/random");
   const { parseScenario } = await built("index");
   return { run, Random, parse: parseScenario };

@@ -29,9 +29,9 @@ import type { Publication, Workload } from "../simulation/workload/publishers.ts
 import { snappyLengths } from "./compression.ts";
 import { JoinRound } from "./join-round.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
-import { policyChooser } from "./policies.ts";
+import { type PolicyCode, policyChooser } from "./policies.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
-import { Applications, type AppWorld } from "./workload/applications.ts";
+import { type AppCode, Applications, type AppWorld } from "./workload/applications.ts";
 import { Background } from "./workload/background.ts";
 
 export interface InspectedNode {
@@ -46,6 +46,13 @@ export interface Outside {
   readonly createNode: (host: SystemHost, options: CockroachNodeOptions) => CockroachNode;
   /** The rest of the network stays as the scenario describes it. */
   readonly network: Partial<Pick<NetworkOptions, "overhead" | "silence" | "observer">>;
+}
+
+/** What the runner adds to a scenario, which is plain data. */
+export interface CockroachPlugins {
+  readonly app?: AppCode | undefined;
+  readonly policy?: PolicyCode | undefined;
+  readonly outside?: Outside | undefined;
 }
 
 /** What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a release and a disk. */
@@ -80,9 +87,10 @@ export class CockroachCluster implements AppWorld {
   /** Null while messages travel as records. */
   readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
   readonly #compressedLength: ((payload: unknown) => number) | null;
+  readonly #app: AppCode | undefined;
   readonly #createNode: Outside["createNode"];
 
-  constructor(run: SystemRun, createNode: Outside["createNode"] = (host, options) => new CockroachNode(host, options)) {
+  constructor(run: SystemRun, { app, policy, outside }: CockroachPlugins) {
     const { scenario } = run;
     const { encodes, onGrowth } = run.options;
     this.#run = run;
@@ -106,9 +114,10 @@ export class CockroachCluster implements AppWorld {
     this.#codecs = encodes ? codecs : null;
     this.#compressedLength =
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
-    this.#createNode = createNode;
+    this.#createNode = outside?.createNode ?? ((host, options) => new CockroachNode(host, options));
+    this.#app = app;
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
-    this.#policyOf = policyChooser(scenario);
+    this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
     this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
@@ -123,7 +132,7 @@ export class CockroachCluster implements AppWorld {
 
   workload(item: OwnWorkloadItem, random: Random): Workload {
     return "module" in item
-      ? new Applications(item, random, this, this.#run.scenario)
+      ? new Applications(item, present(this.#app), random, this, this.#run.scenario)
       : new Background(item, random, this);
   }
 

@@ -3,19 +3,19 @@ import { cockroachSettings } from "../scenario/cockroach/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { ProtocolCode } from "../simulation/code.ts";
 import type { SystemProtocol } from "../simulation/system.ts";
-import { CockroachCluster, type Outside } from "./cluster.ts";
+import { CockroachCluster, type CockroachPlugins } from "./cluster.ts";
 import { invariantsProbe } from "./invariants/invariants-probe.ts";
 import type { TracedGossip } from "./probe.ts";
 import { dropFreeJobs } from "./stream-adapters.ts";
 
-export function cockroachCode(scenario: Scenario, outside?: Outside): ProtocolCode {
+export function cockroachCode(scenario: Scenario, plugins: CockroachPlugins = {}): ProtocolCode {
   return {
     protocol: cockroachDeclarations,
     options: { ...cockroachSettings(scenario) },
-    load: (run) => protocolOf(new CockroachCluster(run, outside?.createNode)),
+    load: (run) => protocolOf(new CockroachCluster(run, plugins)),
     failure: (error) => error,
     // The scenario's transport is gRPC as it is.
-    transport: outside?.network ?? {},
+    transport: plugins.outside?.network ?? {},
     hasOverlay: true,
     watch: () => invariantsProbe(scenario),
     knowledgeOf,

@@ -4,7 +4,7 @@ import type { Host, Node, Protocol } from "../protocols/protocol.ts";
 import { whyNotMeant } from "../scenario/metrics/meaning.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
-import { isHosted, protocolModuleOf } from "../scenario/protocol/settings.ts";
+import { writtenOptionsOf } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** A `Protocol`, whatever the types of its options and messages. */
@@ -13,20 +13,16 @@ export type AnyProtocol = Pick<Protocol, "name"> & { start(host: Host<never>, op
 interface Given {
   readonly protocol?: unknown;
   readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
-  readonly allowCode?: boolean;
 }
 
-/** The scenario as it runs with these options. Throws if its protocol is a module that may not run, or if it cannot run the given one. */
+/** The scenario as it runs with these options. Throws if it cannot run the given protocol. */
 export function withProtocol(caller: string, scenario: Scenario, given: Given): Scenario {
-  const hasModule = protocolModuleOf(scenario) !== null;
   if (given.protocol === undefined) {
     if (given.protocolOptions !== undefined) throw new Error(`${caller}: protocolOptions goes with protocol`);
-    if (!hasModule || given.allowCode === true) return scenario;
-    throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);
+    return scenario;
   }
   const { name, membership = false } = checkedProtocol(given.protocol);
-  const written = hasModule && isHosted(scenario.protocol) ? scenario.protocol.options : {};
-  const settings = { preset: name, options: given.protocolOptions ?? written, module: null };
+  const settings = { preset: name, options: given.protocolOptions ?? writtenOptionsOf(scenario), module: null };
   const whole = withHosted(scenario, { settings, hasMembership: membership });
   const [problem] = [
     ...cockroachOnlyIn(whole).map(([, what]) => `only CockroachDB's protocol can have ${what}`),

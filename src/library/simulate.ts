@@ -5,15 +5,15 @@ import { maxSeed } from "../kernel/max-seed.ts";
 import type { App, AppHost, GossipNode } from "../node/app/interface.ts";
 import type { GossipPolicy, PolicyOptions } from "../node/app/policy-types.ts";
 import type { OptionValue } from "../protocols/options.ts";
-import type { Protocol } from "../protocols/protocol.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
-import { runnable } from "../runner/code/app-code.ts";
-import { withGivenPolicy } from "../runner/code/given-policy.ts";
+import { hasModule } from "../runner/code/permission.ts";
+import type { GivenCode } from "../runner/code/user-code.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
+import { withGivenPolicy } from "./policy.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
 
 export interface AppSimulateOptions {
@@ -66,12 +66,14 @@ export function simulate(given: Scenario, options: SimulateOptions = {}): Public
 
 function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
   const scenario = withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
-  return withGivenPolicy(caller, scenario, options);
+  const whole = withGivenPolicy(caller, scenario, options);
+  if (options.allowCode === true || !hasModule(whole)) return whole;
+  throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);
 }
 
 function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: AppSimulateOptions): Run {
-  const loaded = runnable(scenario, app, protocol as Protocol | undefined, policy as GossipPolicy | undefined);
-  return simulateSeed({ scenario: loaded, seed, wire: "counted" }, () => {}).run;
+  const given = { app, protocol, policy } as GivenCode;
+  return simulateSeed({ scenario, given, seed, wire: "counted" }, () => {}).run;
 }
 
 /**

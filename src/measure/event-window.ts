@@ -1,6 +1,5 @@
 import { second, type Time } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
-import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
@@ -44,11 +43,11 @@ const maxLines = 40;
 const maxChars = 112;
 
 /** Records the events of a window, and throws `windowIsOver` after the last one. */
-export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Probe & { replayed(): ReplayedWindow } {
+export function windowProbe(driver: Driver, { from, to }: EventWindow): Probe & { replayed(): ReplayedWindow } {
   // The fingerprint's own list of events, so that both number the same ones.
   const hash = new Hash();
   const hashed = fingerprintEvents(hash);
-  const descriptions = describers(faultWords(scenario));
+  const descriptions = describers(faultWords(driver.scenario));
   const digests = new Digests();
   const lines: string[] = [];
   const times: Time[] = [];
@@ -75,7 +74,7 @@ export function windowProbe(scenario: Scenario, { from, to }: EventWindow): Prob
         times.push(time);
       }
       if (number < to) return;
-      known = knowledgeOf(Number(event[0]), nodes, driverOf(scenario));
+      known = knowledgeOf(Number(event[0]), nodes, driver);
       throw windowIsOver;
     };
   };

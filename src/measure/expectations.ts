@@ -1,10 +1,9 @@
 import { notNull, present } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
-import { driverOf } from "../runner/drivers.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
 import { metricByName } from "../scenario/metrics/catalog.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
 import type { PathBound } from "./bound.ts";
@@ -55,13 +54,14 @@ export interface RunEnding {
  * expectations are about has probes of its own, which see that part alone, and only those that it takes.
  */
 export function measureExpectations(
-  scenario: Scenario,
+  driver: Driver,
   bound: PathBound,
 ): {
   readonly probes: readonly Probe[];
   /** In the order of `expect`. */
   values(whole: Omit<Measurements, "expected">, ending: RunEnding): ExpectedValue[];
 } {
+  const { scenario } = driver;
   const usual = idOf({ keys: null, nodes: null, ...measureWindow(scenario) });
   const idFor = ({ metric, scope, share }: Expectation) => {
     // The metrics of the whole run do not keep the single versions.
@@ -74,9 +74,7 @@ export function measureExpectations(
     if (id !== usual)
       wanted.set(id, { scope: expectation.scope, names: [...(wanted.get(id)?.names ?? []), expectation.metric] });
   }
-  const parts = new Map(
-    [...wanted].map(([id, { scope, names }]) => [id, instrumentsFor(scenario, bound, scope, names)]),
-  );
+  const parts = new Map([...wanted].map(([id, { scope, names }]) => [id, instrumentsFor(driver, bound, scope, names)]));
   return {
     probes: [...parts.values()].flat().flatMap(({ probes }) => probes),
     values(whole, ending) {
@@ -115,8 +113,8 @@ function merged(readings: readonly Reading[]): Reading {
 }
 
 /** `names`: the metrics that are wanted. */
-function instrumentsFor(scenario: Scenario, bound: PathBound, scope: Scope, names: readonly string[]): Instrument[] {
-  const all = instruments(scenario, bound, partOf(scope));
+function instrumentsFor(driver: Driver, bound: PathBound, scope: Scope, names: readonly string[]): Instrument[] {
+  const all = instruments(driver, bound, partOf(scope));
   const wanted = new Set(
     names.map((name) => present(all.find(({ of }) => of.some((start) => name.startsWith(start))))),
   );
@@ -125,15 +123,14 @@ function instrumentsFor(scenario: Scenario, bound: PathBound, scope: Scope, name
 
 /** What measures metrics over a part of a run; `of`: how their names begin. A metric is measured by the first that has it. */
 function instruments(
-  scenario: Scenario,
+  driver: Driver,
   bound: PathBound,
   part: Part,
 ): readonly { readonly of: readonly string[]; readonly make: () => Instrument }[] {
+  const { scenario, kinds } = driver;
   const places = scenario.cluster.nodes;
   const clusters = places.map(({ cluster }) => cluster);
   const { bin } = scenario.measure;
-  const driver = driverOf(scenario);
-  const { kinds } = driver;
   const { hasKey, hasNode: isOf, from, to } = part;
   const inPart = <P extends Probe>(probe: P, values: (probe: P) => MetricValues): Instrument => ({
     probes: [within(part, probe)],

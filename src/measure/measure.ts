@@ -1,7 +1,6 @@
 import { present } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
-import { driverOf } from "../runner/drivers.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";
 import { batched } from "./batched.ts";
@@ -29,7 +28,7 @@ import { type RunPhases, runPhases, type Span, settledAt, steadySpan, steadyTraf
 import { restricted, windowedProbes } from "./windowed.ts";
 
 /** Everything that is measured in one run: hand the probes to it, ask for the measurements after it. */
-export function measure(scenario: Scenario): {
+export function measure(driver: Driver): {
   readonly probes: readonly Probe[];
   measurements(): Measurements;
   fingerprint(): string;
@@ -37,6 +36,7 @@ export function measure(scenario: Scenario): {
   /** At the end of each bin; it is in no measurement, as it is long. */
   ages(): readonly MeanAge[];
 } {
+  const { scenario } = driver;
   const nodes = scenario.cluster.nodes.length;
   const clusters = scenario.cluster.nodes.map(({ cluster }) => cluster);
   const { settle } = scenario.measure;
@@ -44,8 +44,8 @@ export function measure(scenario: Scenario): {
   let coldStart: BytesSoFar | null = null;
 
   const window = measuredPart(scenario);
-  const whole = windowedProbes(scenario, everything);
-  const windowed = window === everything ? whole : windowedProbes(scenario, window);
+  const whole = windowedProbes(driver, everything);
+  const windowed = window === everything ? whole : windowedProbes(driver, window);
   const { bytes, age, connectivity } = whole;
   const membership = scenario.cluster.descriptors
     ? membershipProbe({
@@ -58,7 +58,6 @@ export function measure(scenario: Scenario): {
   const settled = settledProbe({ settle });
   const faults = faultsProbe(faultWords(scenario));
   const bound = pathBound(scenario);
-  const driver = driverOf(scenario);
   const own = ownProbes(scenario, driver, window);
   const impact = impactProbes(scenario, window, driver.hasOverlay ? undefined : new ViewWatch(own.views, nodes));
   const dissemination = new DisseminationProbe({
@@ -72,9 +71,9 @@ export function measure(scenario: Scenario): {
   });
   const nodesAtEnd = nodesAtEndProbe(scenario);
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
-  const reach = reachProbe(scenario);
+  const reach = reachProbe(driver);
   const processors = processorsProbe({ nodes });
-  const expectations = measureExpectations(scenario, bound);
+  const expectations = measureExpectations(driver, bound);
   const invariants = driver.invariants();
   const digest = fingerprint();
   const rest: Probe = {
@@ -125,7 +124,7 @@ export function measure(scenario: Scenario): {
       const happened = faults.measurement(record);
       const { isSplit } = reach.reach();
       const known = record.membership.time;
-      const phases = runPhases(scenario, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
+      const phases = runPhases(driver, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
       const firstFault = happened[0]?.from;
       const steadyBeforeFaults = firstFault === undefined ? null : steadyIn(phases, { from: 0, to: firstFault });
       const impacts = impact.impacts(phases, (within) => steadyIn(phases, within));

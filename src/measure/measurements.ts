@@ -318,3 +318,8 @@ export interface BoundMeasurement {
   /** Protobuf bytes sent over that bound; null without any delivery. */
   readonly overhead: number | null;
 }
+
+/** Stored runs do not name their protocol, but only CockroachDB's have no section for a protocol's declared metrics. */
+export function isCockroachRun(run: { readonly protocol?: unknown } | undefined): boolean {
+  return run?.protocol === undefined;
+}

@@ -1,5 +1,4 @@
-import { driverOf } from "../runner/drivers.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
@@ -16,7 +15,7 @@ export interface Reach {
 }
 
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
-export function reachProbe(scenario: Scenario): Probe & { reach(): Reach } {
+export function reachProbe({ scenario, hasOverlay }: Driver): Probe & { reach(): Reach } {
   const live = new Map<number, TracedNode>();
   const frozen = new Set<number>();
   const faults = new Set<FaultEffect>();
@@ -32,7 +31,6 @@ export function reachProbe(scenario: Scenario): Probe & { reach(): Reach } {
     fault: (_, effect, active) => void (active ? faults.add(effect) : faults.delete(effect)),
     ended() {
       const cuts = [...faults].flatMap((effect) => cutsOf(effect, scenario)).map(([a, b]) => [new Set(a), new Set(b)]);
-      const { hasOverlay } = driverOf(scenario);
       if (!hasOverlay && cuts.length === 0 && frozen.size === 0) return;
       const isCut = (a: number, b: number) => cuts.some(([one, other]) => one?.has(a) && other?.has(b));
       const runs = (node: number) => live.has(node) && !frozen.has(node);

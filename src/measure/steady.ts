@@ -1,6 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import { driverOf } from "../runner/drivers.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
 import type { Quiet } from "./faults.ts";
 import type { SteadyTraffic } from "./measurements.ts";
@@ -34,7 +33,7 @@ export interface RunPhases {
 
 /** `observed.faults` are those that happened. */
 export function runPhases(
-  scenario: Scenario,
+  { scenario, period }: Driver,
   observed: Pick<RunPhases, "endTime" | "quiet" | "known" | "isSplit"> & {
     readonly faults: readonly { readonly from: Time; readonly to: Time | null }[];
   },
@@ -49,7 +48,7 @@ export function runPhases(
     faultChanges,
     regimeChanges: recurs && faultChanges.length > 0 ? faults.map(({ at }) => at) : faultChanges,
     bin: measure.bin,
-    round: driverOf(scenario).period,
+    round: period,
   };
 }
 

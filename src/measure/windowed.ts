@@ -1,5 +1,4 @@
-import { driverOf } from "../runner/drivers.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
 import { bytesProbe } from "./bytes.ts";
@@ -10,13 +9,13 @@ import { everything, type Part, within } from "./part.ts";
 import { stampsProbe } from "./stamps.ts";
 
 /** The probes of what `measure.from` and `measure.to` restrict. */
-export function windowedProbes(scenario: Scenario, window: Part) {
+export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
   const places = scenario.cluster.nodes;
   const nodes = places.length;
   const { bin } = scenario.measure;
   const { from, to } = window;
   return {
-    bytes: bytesProbe({ places, kinds: driverOf(scenario).kinds, bin, from, to }),
+    bytes: bytesProbe({ places, kinds, bin, from, to }),
     counts: countsProbe(),
     callbackQueues: callbackQueuesProbe(),
     stamps: stampsProbe({ nodes }),

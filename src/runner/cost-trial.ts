@@ -1,7 +1,7 @@
 import { measure } from "../measure/measure.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
-import { runnable } from "./code/app-code.ts";
+import { driverOf } from "./drivers.ts";
 import { extrapolate, type RunMoment } from "./extrapolate.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import { type TimeCost, untriedCost } from "./run-cost.ts";
@@ -34,8 +34,8 @@ const enoughRuns = 4;
 /** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
 export function triedCost(scenario: Scenario, patience: number): TimeCost {
   // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
-  const harmless = runnable(scenario, () => {}, undefined, { name: "trial", start: () => ({}) });
-  const job = { scenario: harmless, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
+  const given = { app: () => {}, policy: { name: "trial", start: () => ({}) } };
+  const job = { scenario, given, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
   return untriedCost(scenario) ?? estimate(job, patience, processorTime);
 }
 
@@ -46,17 +46,18 @@ function processorTime(): number {
 }
 
 /** Runs until the end or `deadline`. */
-function trial({ scenario, seed, wire }: SimulationJob, deadline: number, clock: StopWatch): RunEstimate {
+function trial({ scenario, given, seed, wire }: SimulationJob, deadline: number, clock: StopWatch): RunEstimate {
+  const driver = driverOf(scenario, given);
   const startedAt = clock();
   const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
-  const { probes } = measure(scenario);
+  const { probes } = measure(driver);
   const onProgress: OnProgress = (time, membership) => {
     const now = clock();
     samples.push({ passed: now - startedAt, time, membership });
     if (now >= deadline && time > 0) throw new DeadlineReached();
   };
   try {
-    run(scenario, { seed, wire, probes, onProgress, onGrowth: withinHeapLimit(scenario) });
+    run(driver, { seed, wire, probes, onProgress, onGrowth: withinHeapLimit(scenario) });
   } catch (error) {
     if (error instanceof DeadlineReached) return extrapolate(scenario, samples);
     throw error;

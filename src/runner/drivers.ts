@@ -1,24 +1,31 @@
+import type { Outside } from "../cockroach/cluster.ts";
 import { cockroachCode } from "../cockroach/protocol.ts";
 import { present } from "../kernel/assert.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
-import type { HostedSettings } from "../scenario/protocol/settings.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { ProtocolCode } from "../simulation/code.ts";
 import { createDriver, type Driver } from "../simulation/driver.ts";
-import { attachedCode } from "../simulation/hosted/code.ts";
+import { type GivenCode, loadApplication, loadPolicy, loadProtocol } from "./code/user-code.ts";
 
-/** By name, for the entries of the registry that have only declarations: commands that simulate nothing need not load their code. */
-const separateCode = new Map<string, (scenario: Scenario) => ProtocolCode>([["cockroach", cockroachCode]]);
-
-/** A run has one protocol, so that each call site on a message's path meets one class. */
-export function driverOf(scenario: Scenario): Driver {
-  return createDriver(scenario, codeOf(scenario));
+/**
+ * Chooses the scenario's protocol and loads its users' code; the rooms below get both from the result. The caller must
+ * have checked that the scenario's modules may run. Throws `UserError` for code that is missing or does not load.
+ */
+export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Outside): Driver {
+  const settings = scenario.protocol;
+  const code = isCockroach(settings)
+    ? cockroachCode(scenario, {
+        policy: loadPolicy(scenario, given.policy),
+        app: loadApplication(scenario, given.app),
+        outside,
+      })
+    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));
+  return createDriver(scenario, code);
 }
 
-function codeOf(scenario: Scenario): ProtocolCode {
-  const settings = scenario.protocol as HostedSettings;
-  const protocol = shippedIn(scenario)?.protocol;
-  if (protocol === undefined) return attachedCode(settings);
-  if (!("start" in protocol)) return present(separateCode.get(protocol.name))(scenario);
-  return { protocol, options: settings.options, load: () => protocol, failure: (error) => error };
+function shippedCode(scenario: Scenario, options: ProtocolCode["options"]): ProtocolCode {
+  const { protocol } = present(shippedIn(scenario));
+  if (!("start" in protocol)) throw new Error(`the registry has no code for ${protocol.name}`);
+  return { protocol, options, load: () => protocol, failure: (error) => error };
 }

@@ -8,6 +8,7 @@ import { recorder } from "../measure/recording/recorder.ts";
 import type { MetricName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
+import { driverOf } from "./drivers.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import { type Trial, tryScenario } from "./trial.ts";
 
@@ -55,33 +56,33 @@ type OnProgress = NonNullable<RunOptions["onProgress"]>;
 export function explain<Asked extends Question>(job: ExplainJob<Asked>, onProgress: OnProgress): Answer<Asked>;
 export function explain({ scenario, seed, question }: ExplainJob, onProgress: OnProgress): Answer {
   const options = { seed, onProgress, onGrowth: withinHeapLimit(scenario) };
+  if (question.about === "trial") return tryScenario(scenario, { ...options, wire: question.wire });
+  const driver = driverOf(scenario);
   switch (question.about) {
     case "key": {
       const probe = spreadProbe(scenario, question);
-      run(scenario, { ...options, probes: [probe] });
+      run(driver, { ...options, probes: [probe] });
       return probe.followed();
     }
     case "connection": {
       const probe = connectionProbe(question.nodes);
-      run(scenario, { ...options, probes: [probe] });
+      run(driver, { ...options, probes: [probe] });
       return probe.history();
     }
     case "views": {
       const probe = viewHistoryProbe(question.subject);
-      run(scenario, { ...options, probes: [probe] });
+      run(driver, { ...options, probes: [probe] });
       return probe.history();
     }
     case "metric": {
-      const { probes, decidingCase } = decidingCaseProbe(scenario, question.metric);
-      run(scenario, { ...options, probes });
+      const { probes, decidingCase } = decidingCaseProbe(driver, question.metric);
+      run(driver, { ...options, probes });
       return decidingCase();
     }
-    case "trial":
-      return tryScenario(scenario, { ...options, wire: question.wire });
     case "events": {
       const probe = marksProbe();
-      const others = question.isMeasured ? [...measure(scenario).probes, recorder(scenario, seed)] : [];
-      run(scenario, { ...options, wire: question.wire, probes: [...others, probe] });
+      const others = question.isMeasured ? [...measure(driver).probes, recorder(driver, seed)] : [];
+      run(driver, { ...options, wire: question.wire, probes: [...others, probe] });
       return probe.marks();
     }
     default:

@@ -2,7 +2,7 @@ import { present } from "../kernel/assert.ts";
 import { exportFormatOf } from "../report/exports/export-format.ts";
 import { narrowed, type Selection } from "../report/exports/narrowed.ts";
 import { Notes, pageSize } from "../report/exports/notes.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { createExporter } from "./create-exporter.ts";
 import { GrowingFile } from "./files/growing-file.ts";
@@ -22,10 +22,11 @@ export interface ExportFile extends Selection {
 /** Runs with probes that write these files. They are complete when this returns; when it throws there are none. */
 export function exporting<Result>(
   files: readonly ExportFile[],
-  scenario: Scenario,
+  driver: Driver,
   run: (probes: readonly Probe[]) => Result,
 ): Result {
   if (files.length === 0) return run([]);
+  const { scenario } = driver;
   const opened: GrowingFile[] = [];
   let maker: FileMaker | null = null;
   try {
@@ -40,7 +41,10 @@ export function exporting<Result>(
     const exporters = files.map(({ from, to, nodes, keys }, index) => {
       const notes = new Notes((page) => made.read({ ...page, file: index }));
       const { format } = present(formatted[index]);
-      return { notes, exporter: narrowed(createExporter(format, { scenario, from, to, notes }), { nodes, keys }) };
+      return {
+        notes,
+        exporter: narrowed(createExporter(format, { scenario, driver, from, to, notes }), { nodes, keys }),
+      };
     });
     const result = run(exporters.map(({ exporter }) => exporter));
     for (const { notes, exporter } of exporters) {

@@ -1,7 +1,7 @@
 import type { ProtocolOptions } from "../gossip/releases/options.ts";
 import { present } from "../kernel/assert.ts";
 import { second } from "../kernel/time.ts";
-import { isHosted } from "../scenario/protocol/settings.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { endEstimate } from "./end-estimate.ts";
 import type { RunEstimate } from "./simulator.ts";
@@ -39,7 +39,7 @@ export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): 
   const last = present(samples.at(-1));
   const before = present(samples.findLast(({ passed, time }) => passed <= 0.75 * last.passed && time < last.time));
   const pace = (last.passed - before.passed) / (last.time - before.time);
-  if (isHosted(protocol)) {
+  if (!isCockroach(protocol)) {
     const left = Math.max(0, endOf(last.time, last.membership) - last.time);
     return { milliseconds: last.passed + left * pace, found: "extrapolated" };
   }

@@ -7,6 +7,7 @@ import {
 } from "../measure/event-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { run } from "../simulation/run.ts";
+import { driverOf } from "./drivers.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 
 /** Runs a scenario once more, up to the end of the window. */
@@ -16,9 +17,10 @@ export function replayWindow(
   wire: ReplayJob["wire"],
   window: EventWindow,
 ): ReplayedWindow {
-  const probe = windowProbe(scenario, window);
+  const driver = driverOf(scenario);
+  const probe = windowProbe(driver, window);
   try {
-    run(scenario, { seed, wire, probes: [probe], onGrowth: withinHeapLimit(scenario) });
+    run(driver, { seed, wire, probes: [probe], onGrowth: withinHeapLimit(scenario) });
   } catch (error) {
     if (error !== windowIsOver) throw error;
   }

@@ -1,6 +1,6 @@
 import { millisecond } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
-import { isHosted } from "../scenario/protocol/settings.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { RunEstimate } from "./simulator.ts";
 
@@ -41,7 +41,8 @@ const small = 256 * mebibyte;
 export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const count = nodes.length;
   // A view takes a few hundred bytes for each peer.
-  if (isHosted(protocol)) return roughly(100 + 0.005 * count + (descriptors ? 0.0002 * count * count : 0)) * mebibyte;
+  if (!isCockroach(protocol))
+    return roughly(100 + 0.005 * count + (descriptors ? 0.0002 * count * count : 0)) * mebibyte;
   return roughly(100 + (descriptors ? 0.6 * count + 0.0004 * count * count : 0.023 * count)) * mebibyte;
 }
 
@@ -49,7 +50,7 @@ export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario
 function untriedTime({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const thousands = nodes.length / 1000;
   // Of another protocol only this is known: a microsecond at least for each node, and for each pair that gets to know each other.
-  if (isHosted(protocol)) return thousands + (descriptors ? 1000 * thousands * thousands : 0);
+  if (!isCockroach(protocol)) return thousands + (descriptors ? 1000 * thousands * thousands : 0);
   return descriptors ? 627_000 * thousands * thousands * thousands : 245 * thousands;
 }
 

@@ -1,4 +1,5 @@
 import { StatusArchive } from "../cockroach/status/status-archive.ts";
+import { driverOf } from "./drivers.ts";
 import { exporting } from "./export-files.ts";
 import { simulateSeed } from "./simulate.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "./simulator.ts";
@@ -6,8 +7,9 @@ import type { OnProgress, SimulationJob, SimulationResult } from "./simulator.ts
 /** As `simulateSeed`, with the files that the job asks for. */
 export function simulateWriting(job: SimulationJob, onProgress: OnProgress): SimulationResult {
   const statuses = statusesOf(job);
-  return exporting(job.exports ?? [], job.scenario, (exporters) =>
-    simulateSeed(job, onProgress, { exporters, statuses }),
+  const driver = driverOf(job.scenario, job.given);
+  return exporting(job.exports ?? [], driver, (exporters) =>
+    simulateSeed(job, onProgress, { exporters, statuses }, driver),
   );
 }
 

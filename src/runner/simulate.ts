@@ -3,9 +3,11 @@ import { convergenceCurves } from "../measure/convergence-curves.ts";
 import { measure } from "../measure/measure.ts";
 import { runMetrics } from "../measure/metric-values.ts";
 import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
+import type { Driver } from "../simulation/driver.ts";
 import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
+import { driverOf } from "./drivers.ts";
 import { withinEventLimit } from "./event-limit.ts";
 import { expectedById } from "./jobs/run-expectations.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
@@ -20,22 +22,28 @@ export interface Writers {
 const noWriters: Writers = { exporters: [], statuses: null };
 
 /** Runs one seed in this thread, and blocks it until the end. Only `writers` write files. */
-export function simulateSeed(job: SimulationJob, onProgress: OnProgress, writers = noWriters): SimulationResult {
-  const { options, result } = observed(job, onProgress, writers);
-  const { events } = run(job.scenario, options);
+export function simulateSeed(
+  job: SimulationJob,
+  onProgress: OnProgress,
+  writers = noWriters,
+  driver = driverOf(job.scenario, job.given),
+): SimulationResult {
+  const { options, result } = observed(driver, job, onProgress, writers);
+  const { events } = run(driver, options);
   return result(events);
 }
 
 /** The probes for a job: the options to run it with, and a function that returns the result afterwards. */
 export function observed(
+  driver: Driver,
   job: SimulationJob,
   onProgress: OnProgress,
   { exporters, statuses }: Writers,
 ): { readonly options: RunOptions; readonly result: (events: number) => SimulationResult } {
   const { scenario, seed, wire, isRecorded = false } = job;
   const startedAt = performance.now();
-  const measured = measure(scenario);
-  const recording = isRecorded && scenario.cluster.nodes.length <= maxRecordedNodes ? recorder(scenario, seed) : null;
+  const measured = measure(driver);
+  const recording = isRecorded && scenario.cluster.nodes.length <= maxRecordedNodes ? recorder(driver, seed) : null;
   const probes = recording === null ? measured.probes : [...measured.probes, recording];
   const onGrowth = withinHeapLimit(scenario);
   const inspection = statuses === null ? {} : { inspection: statuses };

@@ -1,6 +1,5 @@
 import { parentPort } from "node:worker_threads";
 import type { ReplayedWindow, ReplayJob } from "../measure/event-window.ts";
-import { runnableJob } from "./code/app-code.ts";
 import type { Answer, ExplainJob } from "./explain.ts";
 import { fullArenaAsOutOfMemory } from "./out-of-memory.ts";
 import { summarizeRun } from "./simulate.ts";
@@ -31,7 +30,7 @@ type WorkerResult = SimulationResult | RunSummary | RunEstimate | ReplayedWindow
 /** Entry point of a worker thread. */
 export default async function (task: WorkerTask): Promise<WorkerResult> {
   try {
-    return await perform({ ...task, job: runnableJob(task.job) } as WorkerTask);
+    return await perform(task);
   } catch (error) {
     throw toThread(fullArenaAsOutOfMemory(error, task.job.scenario));
   }

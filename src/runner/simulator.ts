@@ -5,6 +5,7 @@ import type { ExpectedValue } from "../measure/measurements.ts";
 import type { MetricValues, RunMetrics } from "../measure/metric-values.ts";
 import type { Run } from "../report/run/report.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { GivenCode } from "./code/user-code.ts";
 import type { Answer, ExplainJob, Question } from "./explain.ts";
 import type { ExportFile } from "./export-files.ts";
 
@@ -35,6 +36,8 @@ export interface Threads {
 
 export interface SimulationJob {
   readonly scenario: Scenario;
+  /** Code in place of the scenario's modules; only for a job that stays in this thread. */
+  readonly given?: GivenCode;
   readonly seed: number;
   readonly wire: "counted" | "encoded";
   /** In real time, over gRPC on this machine. */

@@ -5,6 +5,7 @@ import { invariantVerdicts } from "../report/run/invariant-verdicts.ts";
 import { type BoundVerdict, verdictsOn } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
+import { driverOf } from "./drivers.ts";
 
 /** What a search needs to know about a run. */
 export interface Trial {
@@ -29,9 +30,10 @@ export interface Failure {
 /** Runs a scenario with one seed. A crash of the simulation is a failure like any other. */
 export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probes">): Trial {
   const coverage = coverageProbe();
-  const measured = measure(scenario);
+  const driver = driverOf(scenario);
+  const measured = measure(driver);
   try {
-    run(scenario, { ...options, probes: [...measured.probes, coverage] });
+    run(driver, { ...options, probes: [...measured.probes, coverage] });
   } catch (error) {
     const { name, message, stack } = error as Error;
     const failure = { name: `${name}: ${message.replace(/\d+/g, "#")}`, text: stack ?? message };

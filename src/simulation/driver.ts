@@ -5,9 +5,10 @@ import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";
 
-/** The protocol of one scenario as runs and measurements see it: its code, and its declarations with their defaults. */
+/** A scenario that is ready to run: with its protocol's code, and that protocol's declarations with their defaults. */
 export interface Driver
   extends Required<Pick<Protocol, "kinds" | "parts" | "metrics"> & Pick<ProtocolCode, "hasOverlay">> {
+  readonly scenario: Scenario;
   readonly code: ProtocolCode;
   /** The length of its slowest regular round; Infinity for none. */
   readonly period: Duration;
@@ -19,6 +20,7 @@ export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
   const { protocol, options } = code;
   const period = protocol.period?.(options) ?? 0;
   return {
+    scenario,
     code,
     kinds: kindsOf(protocol),
     parts: protocol.parts ?? [],

@@ -1,8 +1,8 @@
 import { present } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
-import { driverOf } from "../runner/drivers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { Driver } from "./driver.ts";
 import { scheduleFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
@@ -31,9 +31,9 @@ export interface RunResult {
 }
 
 /** Runs a scenario once; a pure function of scenario and seed. */
-export function run(scenario: Scenario, options: RunOptions): RunResult {
-  const { scheduler, isOver, finish } = begin(scenario, options);
-  scheduler.run(scenario.duration, isOver);
+export function run(driver: Driver, options: RunOptions): RunResult {
+  const { scheduler, isOver, finish } = begin(driver, options);
+  scheduler.run(driver.scenario.duration, isOver);
   return finish();
 }
 
@@ -47,8 +47,8 @@ export interface BegunRun {
   readonly finish: () => RunResult;
 }
 
-/** Prepares a run, for a caller that runs its scheduler. `code` replaces that of the scenario's protocol. */
-export function begin(scenario: Scenario, options: RunOptions, code = driverOf(scenario).code): BegunRun {
+/** Prepares a run, for a caller that runs its scheduler. */
+export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length);

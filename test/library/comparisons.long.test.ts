@@ -2,10 +2,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { compareReports, compareWithBaseline, comparisonInWords, parseScenario, type Report } from "../../src/index.ts";
-import { measure } from "../../src/measure/measure.ts";
 import { buildReport } from "../../src/report/run/report.ts";
-import { run } from "../../src/simulation/run.ts";
 import { folderWith, gossipsim, tiny } from "../cli/support.ts";
+import { measure, run } from "../running.ts";
 
 function reportOf(text: string, ...set: string[]): Report {
   const scenario = parseScenario(text, { set });

@@ -1,8 +1,6 @@
 import { expect, test } from "vitest";
-import { measure } from "../../src/measure/measure.ts";
-import { recorder } from "../../src/measure/recording/recorder.ts";
-import { run } from "../../src/simulation/run.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";
+import { measure, recorder, run } from "../running.ts";
 import { smallWorld } from "./support.ts";
 
 function runWith(others: readonly Probe[]) {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { decidingCaseProbe } from "../../src/measure/explain/cases.ts";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { replicate } from "../../src/measure/statistics.ts";
 import { deliveredLess, shortfallInWords } from "../../src/report/delivery.ts";
@@ -7,11 +6,11 @@ import { decidingCaseText } from "../../src/report/explain/deciding-case-text.ts
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
 import { tryScenario } from "../../src/runner/trial.ts";
 import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";
-import { run } from "../../src/simulation/run.ts";
 import { caveatsOf } from "../../src/studies/explore/found.ts";
 import { badnessOf } from "../../src/studies/explore/goal.ts";
 import { goalValueInWords } from "../../src/studies/explore/text.ts";
 import fc from "../property.ts";
+import { decidingCaseProbe, run } from "../running.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
 const [ms, second] = [1e6, 1e9];

@@ -3,7 +3,7 @@ import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info } from "../../src/gossip/info.ts";
 import { second } from "../../src/kernel/time.ts";
 import { detectionProbe } from "../../src/measure/detection.ts";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { measured, smallWorld } from "./support.ts";
 
 const down = (restart: string) =>

@@ -1,8 +1,8 @@
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { run } from "../running.ts";
 
 /** An event in all that can be told of it. */
 export interface Dumped {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { measure } from "../../src/measure/measure.ts";
 import { summarize } from "../../src/measure/statistics.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 import { measured, type Recorded, smallWorld } from "./support.ts";
 
 const scenario = smallWorld();

@@ -1,11 +1,10 @@
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
-import { measure } from "../../src/measure/measure.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { measure, run } from "../running.ts";
 
 /** A small world with a crash in it, on which the measurements are checked against what a plain record of all events says. */
 export function smallWorld(changes = ""): Scenario {

@@ -3,16 +3,14 @@
 import { describe, expect, test } from "vitest";
 import { releaseNames, releases } from "../../src/gossip/releases/versions.ts";
 import { second } from "../../src/kernel/time.ts";
-import { measure } from "../../src/measure/measure.ts";
 import { runMetrics } from "../../src/measure/metric-values.ts";
-import { runnable } from "../../src/runner/code/app-code.ts";
 import { driverOf } from "../../src/runner/drivers.ts";
 import { defaults } from "../../src/scenario/defaults.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";
 import { isMeant } from "../../src/scenario/metrics/meaning.ts";
 import { shippedProtocols } from "../../src/scenario/protocol/registry.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { measure, run } from "../running.ts";
 import { scenarioOf } from "./support.ts";
 
 // CockroachDB's many releases are one implementation: the default and the newest stand for all.
@@ -29,8 +27,7 @@ const protocols = [
 const latency = 5_000_000;
 
 function observe(protocol: string, { faults = "", seed = 1, isMeasured = true } = {}) {
-  const scenario = runnable(
-    scenarioOf(`name: conformance
+  const scenario = scenarioOf(`name: conformance
 duration: 24 s
 protocol: ${protocol}
 cluster: { nodes: 5, start: { within: 0 } }
@@ -38,8 +35,7 @@ network: { sites: { latency: 5 ms } }
 workload:
   - { key: sentinel, size: 8 B, from: 1, every: 5 s }
   - { key: "value:{node}", size: 40 B, from: [1, 2], at: 8 s, every: 6 s }
-faults: [${faults}]`),
-  );
+faults: [${faults}]`);
   const sent: { time: number; node: number; to: number; kind: string }[] = [];
   const received: { time: number; node: number; from: number }[] = [];
   const stored: { time: number; node: number; key: string; hops: number; from: number; published: number }[] = [];

@@ -1,7 +1,7 @@
 // The example protocols against theory. All nodes start together, so that their timers are in step.
+
 import { expect, test } from "vitest";
-import { runnable } from "../../src/runner/code/app-code.ts";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { scenarioOf } from "./support.ts";
 
 const isFull = process.env.TEST_FULL === "1";
@@ -9,15 +9,13 @@ const round = 200_000_000;
 
 /** For each seed: how many nodes got one value, and in which round the last of them did. */
 function spread(protocol: string, nodes: number, rounds: number, seeds: number) {
-  const scenario = runnable(
-    scenarioOf(`name: theory
+  const scenario = scenarioOf(`name: theory
 duration: ${200 * rounds + 100} ms
 protocol: ${protocol}
 cluster: { nodes: ${nodes}, start: { within: 0 } }
 network: { sites: { latency: 1 ms } }
 host: { processing: { message: 0, info: 0 } }
-workload: [{ key: value, size: 8 B, from: 1, at: 100 ms }]`),
-  );
+workload: [{ key: value, size: 8 B, from: 1, at: 100 ms }]`);
   return Array.from({ length: seeds }, (_, seed) => {
     const result = { reached: 0, rounds: 0 };
     const stored = (time: number) => {

@@ -4,9 +4,9 @@ import { firstDifference, type ReplayableRun } from "../../src/report/compare/fi
 import { replayWindow } from "../../src/runner/replay-window.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { run } from "../../src/simulation/run.ts";
 import { dump } from "../measure/dump.ts";
 import fc, { cases } from "../property.ts";
+import { run } from "../running.ts";
 
 /** What settings are laid over; short keys, so that no line is cut. */
 const base = `

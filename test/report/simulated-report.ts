@@ -1,7 +1,6 @@
-import { measure } from "../../src/measure/measure.ts";
 import { buildReport, type Report } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 
 /** The report of a scenario with these fields, for each of its seeds. */
 export function reportOf(fields: string): Report {

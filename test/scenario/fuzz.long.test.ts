@@ -4,8 +4,8 @@ import { beforeAll, expect, test } from "vitest";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
-import { run } from "../../src/simulation/run.ts";
 import { repository } from "../cli/support.ts";
+import { run } from "../running.ts";
 import { mutations } from "./mutations.ts";
 
 // Ten thousand mistakes have ten thousand stack traces, which nobody reads.

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { measure } from "../../src/measure/measure.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 import { millisecond, Recorder, scenario, second } from "./support.ts";
 
 /** Node 1 publishes ten infos a second for 10 s, for which every node has a callback. */

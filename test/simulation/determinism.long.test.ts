@@ -3,11 +3,10 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { fingerprint } from "../../src/measure/fingerprint.ts";
-import { measure } from "../../src/measure/measure.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 

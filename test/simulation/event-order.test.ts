@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { noNode } from "../../src/kernel/event.ts";
 import { Random } from "../../src/kernel/random.ts";
 import { jitterOf } from "../../src/simulation/jitter.ts";
-import { begin } from "../../src/simulation/run.ts";
+import { begin } from "../running.ts";
 import { scenario, second } from "./support.ts";
 
 afterEach(() => vi.restoreAllMocks());

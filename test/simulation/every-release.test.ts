@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { releaseNames } from "../../src/gossip/releases/versions.ts";
 import { fingerprint } from "../../src/measure/fingerprint.ts";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { scenario } from "./support.ts";
 
 /** So short that each happens several times. */

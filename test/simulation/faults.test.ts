@@ -1,10 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info } from "../../src/gossip/info.ts";
-import { measure } from "../../src/measure/measure.ts";
 import type { FaultEffect } from "../../src/simulation/faults/fault-effect.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { measure, run } from "../running.ts";
 import { millisecond, type ScenarioParts, scenario, second } from "./support.ts";
 
 interface Told {

@@ -4,7 +4,7 @@ import { recordedCases } from "../../scripts/fidelity/cases.mjs";
 import { comparedCells } from "../../scripts/fidelity/cells.mjs";
 import { recorder } from "../../scripts/fidelity/recorder.mjs";
 import { comparedSections } from "../../scripts/fidelity/sections.mjs";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { reference } from "./reference.ts";
 
 /*

@@ -8,6 +8,7 @@ import { Client } from "../../dist/gossip/peers/client.js";
 import { Event } from "../../dist/kernel/event.js";
 import { Connection } from "../../dist/network/tcp/connection.js";
 import { Stream } from "../../dist/network/tcp/stream.js";
+import { driverOf } from "../../dist/runner/drivers.js";
 import { parseScenario } from "../../dist/scenario/parse.js";
 import { begin } from "../../dist/simulation/run.js";
 
@@ -20,7 +21,7 @@ const visit = () =>
     ...Object.fromEntries(Object.entries(classes).map(([name, one]) => [name, queryObjects(one, { format: "count" })])),
     ...world.machine(world.live()[0]).host.system.records.sizes,
   });
-const { scheduler, world } = begin(scenario, {
+const { scheduler, world } = begin(driverOf(scenario), {
   seed: 1,
   probes: [],
   inspection: { interval: scenario.duration / 4, visit },

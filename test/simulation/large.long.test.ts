@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { measure } from "../../src/measure/measure.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 
 const file = fileURLToPath(new URL("../../scenarios/ten-thousand.yaml", import.meta.url));
 

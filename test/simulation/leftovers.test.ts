@@ -1,8 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
-import { measure } from "../../src/measure/measure.ts";
-import { run } from "../../src/simulation/run.ts";
+import { measure, run } from "../running.ts";
 import { scenario } from "./support.ts";
 
 setFlagsFromString("--expose-gc");

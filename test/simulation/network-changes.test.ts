@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { millisecond, Recorder, second } from "./support.ts";
 
 interface Parts {

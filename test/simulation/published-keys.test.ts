@@ -4,8 +4,8 @@ import { parseScenario } from "../../src/scenario/parse.ts";
 import { publishedKeys } from "../../src/scenario/protocol/choice.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { fitsAny } from "../../src/scenario/workload/published-keys.ts";
-import { run } from "../../src/simulation/run.ts";
 import { smallWorld } from "../measure/support.ts";
+import { run } from "../running.ts";
 import { record } from "./support.ts";
 
 const world = smallWorld();

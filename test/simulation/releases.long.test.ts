@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { type Release, releaseNames, releases, steps } from "../../src/gossip/releases/versions.ts";
-import { run } from "../../src/simulation/run.ts";
 import {
   connectedNode,
   dials,
@@ -12,6 +11,7 @@ import {
   responseFrom,
 } from "../gossip/conversation.ts";
 import { addressOf, info, TestNode } from "../gossip/support.ts";
+import { run } from "../running.ts";
 import { parse } from "../scenario/support.ts";
 import { Recorder, record, scenario, second } from "./support.ts";
 

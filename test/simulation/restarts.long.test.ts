@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Info } from "../../src/gossip/info.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { run } from "../running.ts";
 import { millisecond, type ScenarioParts, scenario, second } from "./support.ts";
 
 const background = ["{ use: cockroach-2.1 }"];

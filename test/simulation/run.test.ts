@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../../src/simulation/run.ts";
+import { run } from "../running.ts";
 import { millisecond, record, type ScenarioParts, scenario, second } from "./support.ts";
 
 const background = ["{ use: cockroach-2.1 }"];

@@ -6,8 +6,9 @@ import type { MessageParts, TransportComponent } from "../../src/network/observe
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { FaultEffect } from "../../src/simulation/faults/fault-effect.ts";
-import { type RunOptions, run } from "../../src/simulation/run.ts";
+import type { RunOptions } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { run } from "../running.ts";
 
 export const second = 1_000_000_000;
 export const millisecond = 1_000_000;

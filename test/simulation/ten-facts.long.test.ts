@@ -3,8 +3,8 @@ import type { TracedGossip } from "../../src/cockroach/probe.ts";
 import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { TracedStreamEnd } from "../../src/simulation/traced.ts";
+import { run } from "../running.ts";
 import { reference } from "./reference.ts";
 import { millisecond, second, scenario as small } from "./support.ts";
 

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { run } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { run } from "../running.ts";
 import { second } from "./support.ts";
 
 type Row = "protobuf" | "after snappy" | "framed" | "TCP payload" | "IP" | "TCP payload, TLS" | "IP, TLS";

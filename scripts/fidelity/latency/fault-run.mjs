@@ -1,4 +1,4 @@
-import { run } from "../../../dist/simulation/run.js";
+import { run } from "../../built-simulator.mjs";
 
 const second = 1e9;
 /** How long a run goes on after the fault, or after the restart, in seconds. */

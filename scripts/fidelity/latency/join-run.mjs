@@ -1,4 +1,4 @@
-import { run } from "../../../dist/simulation/run.js";
+import { run } from "../../built-simulator.mjs";
 
 /**
  * Who dials, accepts and refuses whom in a cluster whose nodes start at the moments of a recorded one: `[milliseconds, event, node, peer]`, and with a

@@ -1,5 +1,5 @@
 import { Random } from "../../../dist/kernel/random.js";
-import { run } from "../../../dist/simulation/run.js";
+import { run } from "../../built-simulator.mjs";
 import { withSamples } from "../dissemination.mjs";
 import { recorder } from "../recorder.mjs";
 import { orderRecorder } from "./order-recorder.mjs";

@@ -32,7 +32,7 @@
  *
  * @typedef {object} Simulator
  * @property {(text: string) => import("../../../src/scenario/scenario.ts").Scenario} parse
- * @property {typeof import("../../../src/simulation/run.ts").run} run
+ * @property {typeof import("../../built-simulator.mjs").run} run
  * @property {typeof import("../../../src/kernel/random.ts").Random} Random
  */
 

@@ -88,8 +88,7 @@ async function check(
   const { costInWords } = await import("../../runner/run-cost.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
-  const { withRunnableProtocol } = await import("../../runner/code/protocol-code.ts");
-  const { withRunnablePolicy } = await import("../../runner/code/policy-code.ts");
+  const { loadPolicy, loadProtocol } = await import("../../runner/code/user-code.ts");
   const checkTuning = tuning.fields.length === 0 ? null : (await import("../../studies/tune/plan/plan.ts")).checkTuning;
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
@@ -102,8 +101,8 @@ async function check(
   const points = study === null ? [] : [`a sweep of ${countOf(study.sweep.points.length, "point")}`];
   const load = (one: Scenario) => {
     if (!runsCode) return;
-    withRunnableProtocol(one);
-    if (one.customPolicy?.module != null) withRunnablePolicy(one);
+    loadProtocol(one);
+    if (one.customPolicy?.module != null) loadPolicy(one);
   };
   let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
   const error = errorOf(file, () => {

@@ -1,6 +1,5 @@
 import { sentinelKey } from "../../gossip/keys.ts";
 import type { Random } from "../../kernel/random.ts";
-import type { Time } from "../../kernel/time.ts";
 import { AppNode } from "../../node/app/app-node.ts";
 import type { App, AppOptions } from "../../node/app/interface.ts";
 import { asError } from "../../node/app/listeners.ts";
@@ -10,6 +9,7 @@ import { workloadKeys } from "../../scenario/cockroach/keys.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fitsAny } from "../../scenario/workload/published-keys.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
+import type { CodeMoment } from "../../simulation/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
 import type { Workload } from "../../simulation/workload/publishers.ts";
 import type { CockroachNode } from "../node.ts";
@@ -21,24 +21,9 @@ export interface AppCode {
   /** The application for one more process. `fail` ends the run, for code that does what a simulation cannot allow. */
   load(fail: (error: Error) => void): App;
   /** What to throw when an error of the application ends the run. */
-  failure(error: Error, at: AppMoment): unknown;
+  failure(error: Error, at: CodeMoment): unknown;
   /** An error that the node survives, and for which the application has no listener. */
-  warn(error: Error, at: AppMoment): void;
-}
-
-export interface AppMoment {
-  readonly node: number;
-  readonly time: Time;
-}
-
-/** Beside the items and not in them, so that a scenario stays plain data. */
-const codeOfItem = new WeakMap<ApplicationItem, AppCode>();
-
-/** A copy of the item that runs this code. */
-export function withCode(item: ApplicationItem, code: AppCode): ApplicationItem {
-  const copy = { ...item };
-  codeOfItem.set(copy, code);
-  return copy;
+  warn(error: Error, at: CodeMoment): void;
 }
 
 /** The world, as an application needs it. */
@@ -57,9 +42,7 @@ export class Applications implements Workload {
   readonly #cluster: { readonly isGuest: boolean; readonly hasFixedOverlay: boolean };
   readonly #running = new Map<number, AppNode>();
 
-  constructor(item: ApplicationItem, random: Random, world: AppWorld, scenario: Scenario) {
-    const code = codeOfItem.get(item);
-    if (code === undefined) throw new Error("the application of the scenario has not been loaded");
+  constructor(item: ApplicationItem, code: AppCode, random: Random, world: AppWorld, scenario: Scenario) {
     const others = scenario.workload.filter((other) => other !== item);
     this.#item = item;
     this.#code = code;

@@ -1,8 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
-import { driverOf } from "../../runner/drivers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { explainable } from "../../scenario/metrics/explainable.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import type { Driver } from "../../simulation/driver.ts";
 import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedVersion } from "../../simulation/traced.ts";
@@ -26,7 +25,7 @@ export interface DecidingCase {
 }
 
 /** A probe that collects the cases of a metric. */
-type CaseProbe = (scenario: Scenario, add: (found: Case) => void) => Probe | readonly Probe[];
+type CaseProbe = (driver: Driver, add: (found: Case) => void) => Probe | readonly Probe[];
 
 /** `metric`: a beginning of `explainable`. Of a mean it is the case nearest to it. */
 function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
@@ -41,19 +40,16 @@ function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
 
 /** Finds the case that gives a metric its value. Null when it has none, or was decided by something else, such as the end of a node. */
 export function decidingCaseProbe(
-  scenario: Scenario,
+  driver: Driver,
   metric: MetricName,
 ): { readonly probes: readonly Probe[]; decidingCase(): DecidingCase | null } {
   const cases: Case[] = [];
   // The last, as t99.9 comes after t99.
   const beginning = explainable.findLast((prefix) => metric.startsWith(prefix));
   if (beginning === undefined) throw new RangeError(`${metric} has no cases`);
-  const measured = measure(scenario);
+  const measured = measure(driver);
   return {
-    probes: [
-      ...measured.probes,
-      caseProbe(beginning, driverOf(scenario).hasOverlay)(scenario, (found) => cases.push(found)),
-    ].flat(),
+    probes: [...measured.probes, caseProbe(beginning, driver.hasOverlay)(driver, (found) => cases.push(found))].flat(),
     decidingCase() {
       const measurements = measured.measurements();
       const run = runMetrics(measurements);
@@ -82,8 +78,9 @@ function nearestCase(cases: readonly Case[], metric: MetricName, value: number, 
 }
 
 function disseminationCases(threshold: Threshold): CaseProbe {
-  return (scenario, add) => {
-    const reach = reachProbe(scenario);
+  return (driver, add) => {
+    const { scenario } = driver;
+    const reach = reachProbe(driver);
     const spread = new DisseminationProbe({
       clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
       bound: pathBound(scenario),
@@ -97,7 +94,7 @@ function disseminationCases(threshold: Threshold): CaseProbe {
 }
 
 /** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */
-function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Probe {
+function membershipCases({ scenario: { cluster } }: Driver, add: (found: Case) => void): Probe {
   const membership = new Membership(cluster.nodes.length);
   const published = new WeakMap<TracedVersion, Time>();
   let latest: Case | null = null;
@@ -132,7 +129,7 @@ function membershipCases({ cluster }: Scenario, add: (found: Case) => void): Pro
 }
 
 /** Every change of a connection whose other end is known. */
-function connectionCases(_: Scenario, add: (found: Case) => void): Probe {
+function connectionCases(_: Driver, add: (found: Case) => void): Probe {
   return {
     connection(time, node, event) {
       const peer = event.type === "dialled" ? 0 : event.peerId;
@@ -142,7 +139,7 @@ function connectionCases(_: Scenario, add: (found: Case) => void): Probe {
 }
 
 /** The changes of views that a quiet span followed: only these can be the last before the cluster has settled. */
-function viewCases({ measure }: Scenario, add: (found: Case) => void): Probe {
+function viewCases({ scenario: { measure } }: Driver, add: (found: Case) => void): Probe {
   let latest: Case | null = null;
   const look = (time: Time) => {
     if (latest !== null && time - latest.time >= measure.settle) add(latest);
@@ -158,7 +155,7 @@ function viewCases({ measure }: Scenario, add: (found: Case) => void): Probe {
 
 /** The changes by which the last node noticed a return, or else a death. */
 function noticedCases(ofReturns: boolean): CaseProbe {
-  return ({ cluster }, add) => {
+  return ({ scenario: { cluster } }, add) => {
     let change: Case | null = null;
     const views = new ViewsProbe(cluster.nodes.length, everything, (_, took) => {
       if (change?.what.type === "view" && isMemberState(change.what.state) === ofReturns) add({ ...change, took });

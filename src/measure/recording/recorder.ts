@@ -1,6 +1,5 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
-import { driverOf } from "../../runner/drivers.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -35,7 +34,7 @@ const maxKnowledgeChanges = 250_000;
  * `recording` packs it, with the mean ages that `measure` found (see `recording.ts`); the same run gives the same bytes on every machine.
  */
 export function recorder(
-  scenario: Scenario,
+  { scenario, kinds, hasOverlay }: Driver,
   seed: number,
 ): Probe & { recording(ages: readonly MeanAge[]): Uint8Array } {
   const nodes = scenario.cluster.nodes.length;
@@ -46,7 +45,6 @@ export function recorder(
     released: (...event) => links.released(...event),
   });
   const knowledge = hasMembership ? new KnowledgeLog(nodes, maxKnowledgeChanges) : null;
-  const { kinds, hasOverlay } = driverOf(scenario);
   const traffic = new TrafficLog(nodes, kinds);
   const arrivals = new ArrivalLog(maxArrivals);
   const arriving = batched([arrivals]);

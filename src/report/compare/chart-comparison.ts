@@ -1,4 +1,5 @@
 import type { Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import { namesAxis } from "../charts/axis.ts";
 import type { Curve, Look, Panel, Picture, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
@@ -111,7 +112,7 @@ const allParts: readonly { readonly name: string; readonly of: (bytes: Measureme
 
 function componentPanel(sides: readonly Side[], span: string): Panel {
   // Protocols with parts of their own have neither stamps nor identity.
-  const hasOwnParts = sides.every(({ runs }) => runs.every(({ protocol }) => protocol !== undefined));
+  const hasOwnParts = sides.every(({ runs }) => !runs.some(isCockroachRun));
   const parts = allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
   const bars = sides.map(({ label, runs, look }): Curve => {
     const mean = (of: (typeof parts)[number]["of"]) =>

@@ -1,6 +1,6 @@
 import { formatDuration } from "../../kernel/units.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -33,7 +33,7 @@ function familyOf(scenario: ReportedScenario): string {
 function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object {
   const { preset } = protocol;
   if (!withOptions) return { preset };
-  if (!isHosted(protocol)) return { policy: "shipped", ...protocol };
+  if (isCockroach(protocol)) return { policy: "shipped", ...protocol };
   return protocol.module === undefined ? { preset, ...protocol.options } : protocol;
 }
 

@@ -1,7 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
 import { faultLines, sentenceOf } from "../run/fault-lines.ts";
 import { typicalInWords } from "../run/key-metrics.ts";
@@ -17,7 +17,7 @@ export function undecidedText(report: Report, metric: MetricName, width: number)
     : run.metrics[metric] === null
       ? [`${metric} has no value in this run.`, ...causesFor(report, metric)]
       : [
-          `${metric} is ${value}, and no single arrival or ${isHosted(report.scenario.protocol) ? "view" : "connection"} decided it.`,
+          `${metric} is ${value}, and no single arrival or ${hasOverlay(report.scenario.protocol) ? "connection" : "view"} decided it.`,
         ];
   return `${sentences.flatMap((sentence) => wrap(sentence, width)).join("\n")}\n`;
 }

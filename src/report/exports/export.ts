@@ -1,5 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { Driver } from "../../simulation/driver.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { NoteReader, Notes } from "./notes.ts";
 
@@ -12,6 +13,7 @@ export interface ExportScope {
 
 export interface ExportOptions extends ExportScope {
   readonly scenario: Scenario;
+  readonly driver: Pick<Driver, "hasOverlay" | "metrics">;
   readonly notes: Notes;
 }
 

@@ -1,6 +1,5 @@
 import { second, type Time } from "../../kernel/time.ts";
 import { openConnections } from "../../measure/open-connections.ts";
-import { driverOf } from "../../runner/drivers.ts";
 import { Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
@@ -21,12 +20,12 @@ interface Family {
  * Samples of the whole cluster for each second of virtual time, as OpenMetrics text. `promtool tsdb create-blocks-from openmetrics` makes a
  * Prometheus data folder of it. The format wants all samples of a metric in one place, so they are kept until the end: a few bytes a second.
  */
-export function openMetricsExporter({ scenario, from, to, write }: ContentOptions): Exporter {
+export function openMetricsExporter({ scenario, driver, from, to, write }: ContentOptions): Exporter {
   const membership = new Membership(scenario.cluster.nodes.length);
   const messages = new Map<string, number>();
   const bytes = new Map<string, number>();
   const wire = new Map<string, number>();
-  const { hasOverlay, metrics } = driverOf(scenario);
+  const { hasOverlay, metrics } = driver;
   const { descriptors } = scenario.cluster;
   const views = new Map(["alive", "suspect", "dead", "left"].map((state) => [state, 0]));
   const counters = new Map(Object.keys(metrics).map((name) => [name, 0]));

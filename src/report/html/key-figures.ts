@@ -1,6 +1,6 @@
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isMeant } from "../../scenario/metrics/meaning.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import { absentMetric } from "../format.ts";
 import { typicalInWords } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
@@ -34,7 +34,7 @@ export function keyFigures(report: Report): Markup {
     const best = bound === undefined ? "" : `${bound.words} ${typicalInWords(report, bound.metric)}`;
     const heading =
       (metric === "bytes.total" ? windowInWords(report.scenario) : null) ??
-      (metric === "settled.time" && isHosted(report.scenario.protocol) ? "Views settled" : title);
+      (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);
     return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });
   return html`<dl class="figures">${shown}</dl>`;

@@ -1,5 +1,6 @@
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { countOf } from "../format.ts";
 import { lacksSentinel, livePartsOf, longerRun, obstacleOf } from "./obstacles.ts";
@@ -35,7 +36,7 @@ export function whyUnsettled({ runs, scenario }: Report): string | null {
   if (restless[0] === undefined) return null;
   const after = restless[0].faults.length > 0 ? " after the last fault" : "";
   if (restless[0].protocol?.views === null) return null;
-  if (restless[0].protocol !== undefined) {
+  if (!isCockroachRun(restless[0])) {
     const quiet = `no ${formatDuration(scenario.measure.settle)} (\`measure.settle\`) passed without a change of some node's view`;
     return `Views never settled${after}${ofSeeds(restless.length, runs.length)}: ${restless[0].isSplit ? "the cluster ended split" : quiet}.`;
   }

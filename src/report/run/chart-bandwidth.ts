@@ -1,5 +1,6 @@
 import { formatBytes, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
 import { type ByteRates, byteRates, peakOf, protobufRates, stepWidth } from "./byte-rates.ts";
@@ -30,7 +31,7 @@ export function bandwidthPictures(report: Report): Picture[] {
     const panel: Panel = {
       x: timeAxis,
       y: { title: "sent", quantity: "B/s" },
-      curves: curvesOf(rates, runs[0]?.protocol === undefined).map((curve) => ({
+      curves: curvesOf(rates, isCockroachRun(runs[0])).map((curve) => ({
         ...curve,
         points: curve.points.filter(isShown),
       })),

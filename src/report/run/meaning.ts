@@ -1,7 +1,8 @@
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
 import { shortfallInWords } from "../delivery.ts";
 import { countOf, formatMetric } from "../format.ts";
 import { causesOf, whyUnconverged } from "./causes.ts";
@@ -30,7 +31,7 @@ function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
     runs.reduce((total, run) => total + of(run.measurements.bytes), 0);
   const total = sum((bytes) => bytes.total);
   if (total === 0) return ["No node sent anything."];
-  if (isHosted(protocol)) {
+  if (!isCockroach(protocol)) {
     const kinds = Object.keys(runs[0]?.measurements.bytes.byKind ?? {});
     const bytesOf = (kind: string) => sum(({ byKind }) => byKind[kind]?.bytes ?? 0);
     const most = kinds.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
@@ -88,7 +89,7 @@ function recoveryInWords(runs: readonly Measurements[]): string[] {
   const worst = ended.reduce((a, b) => (cost(b) > cost(a) ? b : a));
   if (worst.connections === null) return [];
   if (runs[0]?.protocol?.views === null) return [];
-  const what = runs[0]?.protocol === undefined ? "Connections" : "Views";
+  const what = isCockroachRun(runs[0]) ? "Connections" : "Views";
   if (worst.connections === 0) return [`No fault left ${what.toLowerCase()} unsettled after its end.`];
   return [
     `${what} settled ${formatDuration(worst.connections)} after the end of the ${worst.words}${ended.length > 1 ? ", the longest of all faults" : ""}.`,

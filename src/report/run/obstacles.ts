@@ -3,6 +3,7 @@ import { formatCount, formatDuration, formatPercent } from "../../kernel/units.t
 import { namesOf } from "../../measure/fault-words.ts";
 import { Components } from "../../measure/impact/components.ts";
 import type { FaultMeasurement, Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
@@ -14,7 +15,7 @@ type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null
 
 /** What kept infos from reaching every node. Causes that no longer run would mend are tried first. */
 export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
-  if (run.protocol !== undefined) return obstacleWithoutOverlay(run, scenario);
+  if (!isCockroachRun(run)) return obstacleWithoutOverlay(run, scenario);
   const obstacles: readonly Obstacle[] = [
     noPath,
     lastingCut,

@@ -5,7 +5,7 @@ import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
-import { type CustomPolicy, type HostedSettings, isHosted } from "../../scenario/protocol/settings.ts";
+import { type CustomPolicy, type HostedSettings, isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem, WorkloadItem } from "../../scenario/workload/settings.ts";
 import { fnv1a } from "../fnv.ts";
@@ -105,7 +105,7 @@ function reportedItem(item: WorkloadItem): ReportedScenario["workload"][number] 
 }
 
 function reportedProtocol(protocol: Scenario["protocol"]): ReportedScenario["protocol"] {
-  if (!isHosted(protocol)) return protocol;
+  if (isCockroach(protocol)) return protocol;
   const { module, ...rest } = protocol;
   return module === undefined ? rest : { ...rest, module: reportedModule(module) };
 }

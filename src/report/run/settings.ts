@@ -6,7 +6,7 @@ import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
 import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../scenario/protocol/registry.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
@@ -42,7 +42,7 @@ function cluster({ cluster, network, protocol, duration, stop }: ReportedScenari
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
     cluster.overlay === undefined ? joinInWords(cluster.join) : overlayInWords(cluster.overlay),
-    ...(cluster.descriptors || isHosted(protocol) ? [] : ["nodes publish no descriptors"]),
+    ...(cluster.descriptors || !isCockroach(protocol) ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,
     `run for ${formatDuration(duration)}${until}`,
   ].join("; ");
@@ -89,7 +89,7 @@ function network(scenario: ReportedScenario): string {
     ...changesInWords(network),
     `per host ${formatRate(network.host.up)} up and ${formatRate(network.host.down)} down`,
     ...otherHosts(scenario),
-    isHosted(scenario.protocol) && network.transport.kind !== "none"
+    !isCockroach(scenario.protocol) && network.transport.kind !== "none"
       ? "UDP and plain TCP"
       : transport(network.transport),
     processing(host),
@@ -202,7 +202,7 @@ function transport({ kind, compression, ...counted }: TransportSettings): string
 }
 
 function protocol({ protocol, customPolicy }: ReportedScenario): string {
-  if (isHosted(protocol)) {
+  if (!isCockroach(protocol)) {
     // A module's options are as written already.
     const options = protocol.module === undefined ? shippedInWords(protocol) : Object.entries(protocol.options);
     return [protocol.preset, ...options.map(([name, value]) => `${name} ${value}`)].join("; ");

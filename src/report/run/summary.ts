@@ -1,6 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
 import { isMeant } from "../../scenario/metrics/meaning.ts";
 import { countOf, formatMetric, metricInWords, shareOf, statisticInWords } from "../format.ts";
@@ -123,9 +124,7 @@ function details(measurements: Measurements): string[] {
     byKey(bytes),
     "## Dissemination by key",
     disseminationTable(dissemination),
-    ...(measurements.protocol === undefined
-      ? ["## Connections", connectionTable(measurements)]
-      : counters(measurements)),
+    ...(isCockroachRun(measurements) ? ["## Connections", connectionTable(measurements)] : counters(measurements)),
     "## Against the lower bounds",
     boundTable(bound, bytes),
   ];
@@ -162,7 +161,7 @@ function sumTable(
 }
 
 function byComponent(measurements: Measurements): string {
-  const isCockroach = measurements.protocol === undefined;
+  const isCockroach = isCockroachRun(measurements);
   const rows = byteComponents(measurements).map(({ name, bytes }) => ({
     name: isCockroach && name === "stamps" ? "high-water stamps" : name,
     counts: [],
@@ -203,7 +202,7 @@ function onTheWire({ bytes: { wire }, protocol }: Measurements): string {
     { name: "heartbeats", counts: [], bytes: wire.heartbeat },
     { name: "retransmitted", counts: [], bytes: wire.retransmitted },
   ];
-  return sumTable(["part"], protocol === undefined ? rows : rows.filter(({ bytes }) => bytes !== 0), wire.total);
+  return sumTable(["part"], isCockroachRun({ protocol }) ? rows : rows.filter(({ bytes }) => bytes !== 0), wire.total);
 }
 
 /** Keys with rows of their own; the others share one. */

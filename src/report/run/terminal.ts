@@ -1,6 +1,7 @@
 import { present } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { isCockroachRun } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
 import { absentMetric, countOf, formatMean, formatMetric, shareOf, statisticInWords } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
@@ -64,7 +65,7 @@ export function membershipInWords({ membership, ...rest }: Measurements): string
 
 /** Where membership is not measured. */
 export function noMembership({ protocol }: Measurements): string {
-  return protocol === undefined ? "is not known: nodes publish no descriptors" : "is not measured";
+  return isCockroachRun({ protocol }) ? "is not known: nodes publish no descriptors" : "is not measured";
 }
 
 /** The faults, the first times that recurring ones struck, and refused values. */
@@ -95,7 +96,7 @@ function runLines(report: Report, width: number): string[] {
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
     ["redundancy", redundancy(m)],
-    ...(m.protocol === undefined ? [["connections", connections(m)] as const] : ownRows(m)),
+    ...(isCockroachRun(m) ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
     ...eventRows(report),
     lag === null ? ["fingerprint", fingerprint] : ["real time", lag],

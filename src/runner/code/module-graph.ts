@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
+import { present } from "../../kernel/assert.ts";
 import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
@@ -62,7 +63,7 @@ export class ModuleGraph {
     if (compiled === undefined) {
       const filename = resolvePath(this.#code.folder, path);
       // The inner function lets the file declare any name. Its head has a line of its own, so that lines and columns stay.
-      const body = `return function () {\n${commonJs(filename, text).replaceAll("import.meta", metaName)}\n};`;
+      const body = `return function () {\n${commonJs(filename, text)}\n};`;
       const names = ["module", "exports", "require", metaName, ...globals];
       compiled = compileFunction(body, names, { filename, lineOffset: -1 }) as Compiled;
       this.#compiled.set(path, compiled);
@@ -92,12 +93,35 @@ function commonJs(file: string, text: string): string {
   // Only scenarios with a module pay for loading it.
   const { transform } = createRequire(import.meta.url)("sucrase") as typeof import("sucrase");
   const source = text.replace(/^\uFEFF/, "").replace(/^#!.*/, "");
-  const transforms = /\.[cm]?ts$/.test(file) ? (["typescript", "imports"] as const) : (["imports"] as const);
+  const isTypeScript = /\.[cm]?ts$/.test(file);
+  const transforms = isTypeScript ? (["typescript", "imports"] as const) : (["imports"] as const);
   try {
-    return transform(source, { transforms: [...transforms], disableESTransforms: true }).code;
+    return transform(withMetaRenamed(source, isTypeScript), { transforms: [...transforms], disableESTransforms: true })
+      .code;
   } catch (cause) {
     const { message, loc } = cause as Error & { loc?: { line: number; column: number } };
     const error = new SyntaxError(message.replace(/ \(\d+:\d+\)$/, ""), { cause });
     throw Object.assign(error, { stack: `${error}\n    at ${file}:${loc?.line ?? 1}:${loc?.column ?? 1}` });
   }
 }
+
+/** A function cannot use `import.meta`. It is found among the tokens, so that strings and comments stay as they are. */
+function withMetaRenamed(source: string, isTypeScript: boolean): string {
+  if (!/\bmeta\b/.test(source)) return source;
+  const { parse } = createRequire(import.meta.url)("sucrase/dist/parser") as SucraseParser;
+  const { tokens } = parse(source, false, isTypeScript, false);
+  const textAt = (index: number) => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
+  let renamed = "";
+  let copied = 0;
+  for (const [index, { start }] of tokens.entries()) {
+    if (textAt(index) !== "import" || textAt(index + 1) !== "." || textAt(index + 2) !== "meta") continue;
+    // A property that happens to be called `import`.
+    if ([".", "?.", "#"].includes(textAt(index - 1))) continue;
+    const { end } = present(tokens[index + 2]);
+    renamed += source.slice(copied, start) + metaName + source.slice(start, end).replace(/[^\n]/g, "");
+    copied = end;
+  }
+  return renamed + source.slice(copied);
+}
+
+type SucraseParser = typeof import("sucrase/dist/types/parser/index.js");

@@ -1,10 +1,10 @@
 import type { Outside } from "../../cockroach/cluster.ts";
-import { cockroachCode } from "../../cockroach/protocol.ts";
 import { second } from "../../kernel/time.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
 import type { RealTime } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { begin, type RunOptions, type RunResult } from "../../simulation/run.ts";
+import { driverOf } from "../drivers.ts";
 import type { GrpcThreads } from "./grpc-threads.ts";
 import { RealClock } from "./real-clock.ts";
 import { RealHost } from "./real-host.ts";
@@ -41,7 +41,7 @@ export async function runReal(
     network: { overhead: bareTcp, silence: 3600 * second, observer: bytes },
   };
   const free = withFreeProcessors(scenario);
-  const run = begin(free, options, cockroachCode(free, outside));
+  const run = begin(driverOf(free, {}, outside), options);
   const clock = new RealClock(run.scheduler, scenario.duration, threads.waker);
   enter = clock.enter;
   try {

@@ -1,3 +1,4 @@
+import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
 import { statusesOf } from "../simulate-writing.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "../simulator.ts";
@@ -12,7 +13,10 @@ export async function runSeedForReal(
 ): Promise<SimulationResult> {
   try {
     await warmUp(job, threads);
-    const { options, result } = observed(job, onProgress, { exporters: [], statuses: statusesOf(job) });
+    const { options, result } = observed(driverOf(job.scenario), job, onProgress, {
+      exporters: [],
+      statuses: statusesOf(job),
+    });
     const { events, lag } = await runReal(job.scenario, options, threads);
     const { run, ...rest } = result(events);
     return { ...rest, run: { ...run, real: { lag, counts: lag.mean <= tolerated(job) } } };

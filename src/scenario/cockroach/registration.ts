@@ -5,7 +5,7 @@ import { cockroachKinds } from "./metrics.ts";
 import { cockroachRules } from "./rules.ts";
 import { cockroachTunable, writtenRegionalDefaults } from "./tunable.ts";
 
-/** `protocol.ts` adds the code, which only threads that simulate load. */
+/** `cockroach/protocol.ts` adds the code, which only threads that simulate load. */
 export const cockroachDeclarations: ProtocolDeclarations = {
   name: "cockroach",
   kinds: cockroachKinds,

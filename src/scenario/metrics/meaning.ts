@@ -1,4 +1,5 @@
 import { cockroachKinds, cockroachMetrics } from "../cockroach/metrics.ts";
+import { isCockroach } from "../protocol/settings.ts";
 import { metrics } from "./catalog.ts";
 
 /** What decides which metrics the runs of a scenario have. */
@@ -18,7 +19,7 @@ const ofViews = /^(?:settled\.|detection\.|recovery\.(?:membership|connections))
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
 export function whyNotMeant(name: string, { cluster, protocol }: MetricContext): string | null {
-  if (!("options" in protocol)) {
+  if (isCockroach(protocol)) {
     if (ofOthers.test(name)) return "has no meaning for CockroachDB's protocol";
     return cluster.descriptors || !ofMembership.test(name)
       ? null

@@ -23,10 +23,23 @@ export interface CustomPolicy {
   readonly isStrict?: true;
 }
 
-export function isHosted<Hosted extends Pick<HostedSettings, "options">>(
-  protocol: ProtocolSettings | Hosted,
-): protocol is Hosted {
-  return "options" in protocol;
+/** Whether these are the settings of a CockroachDB release, whose options are fields of the scenario format. */
+export function isCockroach(protocol: object): protocol is ProtocolSettings {
+  return !("options" in protocol);
+}
+
+/** Whether infos travel over lasting connections. Otherwise any node may send to any other, and nodes keep views. */
+export function hasOverlay(protocol: object): boolean {
+  return isCockroach(protocol);
+}
+
+/** The options of a protocol's module, as the scenario writes them; none without a module. */
+export function writtenOptionsOf({
+  protocol,
+}: {
+  readonly protocol: ProtocolSettings | HostedSettings;
+}): HostedSettings["options"] {
+  return isCockroach(protocol) || protocol.module == null ? {} : protocol.options;
 }
 
 /** The user's module that is the scenario's protocol, if there is one. */
@@ -35,5 +48,5 @@ export function protocolModuleOf({
 }: {
   readonly protocol: ProtocolSettings | HostedSettings;
 }): ModuleCode | null {
-  return isHosted(protocol) ? (protocol.module ?? null) : null;
+  return isCockroach(protocol) ? null : (protocol.module ?? null);
 }

@@ -1,6 +1,6 @@
 import { exactDuration, parseDuration } from "../../kernel/units.ts";
 import { completeScenario } from "../../scenario/parse.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { type FieldPath, plainValue, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
@@ -197,5 +197,5 @@ function roundTime(time: number): number {
 }
 
 function hostedIn({ protocol }: Scenario): string | null {
-  return isHosted(protocol) ? protocol.preset : null;
+  return isCockroach(protocol) ? null : protocol.preset;
 }

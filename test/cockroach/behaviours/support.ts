@@ -1,8 +1,7 @@
 import { behaviours, type Metrics } from "../../../scripts/behaviours/catalogue.mjs";
 import { observe, type Simulator } from "../../../scripts/behaviours/observe.mjs";
-import { measure } from "../../../src/measure/measure.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { measure, run } from "../../running.ts";
 
 export const simulator: Simulator = { parseScenario, run, measure };
 

@@ -7,9 +7,8 @@ import { ClusterObserver } from "../../../src/cockroach/import/observer.ts";
 import { scenarioText } from "../../../src/cockroach/import/scenario.ts";
 import { observeText } from "../../../src/cockroach/import/sources.ts";
 import { second } from "../../../src/kernel/time.ts";
-import { measure } from "../../../src/measure/measure.ts";
 import { readBundle } from "../../../src/runner/files/bundle.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { measure, run } from "../../running.ts";
 import { parse } from "../../scenario/support.ts";
 
 const dumps = fileURLToPath(new URL("dumps", import.meta.url));

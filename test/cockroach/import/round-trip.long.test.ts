@@ -8,9 +8,9 @@ import { releaseNames } from "../../../src/gossip/releases/versions.ts";
 import { second } from "../../../src/kernel/time.ts";
 import { readBundle } from "../../../src/runner/files/bundle.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { run } from "../../../src/simulation/run.ts";
 import { folderWith } from "../../cli/support.ts";
 import fc, { cases } from "../../property.ts";
+import { run } from "../../running.ts";
 import { parse } from "../../scenario/support.ts";
 
 /** Made-up clusters, as scenarios. */

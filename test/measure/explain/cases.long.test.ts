@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
-import { decidingCaseProbe } from "../../../src/measure/explain/cases.ts";
 import { spreadProbe } from "../../../src/measure/explain/spread.ts";
-import { measure } from "../../../src/measure/measure.ts";
 import { metricValues } from "../../../src/measure/metric-values.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { explainable } from "../../../src/scenario/metrics/explainable.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { decidingCaseProbe, measure, run } from "../../running.ts";
 
 const text = `name: returning
 duration: 25 s

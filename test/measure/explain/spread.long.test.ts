@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { delayCauses } from "../../../src/measure/explain/delays.ts";
 import { type Spread, spreadProbe } from "../../../src/measure/explain/spread.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { run } from "../../running.ts";
 import { type ScenarioParts, scenario } from "../../simulation/support.ts";
 
 const keys = '{ key: "key:{node}", from: all, at: 1 s, every: 2 s, size: 4 KiB, ttl: 10 s }';

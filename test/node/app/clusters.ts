@@ -2,12 +2,11 @@ import { randomUUID } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cockroachCode } from "../../../src/cockroach/protocol.ts";
 import { defineScenario } from "../../../src/index.ts";
 import type { App, GossipNode } from "../../../src/node/app/interface.ts";
 import { Gossip } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
-import { runnable } from "../../../src/runner/code/app-code.ts";
+import { driverOf } from "../../../src/runner/drivers.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { World } from "../../../src/simulation/world.ts";
 import { until } from "../grpc/support.ts";
@@ -65,8 +64,8 @@ export function simulatedCluster(failureTimeout: string): Cluster {
     started.set(node.id, node);
     return apps.get(node.id)?.(node, host);
   };
-  const loaded = runnable(scenario, each);
-  const world = new World(loaded, { seed: 1, trace: fanOut([]), encodes: true }, cockroachCode(loaded));
+  const { code } = driverOf(scenario, { app: each });
+  const world = new World(scenario, { seed: 1, trace: fanOut([]), encodes: true }, code);
   const { scheduler } = world;
   const wait = async (condition: () => boolean) => {
     while (!condition()) {

@@ -147,3 +147,15 @@ test("a command that gossipsim prints keeps --allow-code", async () => {
   const { err } = await gossipsim(project(), ["check", "s.yaml", "--allow-code"]);
   expect(err).toContain("record it with: npx gossipsim check s.yaml --update --allow-code\n");
 });
+
+test("import.meta works in code, and stays as it is in strings, templates and patterns", () => {
+  const text = `const own = { import: { meta: "property" } };
+export default () => {
+  const texts = ["import.meta", \`import.meta \${import . meta.url.slice(-7)}\`, /import.meta/.source, own.import.meta];
+  throw new Error(texts.join("|"));
+};`;
+  const loaded = loadScenario(join(project({ "app.mjs": text }), "s.yaml"));
+  expect(() => simulate(loaded, { allowCode: true })).toThrow(
+    /app\.mjs:4: .*: import\.meta\|import\.meta app\.mjs\|import\.meta\|property$/,
+  );
+});

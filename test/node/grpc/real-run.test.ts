@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Request, Response } from "../../../src/gossip/wire/messages.ts";
 import { Codec } from "../../../src/gossip/wire/wire.ts";
-import { measure } from "../../../src/measure/measure.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
 import { inlineGrpcThreads } from "../../../src/runner/real/grpc-threads.ts";
 import { runReal } from "../../../src/runner/real/run-real.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
+import { measure } from "../../running.ts";
 import { scenario } from "../../simulation/support.ts";
 
 const isRequest = ({ kind }: Request | Response): boolean => kind.startsWith("request");

@@ -10,7 +10,7 @@ import {
 import { simulateCluster } from "../../../scripts/fidelity/memberlist/programme.mjs";
 import { Random } from "../../../src/kernel/random.ts";
 import { parseScenario } from "../../../src/library/scenarios.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { run } from "../../running.ts";
 
 // The small version of the table in docs/protocols.md.
 const isFull = process.env.TEST_FULL === "1";

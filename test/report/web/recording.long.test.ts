@@ -1,12 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
-import { measure } from "../../../src/measure/measure.ts";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { packColumns, unpackColumns } from "../../../src/measure/recording/columns.ts";
 import { firstDifferenceTime } from "../../../src/report/web/first-difference.ts";
 import { linksAt } from "../../../src/report/web/link-phases.ts";
-import { run } from "../../../src/simulation/run.ts";
 import fc from "../../property.ts";
+import { measure, run } from "../../running.ts";
 import { recordedRun, smallScenario } from "./support.ts";
 
 const { scenario, bytes, model, fingerprint, measurements } = recordedRun();

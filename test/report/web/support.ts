@@ -1,10 +1,8 @@
-import { measure } from "../../../src/measure/measure.ts";
 import { unpackColumns } from "../../../src/measure/recording/columns.ts";
-import { recorder } from "../../../src/measure/recording/recorder.ts";
 import type { RecordingHeader } from "../../../src/measure/recording/recording.ts";
 import { RunModel } from "../../../src/report/web/run-model.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
-import { run } from "../../../src/simulation/run.ts";
+import { measure, recorder, run } from "../../running.ts";
 
 /** Six nodes on two sites that lose each other for a second; node 3 crashes and comes back. */
 export const smallScenario = `name: small

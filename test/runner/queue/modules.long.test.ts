@@ -1,7 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { runnable } from "../../../src/runner/code/app-code.ts";
 import { readScenarioFile } from "../../../src/runner/files/load-scenario.ts";
 import { folderWith, tiny } from "../../cli/support.ts";
 import { scenarioOf } from "../../protocols/support.ts";
@@ -29,8 +28,8 @@ workload: [{ key: value, size: 1 B, from: 1 }]`);
     refusing.kill("SIGINT");
     await refusing.ended;
     const allowing = new Worker(["--queue", server.url, "--jobs", "1", "--allow-code"]);
-    expect(await runAll(runner, scenario, [1])).toEqual([local(runnable(scenario), 1)]);
-    expect(await runAll(runner, own, [1])).toEqual([local(runnable(own), 1)]);
+    expect(await runAll(runner, scenario, [1])).toEqual([local(scenario, 1)]);
+    expect(await runAll(runner, own, [1])).toEqual([local(own, 1)]);
     allowing.kill("SIGINT");
     expect((await allowing.ended).err).toContain(
       "without GOSSIPSIM_QUEUE_KEY, whoever can write to the queue can run code",

@@ -2,10 +2,10 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect } from "vitest";
 import { CockroachNode } from "../../../src/cockroach/node.ts";
-import { cockroachCode } from "../../../src/cockroach/protocol.ts";
 import type { RandomWorld } from "../../../src/cockroach/random-world.ts";
 import type { Records } from "../../../src/gossip/store/records/records.ts";
 import { minute, type Time } from "../../../src/kernel/time.ts";
+import { driverOf } from "../../../src/runner/drivers.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { begin } from "../../../src/simulation/run.ts";
@@ -43,14 +43,18 @@ export function expectNothingGoesOn(world: RandomWorld): void {
   const end = endOf(world);
   const aftermathOf = (dead: Scenario) => {
     const shared = new Set<Records>();
-    const code = cockroachCode(dead, {
-      network: {},
-      createNode(host, options) {
-        shared.add(options.records);
-        return new CockroachNode(host, options);
+    const driver = driverOf(
+      dead,
+      {},
+      {
+        network: {},
+        createNode(host, options) {
+          shared.add(options.records);
+          return new CockroachNode(host, options);
+        },
       },
-    });
-    const { scheduler, world: running } = begin(dead, { seed: 1, wire: world.wire, probes: [] }, code);
+    );
+    const { scheduler, world: running } = begin(driver, { seed: 1, wire: world.wire, probes: [] });
     // A probe's `nodeUp` would not do: a node may listen long before it starts, and its workload waits for the start.
     const starts = new Map<number, Time>();
     const nodeStarted = running.nodeStarted.bind(running);

@@ -20,7 +20,7 @@ import type { Simulator } from "../../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
 import { whyNotMeant } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
-import { isHosted } from "../../../scenario/protocol/settings.ts";
+import { hasOverlay } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
@@ -112,7 +112,7 @@ function wordsOf({ cluster, network }: Scenario) {
 }
 
 function checkMetric(metric: string, { cluster, protocol }: Scenario, isDrawn: boolean): void {
-  const hasViews = isHosted(protocol);
+  const hasViews = !hasOverlay(protocol);
   // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
   const lack = whyNotMeant(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
   if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);

@@ -18,7 +18,7 @@ import type { Io } from "../../../runner/io.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
-import { isHosted, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
+import { isCockroach, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mapApplication } from "../../../scenario/workload/settings.ts";
 import { runUnder } from "./other-node.ts";
@@ -91,7 +91,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),
-    ...(request.isEncoded && !isHosted(scenario.protocol)
+    ...(request.isEncoded && isCockroach(scenario.protocol)
       ? [here("messages encoded", { wire: "encoded", isMeasured: false })]
       : []),
     ...request.nodes.map((node) => under(node, args, io)),

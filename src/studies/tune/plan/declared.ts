@@ -1,26 +1,26 @@
 import type { WrittenConfiguration } from "../../../protocols/configuration.ts";
-import { withRunnableProtocol } from "../../../runner/code/protocol-code.ts";
+import { loadProtocol } from "../../../runner/code/user-code.ts";
 import { readOptions } from "../../../scenario/protocol/read-options.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
-import { isHosted, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
+import { isCockroach, protocolModuleOf, writtenOptionsOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
 import type { TunableOptions } from "../../../scenario/tune/space.ts";
-import { attachedCode } from "../../../simulation/hosted/code.ts";
 
 /** What the scenario's protocol lets vary, where `metrics` matter. This runs a user's module, which reading the scenario has allowed. Throws `UserError`. */
 export function tunableOptionsOf(scenario: Scenario, metrics: readonly string[]): TunableOptions {
-  const { protocol } = withRunnableProtocol(scenario);
+  const { protocol } = scenario;
+  const own = loadProtocol(scenario);
   const shipped = shippedIn(scenario);
-  if (shipped !== undefined || !isHosted(protocol)) {
+  if (own === undefined) {
     const tunable = shipped?.tunable?.({ preset: protocol.preset, options: optionsOf(scenario), metrics }) ?? {};
     return { prefix: "protocol.", tunable, specs: {}, defaults: shipped?.defaults ?? {}, check: () => {} };
   }
-  const { tunable = {}, options: specs } = attachedCode(protocol).protocol;
+  const { tunable = {}, options: specs } = own.protocol;
   const check = (candidate: Scenario): void => {
     if (protocolModuleOf(candidate) === null || candidate.protocol.preset !== protocol.preset) return;
     try {
-      if (isHosted(candidate.protocol)) readOptions(specs, candidate.protocol.options);
+      readOptions(specs, writtenOptionsOf(candidate));
     } catch (error) {
       throw new ScenarioError({ file: protocol.preset, line: 0, column: 0 }, (error as Error).message);
     }
@@ -40,5 +40,5 @@ export function configurationFor(scenario: Scenario, varied: readonly string[]):
 }
 
 function optionsOf({ protocol }: Scenario): Readonly<Record<string, unknown>> {
-  return isHosted(protocol) ? protocol.options : { ...protocol };
+  return isCockroach(protocol) ? { ...protocol } : protocol.options;
 }

@@ -1,24 +1,22 @@
-import { checkedPolicy, type PolicyOptions } from "../../gossip/policy/custom.ts";
-import { withPolicy } from "../../scenario/cockroach/policy.ts";
-import { isHosted } from "../../scenario/protocol/settings.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import { checkedPolicy, type PolicyOptions } from "../gossip/policy/custom.ts";
+import { withPolicy } from "../scenario/cockroach/policy.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 
 interface Given {
   readonly policy?: unknown;
   readonly policyOptions?: PolicyOptions;
-  readonly allowCode?: boolean;
 }
 
-/** The scenario as it runs with these options. Throws if its policy is a module that may not run, or if it cannot run the given one. */
+/** The scenario as it runs with these options. Throws if it cannot run the given policy. */
 export function withGivenPolicy(caller: string, scenario: Scenario, given: Given): Scenario {
   const { protocol, customPolicy, groupReleases, cluster } = scenario;
   if (given.policy === undefined) {
     if (given.policyOptions !== undefined) throw new Error(`${caller}: policyOptions goes with policy`);
-    if (customPolicy?.module == null || given.allowCode === true) return scenario;
-    throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);
+    return scenario;
   }
   checkedPolicy(given.policy);
-  if (isHosted(protocol)) throw new Error(`${caller}: only CockroachDB's protocol can have a policy`);
+  if (!isCockroach(protocol)) throw new Error(`${caller}: only CockroachDB's protocol can have a policy`);
   if (cluster.overlay !== undefined)
     throw new Error(`${caller}: the scenario has a fixed overlay, which is a policy itself`);
   const own = { module: null, options: given.policyOptions ?? customPolicy?.options ?? {} };

@@ -1,0 +1,109 @@
+import type { PolicyCode } from "../../cockroach/policies.ts";
+import type { AppCode } from "../../cockroach/workload/applications.ts";
+import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts";
+import type { App } from "../../node/app/interface.ts";
+import { checkedProtocol, ownMetricsOf } from "../../protocols/declarations.ts";
+import type { Protocol } from "../../protocols/protocol.ts";
+import { suggestion } from "../../scenario/nearest-name.ts";
+import { readOptions } from "../../scenario/protocol/read-options.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
+import type { ProtocolCode } from "../../simulation/code.ts";
+import { type CodeKind, loadCode } from "./loader.ts";
+
+/** Code that a program passes in place of the scenario's modules. It cannot be sent to another thread. */
+export interface GivenCode {
+  readonly app?: App | undefined;
+  readonly protocol?: Protocol | undefined;
+  readonly policy?: GossipPolicy | undefined;
+}
+
+const applications: CodeKind<App> = {
+  missing: "a scenario with appKeys runs only from code: simulate(scenario, { app })",
+  exportOf(exports) {
+    const app: unknown = typeof exports === "function" ? exports : Object(exports).default;
+    if (typeof app === "function") return app as App;
+    throw new TypeError("expected an application as the default export: export default (node, host) => { … }");
+  },
+};
+
+const protocols: CodeKind<Protocol> = {
+  missing: "this protocol runs only from code: simulate(scenario, { protocol })",
+  exportOf: (exports) => checkedProtocol(objectWithStart(exports, "protocol", "host")),
+};
+
+const policies: CodeKind<GossipPolicy> = {
+  missing: '"custom" needs protocol.policy.module, or runs from code: simulate(scenario, { policy })',
+  exportOf: (exports) => checkedPolicy(objectWithStart(exports, "policy", "node")),
+  substitutes: { timer: "reviewInterval or dueAt", clock: "node.elapsed()", dice: "node.uniform()" },
+};
+
+function objectWithStart(exports: unknown, kind: string, parameter: string): unknown {
+  const all = Object(exports);
+  if (all.default !== undefined || all.start !== undefined) return all.default ?? all;
+  throw new Error(`expected a ${kind} as the default export: export default { name: "…", start(${parameter}) { … } }`);
+}
+
+/** Different warnings of one run. An application that fails on one node mostly does so on all. */
+const maxWarnings = 3;
+
+/** The scenario's application, if it has one. Its module is first evaluated when a node starts. */
+export function loadApplication(scenario: Scenario, given?: App): AppCode | undefined {
+  const item = applicationOf(scenario);
+  if (item == null) return undefined;
+  const code = loadCode(applications, { ...item, name: "app", given });
+  const warned = new Set<string>();
+  return {
+    ...code,
+    warn(error, at) {
+      if (warned.size >= maxWarnings || warned.has(error.message)) return;
+      warned.add(error.message);
+      process.emitWarning(code.failure(error, at).message, "GossipWarning");
+    },
+  };
+}
+
+/** The user's policy, if the scenario has one. Throws `UserError` if it does not load. */
+export function loadPolicy({ customPolicy }: Scenario, given?: GossipPolicy): PolicyCode | undefined {
+  if (customPolicy === undefined) return undefined;
+  const code = loadCode(policies, { ...customPolicy, name: given ? `policy ${given.name}` : "policy", given });
+  try {
+    code.load();
+    return code;
+  } catch (error) {
+    throw code.failure(error, null);
+  }
+}
+
+/** The user's protocol, if the scenario has one. Throws `UserError` if it does not load, or does not fit the scenario. */
+export function loadProtocol(
+  scenario: Scenario,
+  given?: Protocol,
+): (ProtocolCode & { readonly protocol: Protocol }) | undefined {
+  const settings = scenario.protocol;
+  if (isCockroach(settings) || settings.module === undefined) return undefined;
+  const { load, failure } = loadCode(protocols, { ...settings, name: settings.preset, given });
+  try {
+    const protocol = load();
+    checkFit(protocol, scenario);
+    const options = readOptions(protocol.options, settings.options);
+    protocol.period?.(options);
+    // Evaluated once for each run, not for each node: there may be a hundred thousand.
+    return { protocol, options, load: () => load(), failure };
+  } catch (error) {
+    throw failure(error, null);
+  }
+}
+
+/** What a scenario cannot check before the code is loaded. */
+function checkFit(protocol: Protocol, { cluster, expect, invariants }: Scenario): void {
+  if (cluster.descriptors && !protocol.membership)
+    throw new Error("the scenario has `protocol.membership`, and the protocol does not declare `membership: true`");
+  if (invariants === "hold" && Object.keys(protocol.invariants ?? {}).length === 0)
+    throw new Error("the scenario has `expect.invariants: hold`, and the protocol declares no `invariants`");
+  const known = ownMetricsOf(protocol);
+  const unknown = expect.find(({ metric }) => metric.startsWith("protocol.") && !known.includes(metric))?.metric;
+  if (unknown !== undefined)
+    throw new Error(`expect: the protocol has no metric ${unknown}${suggestion(unknown, known)}`);
+}

@@ -1,0 +1,19 @@
+// The entry points of `simulation` and `measure` for a bare scenario, so that tests need not make its driver.
+import * as cases from "../src/measure/explain/cases.ts";
+import * as measuring from "../src/measure/measure.ts";
+import * as recording from "../src/measure/recording/recorder.ts";
+import { driverOf } from "../src/runner/drivers.ts";
+import type { Scenario } from "../src/scenario/scenario.ts";
+import type { Driver } from "../src/simulation/driver.ts";
+import * as running from "../src/simulation/run.ts";
+
+const forScenario =
+  <Rest extends unknown[], Result>(entry: (driver: Driver, ...rest: Rest) => Result) =>
+  (scenario: Scenario, ...rest: Rest) =>
+    entry(driverOf(scenario), ...rest);
+
+export const run = forScenario(running.run);
+export const begin = forScenario(running.begin);
+export const measure = forScenario(measuring.measure);
+export const recorder = forScenario(recording.recorder);
+export const decidingCaseProbe = forScenario(cases.decidingCaseProbe);
