@@ -141,8 +141,8 @@
   line: "if (!this.#awaitsDisconnect) this.#loop.signal();"
   why: A loop that is woken too early finds nothing to do.
 - file: src/kernel/distributions.ts
-  code: present(quantiles[middle]).share <= share
-  to: present(quantiles[middle]).share < share
+  code: assertDefined(quantiles[middle]).share <= share
+  to: assertDefined(quantiles[middle]).share < share
   why: A random number is hardly ever the bound itself.
 - file: src/network/fabric/path.ts
   line: "this.#followed = changes?.count() ?? 0;"

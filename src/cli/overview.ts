@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { type Command, nameOf } from "./command.ts";
 
 /** Each command in a few words; its own help has the full summary. */
@@ -44,7 +44,9 @@ export function overview(commands: readonly Command[]): string {
   const width = Math.max(...commands.map(({ usage }) => usage.length)) + 2;
   const listed = Object.entries(groups).flatMap(([title, members]) => [
     `${title}:`,
-    ...Object.entries(members).map(([name, words]) => `  gossipsim ${present(usages.get(name)).padEnd(width)}${words}`),
+    ...Object.entries(members).map(
+      ([name, words]) => `  gossipsim ${assertDefined(usages.get(name)).padEnd(width)}${words}`,
+    ),
   ]);
   return [
     "gossipsim <command>: simulates a gossip protocol for its time and bandwidth",

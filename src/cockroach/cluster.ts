@@ -6,7 +6,7 @@ import { KeyTable } from "../gossip/store/key-table.ts";
 import { Records } from "../gossip/store/records/records.ts";
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/wire/descriptors.ts";
 import { Codec } from "../gossip/wire/wire.ts";
-import { notNull, present } from "../kernel/assert.ts";
+import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import { second, type Time } from "../kernel/time.ts";
@@ -127,12 +127,12 @@ export class CockroachCluster implements AppWorld {
 
   hasId(id: number): boolean {
     const { start, nodes } = this.#run.scenario.cluster;
-    return start.ids === "at-start" || this.#founders.get(present(nodes[id - 1]).cluster) === id;
+    return start.ids === "at-start" || this.#founders.get(assertDefined(nodes[id - 1]).cluster) === id;
   }
 
   workload(item: OwnWorkloadItem, random: Random): Workload {
     return "module" in item
-      ? new Applications(item, present(this.#app), random, this, this.#run.scenario)
+      ? new Applications(item, assertDefined(this.#app), random, this, this.#run.scenario)
       : new Background(item, random, this);
   }
 
@@ -141,7 +141,7 @@ export class CockroachCluster implements AppWorld {
   }
 
   #softwareOf(id: number): NodeRelease {
-    return present(this.#software[id - 1]);
+    return assertDefined(this.#software[id - 1]);
   }
 
   inspect(id: number): InspectedNode {
@@ -277,7 +277,7 @@ export class CockroachCluster implements AppWorld {
   }
 
   #joinAddresses({ id }: Machine): string[] {
-    return present(this.#joinLists[id - 1]).map(addressOf);
+    return assertDefined(this.#joinLists[id - 1]).map(addressOf);
   }
 
   #foundersOf({ nodes, start }: Scenario["cluster"]): ReadonlyMap<number, number> {
@@ -289,7 +289,7 @@ export class CockroachCluster implements AppWorld {
     }
     // Who has its id from the start needs nobody to find it.
     const founder = (ids: readonly number[]) =>
-      start.ids === "at-start" ? present(ids[0]) : founderOf(ids, this.#joinLists);
+      start.ids === "at-start" ? assertDefined(ids[0]) : founderOf(ids, this.#joinLists);
     return new Map([...members].map(([cluster, ids]) => [cluster, founder(ids)]));
   }
 

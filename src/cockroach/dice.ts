@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 
 /** The draws of which random worlds are made. */
@@ -19,7 +19,7 @@ export class WorldDice {
   }
 
   of<T>(items: readonly T[]): T {
-    return present(items[this.#random.below(items.length)]);
+    return assertDefined(items[this.#random.below(items.length)]);
   }
 
   sample<T>(items: readonly T[], count: number): T[] {

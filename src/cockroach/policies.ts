@@ -3,7 +3,7 @@ import { fixedPolicy } from "../gossip/policy/fixed.ts";
 import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import { regionalPolicy } from "../gossip/policy/regional/regional.ts";
 import { shippedPolicy } from "../gossip/policy/shipped.ts";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { ProtocolSettings } from "../scenario/cockroach/settings.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { CustomPolicy } from "../scenario/protocol/settings.ts";
@@ -29,10 +29,11 @@ export function policyChooser(
     const fixed = overlayNeighbours(overlay, nodes.length).map(({ dials, admits }) =>
       fixedPolicy({ dials: dials.map(addressOf), admits: admits.map(addressOf) }),
     );
-    return (node) => present(fixed[node - 1]);
+    return (node) => assertDefined(fixed[node - 1]);
   }
   return (node, settings) => {
-    if (settings.policy === "custom") return usersPolicy(present(code), present(scenario.customPolicy), node);
+    if (settings.policy === "custom")
+      return usersPolicy(assertDefined(code), assertDefined(scenario.customPolicy), node);
     return settings.policy === "regional" ? regionalPolicy(settings) : shippedPolicy;
   };
 }

@@ -10,7 +10,7 @@ import {
   type ResponseKind,
 } from "../gossip/wire/messages.ts";
 import type { Codec } from "../gossip/wire/wire.ts";
-import { assert, notNull, present } from "../kernel/assert.ts";
+import { assert, assertDefined, notNull } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import { MessagePacket } from "../network/tcp/packet.ts";
@@ -185,7 +185,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   }
 
   #drain(stream: StreamEnd, held: MessageJob[]): void {
-    while (held.length > 0 && stream.writable) stream.sendPacket(present(held.shift()));
+    while (held.length > 0 && stream.writable) stream.sendPacket(assertDefined(held.shift()));
     if (held.length > 0) {
       this.#hold(stream, held);
       return;

@@ -9,7 +9,7 @@ export function assert(condition: boolean, message: string | (() => string)): as
 }
 
 /** Returns an element or entry that must exist, since the program itself has added it. Throws `InvariantError` when there is none. */
-export function present<Value>(value: Value | undefined): Value {
+export function assertDefined<Value>(value: Value | undefined): Value {
   if (value === undefined) throw new InvariantError("a value is missing that must exist");
   return value;
 }

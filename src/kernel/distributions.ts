@@ -1,4 +1,4 @@
-import { present } from "./assert.ts";
+import { assertDefined } from "./assert.ts";
 import type { Random } from "./random.ts";
 
 // The only place that may call log, exp and cos (see scheduler.ts, rule 5). All factors have mean 1.
@@ -51,10 +51,10 @@ export function quantileFactor(random: Random, quantiles: readonly Quantile[]): 
   let above = quantiles.length - 1;
   while (above - below > 1) {
     const middle = (below + above) >> 1;
-    if (present(quantiles[middle]).share <= share) below = middle;
+    if (assertDefined(quantiles[middle]).share <= share) below = middle;
     else above = middle;
   }
-  const [low, high] = [present(quantiles[below]), present(quantiles[above])];
+  const [low, high] = [assertDefined(quantiles[below]), assertDefined(quantiles[above])];
   return low.factor + ((share - low.share) / (high.share - low.share)) * (high.factor - low.factor);
 }
 

@@ -3,7 +3,7 @@ import { readTextFile, sizeLimit } from "../node/files/read-file.ts";
 import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
 import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
-import { deliveredLessInWords } from "../report/compare/delivery-gap.ts";
+import { formatDeliveredLess } from "../report/compare/delivery-gap.ts";
 import { migratedReport } from "../report/migrations/old-reports.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
@@ -50,7 +50,7 @@ export function compareWithBaseline(
 export function comparisonInWords(comparison: Comparison): string {
   const { verdict, shortfall } = comparison;
   if (verdict === "same") return "";
-  return [...(shortfall === null ? [] : [deliveredLessInWords(shortfall)]), ...comparisonLines(comparison, null)].join(
+  return [...(shortfall === null ? [] : [formatDeliveredLess(shortfall)]), ...comparisonLines(comparison, null)].join(
     "\n",
   );
 }

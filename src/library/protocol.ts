@@ -1,7 +1,7 @@
 import { checkedProtocol } from "../protocols/declarations.ts";
 import type { OptionValue } from "../protocols/options.ts";
 import type { Host, Node, Protocol } from "../protocols/protocol.ts";
-import { whyNotMeant } from "../scenario/metrics/meaning.ts";
+import { whyNotApplicable } from "../scenario/metrics/meaning.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
 import { writtenOptionsOf } from "../scenario/protocol/settings.ts";
@@ -28,7 +28,7 @@ export function withProtocol(caller: string, scenario: Scenario, given: Given): 
     ...cockroachOnlyIn(whole).map(([, what]) => `only CockroachDB's protocol can have ${what}`),
     ...(whole.stop !== null && !whole.cluster.descriptors ? ["`stop` needs a protocol that reports membership"] : []),
     ...whole.expect.flatMap(({ metric }) => {
-      const why = whyNotMeant(metric, whole);
+      const why = whyNotApplicable(metric, whole);
       return why === null ? [] : `expect: ${metric} ${why}`;
     }),
   ];

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { maxSeed } from "../kernel/max-seed.ts";
 import type { App, AppHost, GossipNode } from "../node/app/interface.ts";
 import type { GossipPolicy, PolicyOptions } from "../node/app/policy-types.ts";
@@ -56,12 +56,12 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the application throws.
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
-  const { seed = present(given.seeds[0]) } = options;
+  const { seed = assertDefined(given.seeds[0]) } = options;
   const scenario = withCode("simulate", given, options);
   if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
     throw new RangeError(`simulate: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
   }
-  return publicRun(present(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
+  return publicRun(assertDefined(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
 }
 
 function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {

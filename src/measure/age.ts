@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { Slabs } from "../kernel/slabs.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -76,8 +76,8 @@ export function ageProbe(options: {
       if (holding >= live) continue;
       // Some nodes should hold the key and never got it.
       for (let node = 1; node < upSince.length; node++) {
-        const start = present(upSince[node]);
-        if (byNode[at + node] !== 0 || Number.isNaN(start) || !publishing.includes(present(clusters[node - 1])))
+        const start = assertDefined(upSince[node]);
+        if (byNode[at + node] !== 0 || Number.isNaN(start) || !publishing.includes(assertDefined(clusters[node - 1])))
           continue;
         add(Math.max(since, start), 1);
       }
@@ -110,7 +110,7 @@ export function ageProbe(options: {
     if (held.expiry <= time) held.since = time;
     // A stamp that is no number lies beyond all virtual time.
     held.expiry = Number(info.ttlStamp);
-    const cluster = present(clusters[node - 1]);
+    const cluster = assertDefined(clusters[node - 1]);
     if (!held.clusters.includes(cluster)) held.clusters = held.clusters.concat(cluster);
   };
 
@@ -118,12 +118,12 @@ export function ageProbe(options: {
     nodeUp(time, node) {
       catchUp(time);
       if (!part.hasNode(node)) return;
-      if (Number.isNaN(present(upSince[node]))) live++;
+      if (Number.isNaN(assertDefined(upSince[node]))) live++;
       upSince[node] = time;
     },
     nodeDown(time, node) {
       catchUp(time);
-      if (!Number.isNaN(present(upSince[node]))) live--;
+      if (!Number.isNaN(assertDefined(upSince[node]))) live--;
       upSince[node] = Number.NaN;
       for (const held of keys.values()) release(held, node);
     },
@@ -153,5 +153,5 @@ export function ageProbe(options: {
 const maxPublications = 1024;
 
 function publicationOf({ stamps, times }: Held, stamp: ClockTime): Time {
-  return present(times[Math.max(0, stamps.lastIndexOf(stamp))]);
+  return assertDefined(times[Math.max(0, stamps.lastIndexOf(stamp))]);
 }

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedInfo } from "../simulation/traced.ts";
 import { NumberLog } from "./number-log.ts";
@@ -15,7 +15,8 @@ export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "node
   const infos: TracedInfo[] = [];
   const flush = () => {
     for (const probe of probes) {
-      for (let at = 0; at < times.length; at++) probe.stored?.(times.at(at), present(nodes[at]), present(infos[at]));
+      for (let at = 0; at < times.length; at++)
+        probe.stored?.(times.at(at), assertDefined(nodes[at]), assertDefined(infos[at]));
     }
     times.length = 0;
   };

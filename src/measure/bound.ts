@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { leastLatencies } from "../scenario/network/least-latencies.ts";
 import type { FixedConnection } from "../scenario/overlay/settings.ts";
@@ -16,7 +16,9 @@ export function pathBound(scenario: Scenario): PathBound {
   const processing = leastProcessing(scenario);
   const latency = leastLatencies(network);
   const hop: SiteHop = (from, to) =>
-    present(latency[from * network.sites.length + to]) + present(processing.get(from)) + present(processing.get(to));
+    assertDefined(latency[from * network.sites.length + to]) +
+    assertDefined(processing.get(from)) +
+    assertDefined(processing.get(to));
   const siteOf = cluster.nodes.map(({ site }) => site);
   const { overlay } = cluster;
   return overlay === undefined ? overSites(siteOf, hop) : overConnections(siteOf, overlay.connections, hop);
@@ -35,7 +37,7 @@ function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
   }
   shorten(times, count);
   const places = new Map(sites.map((site, place) => [site, place]));
-  const placeOf = Int32Array.from(siteOf, (site) => present(places.get(site)));
+  const placeOf = Int32Array.from(siteOf, (site) => assertDefined(places.get(site)));
   return (from, to) => (from === to ? 0 : (times[(placeOf[from - 1] ?? 0) * count + (placeOf[to - 1] ?? 0)] ?? 0));
 }
 
@@ -52,9 +54,9 @@ function overConnections(siteOf: readonly number[], connections: readonly FixedC
     const queue = new Set([origin]);
     for (const node of queue) {
       queue.delete(node);
-      for (const peer of present(peers[node])) {
-        const time = present(times[node]) + hop(present(siteOf[node - 1]), present(siteOf[peer - 1]));
-        if (time >= present(times[peer])) continue;
+      for (const peer of assertDefined(peers[node])) {
+        const time = assertDefined(times[node]) + hop(assertDefined(siteOf[node - 1]), assertDefined(siteOf[peer - 1]));
+        if (time >= assertDefined(times[peer])) continue;
         times[peer] = time;
         queue.add(peer);
       }

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -71,7 +71,7 @@ export function bytesProbe(options: {
     borrowsMessages: true,
     messageSent(time, node, message, to) {
       const { kind, lengths, length, infoCount } = message;
-      const counter = present(byKind[kinds.indexOf(kind)]);
+      const counter = assertDefined(byKind[kinds.indexOf(kind)]);
       counter.messages++;
       counter.bytes += length;
       counter.infos += infoCount;
@@ -206,7 +206,7 @@ class BinnedSums<Name extends string> {
   #moveTo(time: Time): void {
     while (this.#bins.length * this.#bin <= time) this.#bins.push({ ...this.#zero });
     const index = Math.floor(time / this.#bin);
-    this.#current = present(this.#bins[index]);
+    this.#current = assertDefined(this.#bins[index]);
     this.#from = index * this.#bin;
     this.#to = this.#from + this.#bin;
   }
@@ -240,8 +240,8 @@ function sumsOf(links: LinkBytes, sites: Int32Array) {
     const alike = byLink.get(bytes);
     if (alike === undefined) byLink.set(bytes, { count: 1 });
     else alike.count++;
-    sentPerNode[from - 1] = present(sentPerNode[from - 1]) + bytes;
-    const key = present(sites[from - 1]) * sites.length + present(sites[to - 1]);
+    sentPerNode[from - 1] = assertDefined(sentPerNode[from - 1]) + bytes;
+    const key = assertDefined(sites[from - 1]) * sites.length + assertDefined(sites[to - 1]);
     const sum = ofSites.get(key);
     if (sum === undefined) ofSites.set(key, { bytes });
     else sum.bytes += bytes;

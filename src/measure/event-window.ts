@@ -113,15 +113,15 @@ function describers(words: (effect: FaultEffect) => string): Describers {
     nodeDown: (node) => ({ who: `${node}`, what: "is down" }),
     stored: (node, info) => ({
       who: `${node}`,
-      what: `${info.peerId === 0 ? "publishes" : "stores"} ${infoInWords(info)}`,
+      what: `${info.peerId === 0 ? "publishes" : "stores"} ${formatInfo(info)}`,
     }),
-    messageSent: (node, message, to) => ({ who: `${node} → ${to}`, what: messageInWords(message) }),
-    messageReceived: (node, message, from) => ({ who: `${node} ← ${from}`, what: messageInWords(message) }),
-    connection: (node, event) => ({ who: `${node}`, what: connectionInWords(event) }),
+    messageSent: (node, message, to) => ({ who: `${node} → ${to}`, what: formatMessage(message) }),
+    messageReceived: (node, message, from) => ({ who: `${node} ← ${from}`, what: formatMessage(message) }),
+    connection: (node, event) => ({ who: `${node}`, what: formatConnection(event) }),
     wireMessage: (node, { messageBytes, compression, framing, tls, headers }) => {
       const parts = { message: messageBytes, compression, framing, tls, headers };
       const bytes = messageBytes + compression + framing + tls + headers;
-      return { who: `${node}`, what: `${withBytes("wire", bytes)}: ${partsInWords(parts)}` };
+      return { who: `${node}`, what: `${withBytes("wire", bytes)}: ${formatParts(parts)}` };
     },
     wireControl: (node, component, bytes) => ({ who: `${node}`, what: `${withBytes("wire", bytes)}: ${component}` }),
     fault: (effect, active) => ({ who: "", what: `${words(effect)} ${active ? "begins" : "is over"}` }),
@@ -130,20 +130,20 @@ function describers(words: (effect: FaultEffect) => string): Describers {
   };
 }
 
-function infoInWords({ key, length, nodeId, hops, peerId, record }: TracedInfo): string {
+function formatInfo({ key, length, nodeId, hops, peerId, record }: TracedInfo): string {
   const from = peerId === 0 ? "" : `, from ${peerId}`;
   const made = `of node ${nodeId} at ${exactTime(Number(record.time))}`;
   return `${shortened(key)}, ${length} B ${made}, ${hops} ${hops === 1 ? "hop" : "hops"}${from}`;
 }
 
-function messageInWords(message: TracedMessage): string {
+function formatMessage(message: TracedMessage): string {
   const { kind, length, lengths, stampCount, delta } = message;
   const { infos, identity, envelope } = lengths;
   const counts = { infos: delta.length, stamps: stampCount };
-  const bytes = partsInWords({ infos, stamps: lengths.stamps, identity, envelope }, counts);
+  const bytes = formatParts({ infos, stamps: lengths.stamps, identity, envelope }, counts);
   const details: string[] = [];
   if (message.alternate != null) details.push(`to node ${message.alternate.nodeId}`);
-  if (delta.length > 0) details.push(keysInWords(delta));
+  if (delta.length > 0) details.push(formatKeys(delta));
   return [`${withBytes(kind, length)}: ${bytes}`, ...details].join("; ");
 }
 
@@ -153,7 +153,7 @@ function withBytes(what: string, bytes: number): string {
 }
 
 /** Those that are not zero, some with the number of things that they are for. */
-function partsInWords(parts: Readonly<Record<string, number>>, counts: Readonly<Record<string, number>> = {}): string {
+function formatParts(parts: Readonly<Record<string, number>>, counts: Readonly<Record<string, number>> = {}): string {
   return Object.entries(parts)
     .filter(([, bytes]) => bytes !== 0)
     .map(([part, bytes]) => `${part} ${formatCount(bytes)}${part in counts ? ` (${counts[part]})` : ""}`)
@@ -163,7 +163,7 @@ function partsInWords(parts: Readonly<Record<string, number>>, counts: Readonly<
 /** Only the first few are named. */
 const maxKeys = 3;
 
-function keysInWords(delta: readonly TracedInfo[]): string {
+function formatKeys(delta: readonly TracedInfo[]): string {
   const keys = delta.slice(0, maxKeys).map(({ key }) => shortened(key));
   return `${keys.join(" ")}${delta.length > maxKeys ? " …" : ""}`;
 }
@@ -177,7 +177,7 @@ function shortened(key: string): string {
   return `${key.slice(0, half)}…${key.slice(-half)}`;
 }
 
-function connectionInWords(event: OverlayEvent): string {
+function formatConnection(event: OverlayEvent): string {
   switch (event.type) {
     case "dialled":
       return `dials ${event.address} (${event.cause})`;

@@ -1,4 +1,4 @@
-import { notNull, present } from "../kernel/assert.ts";
+import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
@@ -116,7 +116,7 @@ function merged(readings: readonly Reading[]): Reading {
 function instrumentsFor(driver: Driver, bound: PathBound, scope: Scope, names: readonly string[]): Instrument[] {
   const all = instruments(driver, bound, partOf(scope));
   const wanted = new Set(
-    names.map((name) => present(all.find(({ of }) => of.some((start) => name.startsWith(start))))),
+    names.map((name) => assertDefined(all.find(({ of }) => of.some((start) => name.startsWith(start))))),
   );
   return [...wanted].map(({ make }) => make());
 }
@@ -221,7 +221,7 @@ function expectedValue(
   whole: Omit<Measurements, "expected">,
 ): ExpectedValue {
   if (scope.from > 0 && whole.endTime <= scope.from) return { value: null, why: "ended" };
-  if (share !== undefined) return shareInTime(metric, notNull(max), present(reading.samples));
+  if (share !== undefined) return shareInTime(metric, notNull(max), assertDefined(reading.samples));
   const value = reading.metrics[metric];
   if (value === undefined) throw new Error(`nobody measures ${metric} over a part of a run`);
   if (value !== null && isCensored(reading, metric)) return { value, censored: true };

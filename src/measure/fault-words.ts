@@ -31,11 +31,11 @@ export function faultWords(
       ...scenario,
       cluster: { places: nodeSitesOf(scenario.cluster.nodes, scenario.network.sites) },
     });
-    return effectInWords(effect, names).replace(/\s+/g, " ");
+    return formatEffect(effect, names).replace(/\s+/g, " ");
   };
 }
 
-export function effectInWords(effect: FaultEffect, names: Names): string {
+export function formatEffect(effect: FaultEffect, names: Names): string {
   const { nodes } = names;
   switch (effect.kind) {
     case "partition":
@@ -54,17 +54,17 @@ export function effectInWords(effect: FaultEffect, names: Names): string {
     case "slow":
       return `slow ${nodes(effect.nodes)}, ×${effect.factor}`;
     case "clock":
-      return `clock of ${nodes(effect.nodes)} ${skewInWords(effect.offset, effect.drift)}`;
+      return `clock of ${nodes(effect.nodes)} ${formatSkew(effect.offset, effect.drift)}`;
     case "linkDown":
-      return `link down ${linksInWords(effect.reach, names)}`;
+      return `link down ${formatLinks(effect.reach, names)}`;
     case "degrade":
-      return `degradation ${linksInWords(effect.reach, names)}: ${degradationInWords(effect)}`;
+      return `degradation ${formatLinks(effect.reach, names)}: ${formatDegradation(effect)}`;
     default:
       return effect satisfies never;
   }
 }
 
-function skewInWords(offset: number, drift: number): string {
+function formatSkew(offset: number, drift: number): string {
   const parts = [
     ...(offset === 0 ? [] : [`off by ${formatDuration(offset)}`]),
     ...(drift === 0 ? [] : [`drifting by ${formatPpm(drift)}`]),
@@ -72,7 +72,7 @@ function skewInWords(offset: number, drift: number): string {
   return parts.join(" and ");
 }
 
-function degradationInWords({ latency, loss, duplicate, rate }: Extract<FaultEffect, { kind: "degrade" }>): string {
+function formatDegradation({ latency, loss, duplicate, rate }: Extract<FaultEffect, { kind: "degrade" }>): string {
   const parts = [
     ...(latency > 1 ? [`latency x${latency}`] : []),
     ...(loss > 0 ? [`loss ${formatPercent(loss)}`] : []),
@@ -82,7 +82,7 @@ function degradationInWords({ latency, loss, duplicate, rate }: Extract<FaultEff
   return parts.join(", ");
 }
 
-function linksInWords(reach: LinkReach, { nodes, sites }: Names): string {
+function formatLinks(reach: LinkReach, { nodes, sites }: Names): string {
   if (reach.kind === "nodes") return `of all links of ${nodes(reach.nodes)}`;
   const [from, to] =
     reach.kind === "link" ? [sites[reach.from], sites[reach.to]] : [nodes(reach.from), nodes(reach.to)];

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { rankOf, type Summary, summarize } from "./statistics.ts";
 
 /**
@@ -83,19 +83,19 @@ export class Histogram {
   /** Small values have bins of their own; above, a bin is an octave and the bits after the leading one. */
   #binOf(value: number): number {
     const octave = exponent(value / this.#binsPerOctave);
-    return octave * this.#binsPerOctave + Math.floor(value / present(powers[octave]));
+    return octave * this.#binsPerOctave + Math.floor(value / assertDefined(powers[octave]));
   }
 
   #lowerBound(bin: number): number {
     if (bin < 2 * this.#binsPerOctave) return bin;
     const octave = Math.floor(bin / this.#binsPerOctave) - 1;
-    return (this.#binsPerOctave + (bin % this.#binsPerOctave)) * present(powers[octave]);
+    return (this.#binsPerOctave + (bin % this.#binsPerOctave)) * assertDefined(powers[octave]);
   }
 }
 
 /** Of 2, exact. */
 const powers = [1];
-while (powers.length < 64) powers.push(2 * present(powers.at(-1)));
+while (powers.length < 64) powers.push(2 * assertDefined(powers.at(-1)));
 
 /** How many times it can be halved and is still 1 or more; 0 for less than 1. Up to 2^64. */
 function exponent(value: number): number {

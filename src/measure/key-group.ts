@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { TracedInfo, TracedKey, TracedMessage } from "../simulation/traced.ts";
 import { ByKey } from "./by-key.ts";
 
@@ -26,7 +26,7 @@ export class KeyGroups<T> {
   /** That of the info at this place in the delta. Reads the infos as objects only if the key is new. */
   inMessage(message: TracedMessage, place: number): T {
     const index = message.keyIndexAt(place);
-    return this.#byKey.get(index) ?? present(message.delta.map(this.of, this)[place]);
+    return this.#byKey.get(index) ?? assertDefined(message.delta.map(this.of, this)[place]);
   }
 
   /** All groups, in the order in which they came. */

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -158,7 +158,7 @@ export function measure(driver: Driver): {
         connections: { ...connectivity.measurement(), ...windowed.connectivity.counts() },
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
-        faults: happened.map((fault, index) => ({ ...fault, impact: present(impacts[index]) })),
+        faults: happened.map((fault, index) => ({ ...fault, impact: assertDefined(impacts[index]) })),
         ...own.measurement(isSplit),
       };
       const ending = {

@@ -1,5 +1,5 @@
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
-import { isMeant } from "../scenario/metrics/meaning.ts";
+import { isApplicable } from "../scenario/metrics/meaning.ts";
 import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
 import { rankOf, ratioOf, type Summary } from "./statistics.ts";
@@ -45,7 +45,7 @@ export function metricValues(measurements: Omit<Measurements, "expected">): Metr
   if (protocol === undefined) return valuesOf(metrics, valuesIn(measurements));
   const { views } = protocol;
   const context = { cluster: { descriptors: views !== null }, protocol: { options: {} } };
-  const meant = listedMetrics.filter(({ name }) => isMeant(name, context));
+  const meant = listedMetrics.filter(({ name }) => isApplicable(name, context));
   const ofViews = views === null ? {} : { ...viewValues(views), ...statisticsOf("detection.dead", views.dead) };
   // Its own kinds may be called like any other metric of bytes.
   const common = valuesIn({ ...measurements, bytes: { ...bytes, byKind: {} } });

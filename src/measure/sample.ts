@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { type Statistic, statistics } from "../scenario/metrics/catalog.ts";
 import { Histogram } from "./histogram.ts";
 import { rankOf, type Summary, summarize } from "./statistics.ts";
@@ -53,7 +53,7 @@ export class Sample {
       const name = `p${percent}` as const;
       const rank = rankOf(percent, least.count);
       if (rank <= known) censored.delete(name);
-      lower = rank <= known ? this.#atRank(rank) : Math.max(lower, present(least[name] ?? undefined));
+      lower = rank <= known ? this.#atRank(rank) : Math.max(lower, assertDefined(least[name] ?? undefined));
       quantiles[name] = lower;
     }
     return { ...least, ...quantiles, censored: [...censored] };
@@ -100,7 +100,7 @@ export class Sample {
   /** Among the known values, from 1. */
   #atRank(rank: number): number {
     if (this.#histogram !== null) return this.#histogram.atRank(rank) * this.#unit;
-    return present(Float64Array.from(this.#values).sort()[rank - 1]);
+    return assertDefined(Float64Array.from(this.#values).sort()[rank - 1]);
   }
 
   #fold(): void {

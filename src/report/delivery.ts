@@ -15,7 +15,7 @@ export function deliveredLess(runs: Runs, others: Runs): boolean {
 }
 
 /** As in "787 of 902 versions did not reach every node", summed over the runs; null where all did, or it was not recorded. */
-export function shortfallInWords(runs: Runs): string | null {
+export function formatShortfall(runs: Runs): string | null {
   const sum = (name: string) => runs.reduce((total, { metrics }) => total + (metrics[name] ?? 0), 0);
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;

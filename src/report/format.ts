@@ -22,7 +22,7 @@ export function formatMetric(value: number, unit: MetricUnit, censored = false):
 }
 
 /** The same where it may be missing. */
-export function metricInWords(
+export function describeMetric(
   { name, unit }: Pick<Metric, "name" | "unit">,
   value: number | null,
   censored = false,
@@ -31,7 +31,7 @@ export function metricInWords(
 }
 
 /** One statistic of a distribution; null for an empty one. */
-export function statisticInWords(summary: Summary<number>, statistic: Statistic, unit: MetricUnit): string | null {
+export function formatStatistic(summary: Summary<number>, statistic: Statistic, unit: MetricUnit): string | null {
   const value = summary[statistic];
   return value === null ? null : formatMetric(value, unit, summary.censored?.includes(statistic));
 }

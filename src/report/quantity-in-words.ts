@@ -1,7 +1,7 @@
 import type { Distribution } from "../scenario/distribution.ts";
 
 /** A quantity, or what it is drawn from: `20 s`, `1 s to 3 s`, `20 s on average (exponential)`. */
-export function quantityInWords(quantity: number | Distribution, format: (value: number) => string): string {
+export function formatQuantity(quantity: number | Distribution, format: (value: number) => string): string {
   if (typeof quantity === "number") return format(quantity);
   switch (quantity.kind) {
     case "uniform":

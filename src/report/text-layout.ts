@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 /** The width of texts if that of the terminal is unknown. */
 export const width = 100;
 
@@ -20,8 +20,8 @@ export function hanging(prefix: string, text: string, room: number): string[] {
 
 /** The first column is aligned left, the others right. */
 export function columns(rows: readonly (readonly string[])[]): string[] {
-  const widths = present(rows[0]).map((_, column) =>
-    rows.reduce((most, row) => Math.max(most, present(row[column]).length), 0),
+  const widths = assertDefined(rows[0]).map((_, column) =>
+    rows.reduce((most, row) => Math.max(most, assertDefined(row[column]).length), 0),
   );
   return rows.map((row) => {
     const cells = row.map((cell, column) =>

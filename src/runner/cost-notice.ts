@@ -1,6 +1,6 @@
 import type { Scenario } from "../scenario/scenario.ts";
 import { extrapolate, type RunMoment } from "./extrapolate.ts";
-import { costInWords, type TimeCost, untriedCost } from "./run-cost.ts";
+import { formatCost, type TimeCost, untriedCost } from "./run-cost.ts";
 import type { OnProgress } from "./simulator.ts";
 
 /** Milliseconds of a run from which the rest is extrapolated: as long as `validate` tries it. */
@@ -14,7 +14,7 @@ const long = 60_000;
  */
 export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estimate: string) => void): OnProgress {
   const judge = (cost: TimeCost): void => {
-    if (cost.milliseconds > long) tell(costInWords(scenario, cost));
+    if (cost.milliseconds > long) tell(formatCost(scenario, cost));
   };
   const untried = untriedCost(scenario);
   if (untried !== null) judge(untried);

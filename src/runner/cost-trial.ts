@@ -12,14 +12,14 @@ export type StopWatch = () => number;
 
 /**
  * Estimates the duration of a run in this thread, in milliseconds of `clock`. Short runs are repeated, since the first ones of a thread are slow; a
- * run that takes longer than `patience` is ended and extrapolated.
+ * run that takes longer than `timeoutMs` is ended and extrapolated.
  */
 export function estimate(
   job: SimulationJob,
-  patience: number,
+  timeoutMs: number,
   clock: StopWatch = () => performance.now(),
 ): RunEstimate {
-  const deadline = clock() + patience;
+  const deadline = clock() + timeoutMs;
   let best = trial(job, deadline, clock);
   for (let runs = 1; runs < enoughRuns && clock() < deadline; runs++) {
     const next = trial(job, deadline, clock);
@@ -31,12 +31,12 @@ export function estimate(
 
 const enoughRuns = 4;
 
-/** Estimates the processor time of a run by trying it for `patience` milliseconds of it, unless it is too large even for that. */
-export function triedCost(scenario: Scenario, patience: number): TimeCost {
+/** Estimates the processor time of a run by trying it for `timeoutMs` milliseconds of it, unless it is too large even for that. */
+export function triedCost(scenario: Scenario, timeoutMs: number): TimeCost {
   // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
   const given = { app: () => {}, policy: { name: "trial", start: () => ({}) } };
   const job = { scenario, given, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
-  return untriedCost(scenario) ?? estimate(job, patience, processorTime);
+  return untriedCost(scenario) ?? estimate(job, timeoutMs, processorTime);
 }
 
 /** What else the machine does hardly matters to it. */

@@ -1,6 +1,6 @@
 import type { Outside } from "../cockroach/cluster.ts";
 import { cockroachCode } from "../cockroach/protocol.ts";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -25,7 +25,7 @@ export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Ou
 }
 
 function shippedCode(scenario: Scenario, options: ProtocolCode["options"]): ProtocolCode {
-  const { protocol } = present(shippedIn(scenario));
+  const { protocol } = assertDefined(shippedIn(scenario));
   if (!("start" in protocol)) throw new Error(`the registry has no code for ${protocol.name}`);
   return { protocol, options, load: () => protocol, failure: (error) => error };
 }

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { exportFormatOf } from "../report/exports/export-format.ts";
 import { narrowed, type Selection } from "../report/exports/narrowed.ts";
 import { Notes, pageSize } from "../report/exports/notes.ts";
@@ -34,13 +34,13 @@ export function exporting<Result>(
     const formatted = files.map(({ path, shown, from }): FormattedFile => {
       const file = new GrowingFile(path, shown);
       opened.push(file);
-      return { format: present(exportFormatOf(path)), file: file.open, from, isCompressed };
+      return { format: assertDefined(exportFormatOf(path)), file: file.open, from, isCompressed };
     });
     const made = new LateThread(formatted);
     maker = made;
     const exporters = files.map(({ from, to, nodes, keys }, index) => {
       const notes = new Notes((page) => made.read({ ...page, file: index }));
-      const { format } = present(formatted[index]);
+      const { format } = assertDefined(formatted[index]);
       return {
         notes,
         exporter: narrowed(createExporter(format, { scenario, driver, from, to, notes }), { nodes, keys }),

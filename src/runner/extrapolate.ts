@@ -1,5 +1,5 @@
 import type { ProtocolOptions } from "../gossip/releases/options.ts";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { second } from "../kernel/time.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -36,8 +36,10 @@ export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): 
   const { duration, stop, protocol, cluster } = scenario;
   const endOf = endEstimate(scenario);
   for (const { time, membership } of samples) endOf(time, membership);
-  const last = present(samples.at(-1));
-  const before = present(samples.findLast(({ passed, time }) => passed <= 0.75 * last.passed && time < last.time));
+  const last = assertDefined(samples.at(-1));
+  const before = assertDefined(
+    samples.findLast(({ passed, time }) => passed <= 0.75 * last.passed && time < last.time),
+  );
   const pace = (last.passed - before.passed) / (last.time - before.time);
   if (!isCockroach(protocol)) {
     const left = Math.max(0, endOf(last.time, last.membership) - last.time);

@@ -4,23 +4,23 @@ import { UserError } from "../kernel/user-error.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Io } from "./io.ts";
-import { costInWords, memoryOf, untriedCost } from "./run-cost.ts";
+import { formatCost, memoryOf, untriedCost } from "./run-cost.ts";
 
 /** The estimate of memory is rough, and a machine may swap: only what is far out of reach is refused. */
 const margin = 3;
 
 /** Says what a run needs and what the machine has. Null unless the run needs several times `memory`, which is in bytes. */
-export function whyHopeless(scenario: Scenario, memory: number = machineMemory()): string | null {
+export function memoryShortfall(scenario: Scenario, memory: number = machineMemory()): string | null {
   if (memoryOf(scenario) <= margin * memory) return null;
   const cost = untriedCost(scenario);
-  const needs = cost === null ? `a run takes about ${formatBytes(memoryOf(scenario))}` : costInWords(scenario, cost);
+  const needs = cost === null ? `a run takes about ${formatBytes(memoryOf(scenario))}` : formatCost(scenario, cost);
   return `${needs}, and this machine has ${formatBytes(memory)}`;
 }
 
 /** Throws `UserError` if a run of one of the scenarios is hopeless. */
 export function refuseHopeless(scenarios: readonly Scenario[], memory: number = machineMemory()): void {
   const problems = scenarios.flatMap((scenario) => {
-    const why = whyHopeless(scenario, memory);
+    const why = memoryShortfall(scenario, memory);
     return why === null ? [] : `${scenario.name}: ${why}; use fewer nodes, or start it anyway with --yes`;
   });
   if (problems.length > 0) throw new UserError(...new Set(problems));
@@ -28,7 +28,7 @@ export function refuseHopeless(scenarios: readonly Scenario[], memory: number = 
 
 /** For commands that have no `--yes` to overrule a refusal. */
 export function warnIfHopeless(scenario: Scenario, io: Pick<Io, "err">): void {
-  const why = whyHopeless(scenario);
+  const why = memoryShortfall(scenario);
   if (why !== null) io.err(visibleText(`gossipsim: ${scenario.name}: ${why}; it is unlikely to finish\n`));
 }
 

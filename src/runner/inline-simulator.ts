@@ -18,9 +18,9 @@ export function createInlineSimulator(): Simulator {
       const { summarizeRun } = await import("./simulate.ts");
       return summarizeRun(job, onProgress);
     },
-    async estimate(job, patience) {
+    async estimate(job, timeoutMs) {
       const { estimate } = await import("./cost-trial.ts");
-      return estimate(job, patience);
+      return estimate(job, timeoutMs);
     },
     async replay(job) {
       const { scenario, seed, wire, from, to } = job;

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { formatMetric } from "../report/format.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -22,7 +22,7 @@ export interface ShownRun {
 }
 
 /** Milliseconds before the progress line appears. */
-const patience = 1000;
+const timeoutMs = 1000;
 const redrawInterval = 100;
 /** Without a terminal. */
 export const logInterval = 30_000;
@@ -99,7 +99,7 @@ export function createProgress(
       const shares = [...underWay].map((run) => `${nameOf(run)}: ${Math.floor((run.time / run.end) * 100)} %`);
       return [[`${done} of ${total} runs done`, ...left].join(", "), ...shares].join("; ");
     }
-    const run = present([...underWay][0]);
+    const run = assertDefined([...underWay][0]);
     const { scenario, number, time, membership } = run;
     const which = total === 1 ? "" : `, run ${number} of ${total}`;
     return [
@@ -151,7 +151,7 @@ export function createProgress(
           run.end = end(time, membership);
           const known = left(time, run.end);
           run.left = time < minShare * run.end ? null : known;
-          if (now - startedAt < patience || now - drawnAt < interval) return;
+          if (now - startedAt < timeoutMs || now - drawnAt < interval) return;
           drawnAt = now;
           draw(describe(now));
         },
@@ -182,8 +182,8 @@ function timeLeft(now: () => number): (time: number, end: number) => number | nu
   return (time, end) => {
     const at = now();
     passed.push({ at, time });
-    while (passed.length > 2 && at - present(passed[0]).at > speedSpan) passed.shift();
-    const first = present(passed[0]);
+    while (passed.length > 2 && at - assertDefined(passed[0]).at > speedSpan) passed.shift();
+    const first = assertDefined(passed[0]);
     if (at - first.at < redrawInterval || time <= first.time) return null;
     return ((end - time) * (at - first.at)) / (time - first.time);
   };

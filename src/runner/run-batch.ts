@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { countOf, formatMetric } from "../report/format.ts";
 import type { FailedRun, Run } from "../report/run/report.ts";
@@ -97,7 +97,7 @@ export async function runBatch(request: BatchRequest, simulator: Simulator, io: 
 
   const simulate = async ({ outcome, loaded, index, position }: PlannedRun): Promise<void> => {
     const { scenario } = loaded;
-    const seed = present(scenario.seeds[position]);
+    const seed = assertDefined(scenario.seeds[position]);
     const shown = progress.begin(scenario, seed);
     try {
       const isFirst = position === 0;

@@ -11,7 +11,7 @@ export interface TimeCost {
 }
 
 /** The estimated processor time and memory of one run of a scenario. */
-export function costInWords(scenario: Scenario, { milliseconds, found }: TimeCost): string {
+export function formatCost(scenario: Scenario, { milliseconds, found }: TimeCost): string {
   const bytes = memoryOf(scenario);
   const time =
     milliseconds < quick

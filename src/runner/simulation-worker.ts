@@ -11,7 +11,7 @@ import { toThread } from "./thread-error.ts";
 export type WorkerTask =
   | { readonly kind: "simulate"; readonly id: number; readonly job: SimulationJob }
   | { readonly kind: "summarize"; readonly id: number; readonly job: SimulationJob }
-  | { readonly kind: "estimate"; readonly id: number; readonly job: SimulationJob; readonly patience: number }
+  | { readonly kind: "estimate"; readonly id: number; readonly job: SimulationJob; readonly timeoutMs: number }
   | { readonly kind: "replay"; readonly id: number; readonly job: ReplayJob }
   | { readonly kind: "explain"; readonly id: number; readonly job: ExplainJob };
 
@@ -46,7 +46,7 @@ async function perform(task: WorkerTask): Promise<WorkerResult> {
       return summarizeRun(task.job, progressOf(task.id));
     case "estimate": {
       const { estimate } = await import("./cost-trial.ts");
-      return estimate(task.job, task.patience);
+      return estimate(task.job, task.timeoutMs);
     }
     case "explain": {
       const { explain } = await import("./explain.ts");

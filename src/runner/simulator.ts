@@ -18,8 +18,8 @@ export interface Simulator {
   simulate(job: SimulationJob, onProgress: OnProgress): Promise<SimulationResult>;
   /** The same, but keeps only the metrics: for thousands of runs. Aborting `limit` ends the run. */
   summarize(job: SimulationJob, onProgress: OnProgress, limit?: AbortSignal): Promise<RunSummary>;
-  /** Estimates how long a run takes, within about `patience` milliseconds. */
-  estimate(job: SimulationJob, patience: number): Promise<RunEstimate>;
+  /** Estimates how long a run takes, within about `timeoutMs` milliseconds. */
+  estimate(job: SimulationJob, timeoutMs: number): Promise<RunEstimate>;
   /** Describes what a run does in a window of its events. Rejects as `simulate` does. */
   replay(job: ReplayJob): Promise<ReplayedWindow>;
   /** Answers a question about a run, by running it once more. Rejects as `simulate` does. */

@@ -49,7 +49,7 @@ export function createWorkerSimulator({ min, max }: Threads): Simulator {
     simulate: (job, onProgress) => ask<SimulationResult>({ kind: "simulate", id: started++, job }, onProgress),
     summarize: (job, onProgress, limit) =>
       ask<RunSummary>({ kind: "summarize", id: started++, job }, onProgress, limit),
-    estimate: (job, patience) => ask<RunEstimate>({ kind: "estimate", id: started++, job, patience }, () => {}),
+    estimate: (job, timeoutMs) => ask<RunEstimate>({ kind: "estimate", id: started++, job, timeoutMs }, () => {}),
     replay: (job) => ask<ReplayedWindow>({ kind: "replay", id: started++, job }, () => {}),
     explain: (job, onProgress) => ask({ kind: "explain", id: started++, job }, onProgress),
     close: () => pool.destroy(),

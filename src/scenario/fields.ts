@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import {
   durationPart,
   exactDuration,
@@ -320,7 +320,7 @@ export function oneOf<const Alternatives extends Record<string, z.ZodType>>(
       context.addIssue({ code: "custom", message: message + misspeltKey(value, Object.values(forms)) });
       return z.NEVER;
     }
-    const result = present<z.ZodType>(forms[form]).safeParse(value);
+    const result = assertDefined<z.ZodType>(forms[form]).safeParse(value);
     if (result.success) return result.data as Output;
     for (const issue of result.error.issues) context.issues.push({ ...issue, input: value } as z.core.$ZodRawIssue);
     return z.NEVER;
@@ -356,7 +356,7 @@ export function oneKind<const Kinds extends Record<string, z.ZodType>>(
     const meant = isMapping(value) ? Object.keys(value).map((key) => nearestName(key, keys)) : [];
     const misspelt = meant.find((key) => key !== undefined) as (keyof Kinds & string) | undefined;
     const other = isMapping(value) ? Object.keys(value).find((key) => others.has(key.toLowerCase())) : undefined;
-    if (other !== undefined) return { expected: present(others.get(other.toLowerCase())), found: show(other) };
+    if (other !== undefined) return { expected: assertDefined(others.get(other.toLowerCase())), found: show(other) };
     const expected = `a mapping with the key ${list(keys)}`;
     return misspelt ?? (isMapping(value) ? { expected, found: "none of them" } : { expected });
   });

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 /** For the end of a message about an unknown name: `; did you mean "nodes"?`, or `; known: nodes, groups` when none is near. */
 export function suggestion(name: string, known: readonly string[]): string {
   if (known.length === 0) return "";
@@ -38,16 +38,16 @@ export function editDistance(from: string, to: string): number {
     for (let column = 1; column <= to.length; column++) {
       const same = from[row - 1] === to[column - 1];
       let edits = Math.min(
-        present(previous[column]) + 1,
-        present(current[column - 1]) + 1,
-        present(previous[column - 1]) + (same ? 0 : 1),
+        assertDefined(previous[column]) + 1,
+        assertDefined(current[column - 1]) + 1,
+        assertDefined(previous[column - 1]) + (same ? 0 : 1),
       );
       const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      if (swapped) edits = Math.min(edits, present(before[column - 2]) + 1);
+      if (swapped) edits = Math.min(edits, assertDefined(before[column - 2]) + 1);
       current.push(edits);
     }
     before = previous;
     previous = current;
   }
-  return present(previous[to.length]);
+  return assertDefined(previous[to.length]);
 }

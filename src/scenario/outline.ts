@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { type Forms, formsOf, itemsOf } from "./fields.ts";
 import { type Notation, notations } from "./notation.ts";
 import { scenarioSchema } from "./schema.ts";
@@ -133,7 +133,7 @@ function newKindOf(field: z.ZodType): OutlineKind {
   if (field instanceof z.ZodRecord) return { type: "any keys", value: outlineOf(field.valueType as z.ZodType) };
   if (field instanceof z.ZodArray) {
     const least = field.def.checks?.find((check) => check instanceof z.core.$ZodCheckMinLength)?._zod.def.minimum ?? 0;
-    return { type: "list", item: outlineOf(present(itemsOf.get(field))), least };
+    return { type: "list", item: outlineOf(assertDefined(itemsOf.get(field))), least };
   }
   let schema: Readonly<Record<string, unknown>> | undefined;
   return {

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { startDefaults } from "./cluster/cluster.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
@@ -47,7 +47,7 @@ function fill(node: Written, outline: Outline, path: string, origin: string | nu
   if (kind.type === "forms") {
     const given = parts(node, path);
     const form = kind.pick(plainOf(given));
-    return fill(given, present(kind.forms.get(form as string)), path, origin, root);
+    return fill(given, assertDefined(kind.forms.get(form as string)), path, origin, root);
   }
   if (node.kind === "list") {
     const item = kind.type === "list" ? kind.item : outline;

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import type { PeerState } from "../protocols/protocol.ts";
@@ -76,7 +76,7 @@ export class ConvergenceCheck implements Probe {
   }
 
   #holdingsOf(id: number): Holdings {
-    return present(this.#processes.get(id));
+    return assertDefined(this.#processes.get(id));
   }
 
   #missing(end: Time): string | null {
@@ -86,7 +86,7 @@ export class ConvergenceCheck implements Probe {
       const latest = dueOf(versions, end - measure.settle);
       const isOwed = ({ expires, origin }: Published) =>
         expires > end && !origin.isPaused && this.#processes.get(origin.id) === origin;
-      return latest.length > 0 && latest.every(isOwed) ? [{ key, ...present(latest[0]) }] : [];
+      return latest.length > 0 && latest.every(isOwed) ? [{ key, ...assertDefined(latest[0]) }] : [];
     });
     if (running.length === 0) return "no node runs at the end";
     if (due.length === 0 && !cluster.descriptors)

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 import type { Join } from "../scenario/cluster/settings.ts";
 import { sampleOthers } from "./sample-others.ts";
@@ -15,7 +15,7 @@ export function joinList(join: Join, id: number, count: number, random: Random):
     case "random":
       return sampleOthers(random, { id, count, wanted: join.count });
     case "lists":
-      return present(join.lists[id - 1]);
+      return assertDefined(join.lists[id - 1]);
     default:
       return join satisfies never;
   }

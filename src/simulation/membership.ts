@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import type { PeerState } from "../protocols/protocol.ts";
 import type { TracedInfo } from "./traced.ts";
@@ -116,7 +116,7 @@ export class Membership {
   advance(time: Time): void {
     while (this.#nextExpiry <= time) {
       const expiry = this.#nextExpiry;
-      for (const subject of present(this.#expiries.get(expiry))) this.#expire(subject, expiry);
+      for (const subject of assertDefined(this.#expiries.get(expiry))) this.#expire(subject, expiry);
       this.#expiries.delete(expiry);
       this.#nextExpiry = Number.POSITIVE_INFINITY;
       for (const other of this.#expiries.keys()) this.#nextExpiry = Math.min(this.#nextExpiry, other);
@@ -181,8 +181,8 @@ class Pairs {
 
   set(holder: number, subject: number, expiry: Time): void {
     while (this.#expiries.length <= holder) this.#expiries.push(noPairs);
-    if (subject >= present(this.#expiries[holder]).length) this.#grow(holder, subject);
-    present(this.#expiries[holder])[subject] = expiry;
+    if (subject >= assertDefined(this.#expiries[holder]).length) this.#grow(holder, subject);
+    assertDefined(this.#expiries[holder])[subject] = expiry;
   }
 
   remove(holder: number, subject: number): void {
@@ -216,12 +216,12 @@ class Pairs {
   }
 
   #expiry(holder: number, subject: number): Time {
-    const row = holder < this.#expiries.length ? present(this.#expiries[holder]) : noPairs;
+    const row = holder < this.#expiries.length ? assertDefined(this.#expiries[holder]) : noPairs;
     return subject < row.length ? (row[subject] ?? Number.NaN) : Number.NaN;
   }
 
   #grow(holder: number, subject: number): void {
-    const row = present(this.#expiries[holder]);
+    const row = assertDefined(this.#expiries[holder]);
     const larger = new Float64Array(Math.max(subject + 1, Math.min(2 * row.length, this.#nodes + 1))).fill(Number.NaN);
     larger.set(row);
     this.#expiries[holder] = larger;

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Job } from "./job.ts";
 import { LinkedQueue } from "./linked-queue.ts";
 
@@ -123,11 +123,11 @@ export class GoOrder implements RunQueue {
   #message(): Job {
     if (this.#polled.length === 0) {
       for (const messages of this.#arrived.values()) {
-        while (messages.length > 0) this.#polled.push(present(messages.pop()));
+        while (messages.length > 0) this.#polled.push(assertDefined(messages.pop()));
       }
       this.#arrived.clear();
     }
-    return present(this.#polled.pop());
+    return assertDefined(this.#polled.pop());
   }
 }
 

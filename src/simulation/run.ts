@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -83,11 +83,11 @@ function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scen
   const { within, order, listen } = cluster.start;
   const draws = machines.map((machine) => within && Math.floor(machine.random.fork("start").uniform() * within));
   if (order === "ids") draws.sort((a, b) => a - b);
-  const timeOf = ({ id, place }: Machine) => place.startDelay + present(draws[id - 1]);
+  const timeOf = ({ id, place }: Machine) => place.startDelay + assertDefined(draws[id - 1]);
   // In the order in which their timers fire, so that all can share one function.
   const waiting = machines.toSorted((a, b) => timeOf(a) - timeOf(b)).reverse();
   const startNext = () => {
-    present(waiting.pop()).release("down");
+    assertDefined(waiting.pop()).release("down");
     if (waiting.length === 0) trace.startsOver(scheduler.now);
   };
   for (const machine of machines) {

@@ -1,5 +1,5 @@
 import { Alarm, type Alarmed } from "../kernel/alarm.ts";
-import { notNull, present } from "../kernel/assert.ts";
+import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Job } from "./job.ts";
@@ -75,7 +75,7 @@ export class SeveralCores implements Processor {
     while (this.#idle.length > 0) {
       const job = this.#queue.shift();
       if (job === null) break;
-      this.#work(present(this.#idle.pop()), job);
+      this.#work(assertDefined(this.#idle.pop()), job);
     }
     if (this.#idle.length === 0) {
       this.#busySince ??= this.#scheduler.now;
@@ -107,7 +107,7 @@ export class SeveralCores implements Processor {
     else job.run();
     this.#running = null;
     if (strand === null) return;
-    const next = present(this.#strands.get(strand)).shift();
+    const next = assertDefined(this.#strands.get(strand)).shift();
     if (next === undefined) this.#strands.delete(strand);
     else this.#queue.push(next);
   }

@@ -1,4 +1,4 @@
-import { present } from "../kernel/assert.ts";
+import { assertDefined } from "../kernel/assert.ts";
 import { Random } from "../kernel/random.ts";
 import { Scheduler } from "../kernel/scheduler.ts";
 import type { Endpoint } from "../network/endpoint.ts";
@@ -137,12 +137,12 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     const { overlay, nodes } = this.scenario.cluster;
     if (overlay === undefined) return this.joinList(id);
     this.#neighbours ??= overlayNeighbours(overlay, nodes.length);
-    const { dials, admits } = present(this.#neighbours[id - 1]);
+    const { dials, admits } = assertDefined(this.#neighbours[id - 1]);
     return [...new Set([...dials, ...admits])].sort((a, b) => a - b);
   }
 
   siteOf(id: number): string {
-    return present(this.scenario.network.sites[this.machine(id).place.site]);
+    return assertDefined(this.scenario.network.sites[this.machine(id).place.site]);
   }
 
   #newMachine(id: number, place: NodePlace): Machine {

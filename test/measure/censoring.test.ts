@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { replicate } from "../../src/measure/statistics.ts";
-import { deliveredLess, shortfallInWords } from "../../src/report/delivery.ts";
+import { deliveredLess, formatShortfall } from "../../src/report/delivery.ts";
 import { decidingCaseText } from "../../src/report/explain/deciding-case-text.ts";
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
 import { tryScenario } from "../../src/runner/trial.ts";
 import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";
 import { caveatsOf } from "../../src/studies/explore/found.ts";
 import { badnessOf } from "../../src/studies/explore/goal.ts";
-import { goalValueInWords } from "../../src/studies/explore/text.ts";
+import { formatGoalValue } from "../../src/studies/explore/text.ts";
 import fc from "../property.ts";
 import { decidingCaseProbe, run } from "../running.ts";
 import { reportOf, scenarioOf } from "./support.ts";
@@ -173,8 +173,8 @@ describe("a broken cluster", () => {
     expect(findings(forGood)).toEqual([[false, expect.stringMatching(/^> 2[45]/)]]);
     expect(findings(short)).toEqual([[false, expect.stringMatching(/^9\.\d+ s/)]]);
     expect([deliveredLess([forGood], [short]), deliveredLess([short], [forGood])]).toEqual([true, false]);
-    expect(shortfallInWords([forGood])).toMatch(/^\d+ of \d+ versions did not reach every node$/);
-    expect([shortfallInWords([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
+    expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ versions did not reach every node$/);
+    expect([formatShortfall([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
   });
 
   test("is explained by a version that a node lacks", () => {
@@ -198,7 +198,7 @@ describe("a broken cluster", () => {
       ...caveatsOf(goal, trial),
     };
     expect([found.badness, trial.strain]).toEqual([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
-    expect(goalValueInWords(goal, found)).toMatch(/^> 2[45]/);
+    expect(formatGoalValue(goal, found)).toMatch(/^> 2[45]/);
     expect(found.shortfall).toMatch(/did not reach every node/);
   });
 

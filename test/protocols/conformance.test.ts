@@ -7,7 +7,7 @@ import { runMetrics } from "../../src/measure/metric-values.ts";
 import { driverOf } from "../../src/runner/drivers.ts";
 import { defaults } from "../../src/scenario/defaults.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";
-import { isMeant } from "../../src/scenario/metrics/meaning.ts";
+import { isApplicable } from "../../src/scenario/metrics/meaning.ts";
 import { shippedProtocols } from "../../src/scenario/protocol/registry.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { measure, run } from "../running.ts";
@@ -96,7 +96,7 @@ describe.each(protocols)("%s", { tags: "slow" }, (protocol) => {
     const { scenario, sent, measured } = healthy();
     const { metrics } = runMetrics(measured.measurements());
     expect(driverOf(scenario).kinds).toEqual(expect.arrayContaining([...new Set(sent.map(({ kind }) => kind))]));
-    expect(Object.keys(metrics).filter((name) => !metricByName.has(name) || !isMeant(name, scenario))).toEqual([]);
+    expect(Object.keys(metrics).filter((name) => !metricByName.has(name) || !isApplicable(name, scenario))).toEqual([]);
     expect(metrics["bytes.messages"]).toBe(sent.length);
     if (scenario.cluster.descriptors) expect(metrics["membership.share"]).toBe(1);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { attribute } from "../../src/report/compare/attribution.ts";
 import { type Comparison, compareRecords } from "../../src/report/compare/comparison.ts";
-import { attributionInWords, changeCells, comparisonLines } from "../../src/report/compare/comparison-text.ts";
+import { changeCells, comparisonLines, formatAttribution } from "../../src/report/compare/comparison-text.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 type Metrics = Readonly<Record<string, number | null>>;
@@ -148,7 +148,7 @@ describe("the causes of a change", () => {
       "infos.bytes.node": 402,
       "infos.bytes.load": 108,
     };
-    expect(attribute(compare(before, after)).map(attributionInWords)).toEqual([
+    expect(attribute(compare(before, after)).map(formatAttribution)).toEqual([
       "payload bytes: stamps -150 B, infos +10 B (load +8 B, node +2 B)",
       "transport overhead: headers +2 B",
       "time: dissemination.t99.p50 +20 ms (+100 %), dissemination.t50.p50 +1 ms (+10 %)",

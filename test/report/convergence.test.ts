@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { defineScenario, simulate } from "../../src/index.ts";
 import { type ConvergenceCurves, convergenceCurves, maxCurvePoints } from "../../src/measure/convergence-curves.ts";
-import { changeInWords } from "../../src/report/check/headline.ts";
+import { formatChange } from "../../src/report/check/headline.ts";
 import { convergencePicture } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
-import { rankingInWords, sideBySide, warningsInWords } from "../../src/report/compare/sides.ts";
+import { formatRanking, formatWarnings, sideBySide } from "../../src/report/compare/sides.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
@@ -64,19 +64,19 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   const [healed, split] = [await splitFor({ for: "10 s" }), await splitFor({})];
   const comparison = compareRecords(recordOf(healed), recordOf(split));
   const change = (name: string) => comparison.changes.find(({ metric }) => metric.name === name)!;
-  expect(changeInWords(comparison)).toMatch(
+  expect(formatChange(comparison)).toMatch(
     /^worse: delivered less: \d+ of \d+ versions did not reach every node; payload bytes -/,
   );
   expect(change("bytes.total")).toMatchObject({ direction: "neither", isFromLoss: true });
   expect(changeCells(change("dissemination.t99.max"))[1]).toMatch(/^> 2\d(\.\d)? s$/);
-  expect(changeInWords(compareRecords(recordOf(split), recordOf(healed)))).toContain("delivered more");
+  expect(formatChange(compareRecords(recordOf(split), recordOf(healed)))).toContain("delivered more");
 
   const table = sideBySide([
     { name: "healed", report: healed },
     { name: "split", report: split },
   ]);
-  expect(rankingInWords(table).join()).not.toContain("split");
-  expect(warningsInWords(table)).toEqual([expect.stringMatching(/^split delivered less: /)]);
+  expect(formatRanking(table).join()).not.toContain("split");
+  expect(formatWarnings(table)).toEqual([expect.stringMatching(/^split delivered less: /)]);
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));
   expect(whole!.dissemination.at(-1)![1]).toBe(1);
@@ -98,10 +98,10 @@ describe("a comparison", () => {
   test("says that a saving came with fewer deliveries, unless they are too few to explain it", () => {
     const usual = { "bytes.total": 1000, "bytes.infos": 1000, "infos.fresh": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
-    expect(changeInWords(compared(usual, { ...halved, "infos.fresh": 50 }))).toMatch(
+    expect(formatChange(compared(usual, { ...halved, "infos.fresh": 50 }))).toMatch(
       /^better and worse: .*; delivered less: 50 % fewer fresh/,
     );
-    expect(changeInWords(compared(usual, { ...halved, "infos.fresh": 94 }))).toBe(
+    expect(formatChange(compared(usual, { ...halved, "infos.fresh": 94 }))).toBe(
       "better: payload bytes -50 %, mainly infos",
     );
   });

@@ -1,6 +1,6 @@
 import type { CheckedScenario } from "../../src/report/check/checked.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
-import { divergenceInWords } from "../../src/report/compare/comparison-text.ts";
+import { formatDivergence } from "../../src/report/compare/comparison-text.ts";
 import type { Recorded, RecordedRun } from "../../src/report/run/record.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
@@ -126,7 +126,7 @@ function checked(name: string, comparison: CheckedScenario["comparison"], seeds 
   const divergence =
     first?.divergence == null
       ? null
-      : { seed: first.seed, time: null, words: divergenceInWords(first.divergence, 3), lines: [] };
+      : { seed: first.seed, time: null, words: formatDivergence(first.divergence, 3), lines: [] };
   const current = comparison?.after ?? record([usual], "a");
   return { name, file: `scenarios/${name}.yaml`, seeds, expectations: [], current, comparison, divergence, failed: [] };
 }

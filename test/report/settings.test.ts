@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { settingsDifferences } from "../../src/report/compare/settings-difference.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
-import { settingsInWords } from "../../src/report/run/settings.ts";
+import { formatSettings } from "../../src/report/run/settings.ts";
 import { parse } from "../scenario/support.ts";
 
 const words = (topic: string, cluster: string, sites: string, files: Record<string, string> = {}, rest = "") => {
   const text = `name: x\nduration: 1 s\ncluster: { ${cluster} }\nnetwork: { sites: ${sites} }\n${rest}`;
   const scenario = reportedScenario(parse(text, { files }));
-  return settingsInWords(scenario).find((line) => line.topic === topic)!.text;
+  return formatSettings(scenario).find((line) => line.topic === topic)!.text;
 };
 
 test("join lists", () => {
@@ -25,7 +25,7 @@ test("a recording, and how much of it does not fit into the run", () => {
   const workload = (rows: string) => {
     const files = { "scenarios/m.csv": `time,node,key,size\n${rows}` };
     const scenario = reportedScenario(parse(`${text}workload: [{ replay: m.csv, at: 1 s }]\n`, { files }));
-    return { scenario, words: settingsInWords(scenario).find((line) => line.topic === "Workload")!.text };
+    return { scenario, words: formatSettings(scenario).find((line) => line.topic === "Workload")!.text };
   };
   expect(workload("2 s,1,a,1 KiB\n1 s,2,a,1 KiB\n3 s,3,b,24 B\n9 s,3,b,1 B\n").words).toBe(
     "a recording of 3 infos under 2 keys, 2.02 KiB, from nodes 1–3, from 2 s to 4 s, without 1 info past the end of the run",

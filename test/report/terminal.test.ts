@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { membershipInWords, terminalSummary } from "../../src/report/run/terminal.ts";
+import { formatMembership, terminalSummary } from "../../src/report/run/terminal.ts";
 import { madeReport, madeReports } from "./made-reports.ts";
 import { makeMeasurements } from "./make-measurements.ts";
 
@@ -12,7 +12,7 @@ describe("terminalSummary", () => {
   });
 });
 
-describe("membershipInWords", () => {
+describe("formatMembership", () => {
   const { membership } = makeMeasurements();
 
   it("states the largest share if membership was never complete", () => {
@@ -22,7 +22,7 @@ describe("membershipInWords", () => {
       { time: 9, share: 0.87 },
     ];
     const never = { ...membership, time: null, complete: false, series };
-    expect(membershipInWords(makeMeasurements({ membership: never }))).toBe(
+    expect(formatMembership(makeMeasurements({ membership: never }))).toBe(
       "never complete: at best 91 %, 87 % known at the end",
     );
   });
@@ -30,7 +30,7 @@ describe("membershipInWords", () => {
   it("gives the number of losses if there are many", () => {
     const changes = Array.from({ length: 9 }, (_, index) => ({ time: (index + 1) * 1e8, complete: index % 2 === 1 }));
     const lost = { ...membership, changes, complete: false, series: [{ time: 9e8, share: 0.98 }] };
-    expect(membershipInWords(makeMeasurements({ membership: lost }))).toBe(
+    expect(formatMembership(makeMeasurements({ membership: lost }))).toBe(
       "complete at 310 ms, then lost 5 times, last change at 900 ms; not complete at the end (98 % known)",
     );
   });

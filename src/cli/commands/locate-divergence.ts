@@ -1,6 +1,6 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Comparison } from "../../report/compare/comparison.ts";
-import { divergenceInWords, type ShownDivergence } from "../../report/compare/comparison-text.ts";
+import { formatDivergence, type ShownDivergence } from "../../report/compare/comparison-text.ts";
 import { firstDifference, type ReplayableRun } from "../../report/compare/first-difference.ts";
 import type { Simulator } from "../../runner/simulator.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -20,9 +20,9 @@ export async function locateDivergence(
   const first = comparison.divergences[0];
   if (first?.divergence == null) return null;
   const { seed, divergence } = first;
-  const course = (runs: Comparison["before"]["runs"]) => present(runs.find((run) => run.seed === seed)).course;
+  const course = (runs: Comparison["before"]["runs"]) => assertDefined(runs.find((run) => run.seed === seed)).course;
   const courses = { before: course(comparison.before.runs), after: course(comparison.after.runs) };
-  const words = divergenceInWords(divergence, courses.before.events);
+  const words = formatDivergence(divergence, courses.before.events);
   if (after === null) return { seed, time: null, words, lines: [] };
   if (before !== null) {
     const replayable = (scenario: Scenario, course: ReplayableRun["course"]): ReplayableRun => ({
@@ -31,7 +31,7 @@ export async function locateDivergence(
     });
     const found = await firstDifference(replayable(before, courses.before), replayable(after, courses.after));
     if (found !== null) {
-      const exactly = divergenceInWords({ after: found.event - 1, by: found.event }, courses.before.events);
+      const exactly = formatDivergence({ after: found.event - 1, by: found.event }, courses.before.events);
       const common = found.common.map((line) => `both    ${line}`);
       return { seed, time: found.time, words: exactly, lines: [...common, `before  ${found.a}`, `now     ${found.b}`] };
     }

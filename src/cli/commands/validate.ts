@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { exitCode } from "../../runner/exit-code.ts";
@@ -39,7 +39,7 @@ export const validate: Command = {
       const { scenarioFiles } = await import("../../runner/files/scenario-files.ts");
       const { loaded, problems } = loadScenarios(scenarioFiles(files, io.cwd), overrides, io);
       const { readSource } = await import("../../runner/files/load-scenario.ts");
-      const trialTime = Math.max(minPatience, patience / loaded.length);
+      const trialTime = Math.max(minTimeoutMs, timeoutMs / loaded.length);
       const checked = await Promise.all(
         loaded.map((each) =>
           check(each, () => readSource(each.file, overrides, io), trialTime, given.flag("allow-code")),
@@ -61,8 +61,8 @@ export const validate: Command = {
 };
 
 /** Milliseconds of processor time for trying the runs of all files, and at least for each. */
-const patience = 3000;
-const minPatience = 20;
+const timeoutMs = 3000;
+const minTimeoutMs = 20;
 
 /** A scenario that could be read. */
 interface CheckedFile {
@@ -84,8 +84,8 @@ async function check(
   runsCode: boolean,
 ): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../../report/format.ts");
-  const { replayInWords } = await import("../../report/run/replay-in-words.ts");
-  const { costInWords } = await import("../../runner/run-cost.ts");
+  const { formatReplay } = await import("../../report/run/replay-in-words.ts");
+  const { formatCost } = await import("../../runner/run-cost.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
   const { loadPolicy, loadProtocol } = await import("../../runner/code/user-code.ts");
@@ -97,7 +97,7 @@ async function check(
     ...(seeds.length > 1 ? [countOf(seeds.length, "seed")] : []),
     formatMetric(duration, "ns"),
   ];
-  const replays = workload.flatMap((item) => ("replay" in item ? [replayInWords(reportedReplay(item))] : []));
+  const replays = workload.flatMap((item) => ("replay" in item ? [formatReplay(reportedReplay(item))] : []));
   const points = study === null ? [] : [`a sweep of ${countOf(study.sweep.points.length, "point")}`];
   const load = (one: Scenario) => {
     if (!runsCode) return;
@@ -108,7 +108,7 @@ async function check(
   const error = errorOf(file, () => {
     load(scenario);
     if (runsCode || protocolModuleOf(scenario) === null) {
-      cost = costInWords(scenario, triedCost(scenario, trialTime));
+      cost = formatCost(scenario, triedCost(scenario, trialTime));
       checkTuning?.(source());
     }
     if (study !== null) for (const point of study.sweep.points.keys()) load(study.scenarioAt(point));
@@ -147,7 +147,7 @@ function printed(files: readonly string[], overrides: readonly string[]) {
     const { printScenario } = await import("../../scenario/print.ts");
     const [file, ...others] = scenarioFiles(files, io.cwd);
     if (others.length > 0) throw new UserError(`validate: --print goes with one file, found ${others.length + 1}`);
-    io.out(printScenario(readSource(present(file), overrides, io)));
+    io.out(printScenario(readSource(assertDefined(file), overrides, io)));
     return exitCode.ok;
   };
 }

@@ -1,4 +1,4 @@
-import { notNull, present } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
 import type { PacketLink } from "../../network/observer.ts";
 import type { Formatter, FormatterOptions } from "../../report/exports/export.ts";
 import type { NoteReader } from "../../report/exports/notes.ts";
@@ -63,8 +63,8 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     const side = notes.word() as Side;
     const bytes = notes.word();
     const time = notes.time();
-    const purpose = present(purposes[notes.word()]);
-    const found = present(captured.get(id));
+    const purpose = assertDefined(purposes[notes.word()]);
+    const found = assertDefined(captured.get(id));
     const content = purpose === "message" ? notNull(message) : purpose;
     const made = found.connection.packets(time, side, content, bytes);
     if (time >= from) {
@@ -81,7 +81,7 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     const type = notes.word();
     if (type === captureNote.connection) follow(notes.word(), notes.word());
     else if (type === captureNote.received)
-      present(captured.get(notes.word())).connection.arrived(notes.word() as Side, notes.word());
+      assertDefined(captured.get(notes.word())).connection.arrived(notes.word() as Side, notes.word());
     else if (type === captureNote.written) packets.flush(notes.time());
     else if (type === captureNote.message) readMessage(notes);
     else if (type === captureNote.over) streams.delete(notes.word());

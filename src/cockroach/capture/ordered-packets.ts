@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { PacketBlock, PacketBuffer } from "./packet-buffer.ts";
 import { fileHead } from "./pcapng.ts";
@@ -36,7 +36,7 @@ export class OrderedPackets {
     if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
     let at = 0;
     for (let first = 0; first < blocks.length; ) {
-      const { chunk, offset } = present(blocks[first]);
+      const { chunk, offset } = assertDefined(blocks[first]);
       let end = offset;
       for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])
         end += next.length;

@@ -3,7 +3,7 @@ import { countOf } from "../../report/format.ts";
 import { visibleLine } from "../../report/safe-text.ts";
 import { columns, width, wrap } from "../../report/text-layout.ts";
 import type { ObservedCluster, ObservedNode } from "../import/cluster.ts";
-import { valueInWords } from "../import/decoded-value.ts";
+import { formatValue } from "../import/decoded-value.ts";
 import { keyKinds } from "../import/key-kinds.ts";
 
 /** A real cluster in a few lines: its size, and what it publishes. Ends with a newline. */
@@ -35,9 +35,7 @@ export function clusterInFull(cluster: ObservedCluster): string {
       ? []
       : ["", "connections, from who dialled", ...wrap(edges.join(", "), width - 2).map((line) => `  ${line}`)]),
     ...(infos.length === 0 ? [] : ["", "values"]),
-    ...infos.map(
-      (info) => `  ${visibleLine(info.key, 60).padEnd(longestKey)}  ${visibleLine(valueInWords(info), 300)}`,
-    ),
+    ...infos.map((info) => `  ${visibleLine(info.key, 60).padEnd(longestKey)}  ${visibleLine(formatValue(info), 300)}`),
   ]);
 }
 

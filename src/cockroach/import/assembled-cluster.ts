@@ -5,7 +5,7 @@ import { formatCount } from "../../kernel/units.ts";
 import { maxNodes } from "../../scenario/cluster/node-fields.ts";
 import { show } from "../../scenario/written.ts";
 import type { ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
-import { liveNodes, type NodeStates, nodesInWords } from "./live-nodes.ts";
+import { formatNodes, liveNodes, type NodeStates } from "./live-nodes.ts";
 import { isRedacted } from "./localities.ts";
 import { decodeLiveness, decodeRange, decodeStore, uuidOf } from "./stored-values.ts";
 import { tidied } from "./tidied.ts";
@@ -88,7 +88,7 @@ function redaction(nodes: readonly ObservedNode[]): string[] {
     locality.filter(({ value }) => isRedacted(value)).map(({ key }) => show(key));
   const ids = nodes.filter((node) => hidden(node).length > 0).map(({ id }) => id);
   const keys = [...new Set(nodes.flatMap(hidden))].slice(0, 5).join(" and ");
-  return ids.length === 0 ? [] : [`no difference in ${keys} among ${nodesInWords(ids)}: the source is redacted there`];
+  return ids.length === 0 ? [] : [`no difference in ${keys} among ${formatNodes(ids)}: the source is redacted there`];
 }
 
 /** A record is published as soon as it is renewed. */

@@ -1,5 +1,5 @@
 import type { Tier } from "../../gossip/wire/descriptors.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { ObservedCluster, ObservedNode } from "./cluster.ts";
 import type { Places } from "./places.ts";
 import { type Build, type ClusterSoftware, groupProtocol } from "./software.ts";
@@ -53,7 +53,7 @@ interface Group {
 function groupsOf(nodes: readonly ObservedNode[], { siteOf }: Places, builds: readonly Build[]): Group[] {
   const groups: Group[] = [];
   for (const [index, node] of nodes.entries()) {
-    const [site, locality, build] = [siteOf[index] ?? 0, localityText(node.locality), present(builds[index])];
+    const [site, locality, build] = [siteOf[index] ?? 0, localityText(node.locality), assertDefined(builds[index])];
     const group = groups.at(-1);
     const isAlike = group?.site === site && group.locality === locality && group.build === build;
     if (isAlike && group.last === node.id - 1) group.last = node.id;

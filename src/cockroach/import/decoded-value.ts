@@ -40,7 +40,7 @@ function printable(value: Uint8Array): string | null {
 }
 
 /** The value of an info in one readable line. */
-export function valueInWords(info: ObservedInfo): string {
+export function formatValue(info: ObservedInfo): string {
   const decoded = decodedValue(info);
   if (decoded === null) return `${formatBytes(info.size)} that cannot be read`;
   if (typeof decoded === "string") return decoded === "" ? "nothing" : decoded;
@@ -49,7 +49,7 @@ export function valueInWords(info: ObservedInfo): string {
 }
 
 const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => string>> = {
-  "node:": (value) => nodeInWords(value),
+  "node:": (value) => formatNode(value),
   "store:": (value) => {
     const capacity = partOf(value, "capacity");
     const { node_id: node } = partOf(value, "node");
@@ -71,7 +71,7 @@ const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => str
   },
 };
 
-function nodeInWords(value: Plain): string {
+function formatNode(value: Plain): string {
   const address = partOf(value, "address").address_field;
   const { tiers } = partOf(value, "locality");
   const locality = (Array.isArray(tiers) ? (tiers as Plain[]) : []).map((tier) => `${tier.key}=${tier.value}`);

@@ -25,14 +25,14 @@ export function liveNodes(
   const nodes = all.filter(({ id }) => !leftOut.some((absence) => absence === absenceOf(id)));
   const skipped = leftOut.flatMap((absence) => {
     const ids = all.map(({ id }) => id).filter((id) => absenceOf(id) === absence);
-    return ids.length === 0 ? [] : `${nodesInWords(ids)}, which ${ids.length === 1 ? "is" : "are"} ${absence}`;
+    return ids.length === 0 ? [] : `${formatNodes(ids)}, which ${ids.length === 1 ? "is" : "are"} ${absence}`;
   });
   const assumed = isStalled && nodes.length > 0 ? ["the nodes run, though the source calls none of them live"] : [];
   return { nodes, skipped, assumed };
 }
 
 /** "nodes 1 and 5" */
-export function nodesInWords(ids: readonly number[]): string {
+export function formatNodes(ids: readonly number[]): string {
   const words = formatIds(ids, 20);
   return `${ids.length === 1 ? "node" : "nodes"} ${words.endsWith("more") ? words : words.replace(/, (?=[^,]*$)/, " and ")}`;
 }

@@ -2,7 +2,7 @@ import { type Release, releaseNames, releases } from "../../gossip/releases/vers
 import { exactDuration } from "../../kernel/units.ts";
 import { presetOptions } from "../../scenario/cockroach/preset-options.ts";
 import type { ObservedCluster, ObservedNode } from "./cluster.ts";
-import { nodesInWords } from "./live-nodes.ts";
+import { formatNodes } from "./live-nodes.ts";
 import { lacksPatch, type Patched, patchedIn } from "./patches.ts";
 import { newerThanKnown, releaseByTimers, releaseOf } from "./release.ts";
 import { comment, inline } from "./yaml-text.ts";
@@ -41,7 +41,7 @@ export function softwareOf(cluster: ObservedCluster): ClusterSoftware {
   const unnamed = cluster.nodes.filter((_, index) => named[index] === null).map(({ id }) => id);
   const guess =
     commonest !== undefined
-      ? `the same release on ${nodesInWords(unnamed)}, for which the source names none`
+      ? `the same release on ${formatNodes(unnamed)}, for which the source names none`
       : timed === null
         ? "the newest release; the source names none"
         : "the nodes' release, which the source does not name; its timers fit the infos best";

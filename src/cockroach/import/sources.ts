@@ -146,8 +146,8 @@ function* partsOf(text: string): Generator<string | Document> {
     const start = match.index + match[0].length;
     const document = documentAt(text, start);
     // A log may have a part of anything in it.
-    const isMeant = text.slice(0, start).trim() === "" || /^\{\s*"infos"/.test(text.slice(start, start + 100));
-    if ("problem" in document && !isMeant) {
+    const isApplicable = text.slice(0, start).trim() === "" || /^\{\s*"infos"/.test(text.slice(start, start + 100));
+    if ("problem" in document && !isApplicable) {
       begin.lastIndex = start + 1;
       failures++;
       continue;

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { type RecoveryDeadline, spread } from "../../scenario/cockroach/recovery.ts";
 import type { CockroachProbe } from "../probe.ts";
@@ -104,7 +104,7 @@ function isUnderWay({ nodes, streams }: Ledger, version: LedgerEntry): boolean {
     const [sender, receiver] = [nodes.get(from), nodes.get(to)];
     if (sender === undefined || receiver === undefined || inFlight.length === 0) return false;
     if (!hasSeen(sender, version) || hasSeen(receiver, version)) return false;
-    return deliveredUntil < present(sender.storedAt.get(version.info.key));
+    return deliveredUntil < assertDefined(sender.storedAt.get(version.info.key));
   };
   return [...streams.values()].some(
     ({ isOpen, dialler, listener, directions }) =>

@@ -1,6 +1,6 @@
 import type { Info } from "../../gossip/info.ts";
 import type { Request, Response } from "../../gossip/wire/messages.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { ProcessorLoad } from "../../simulation/processor.ts";
 import type { TracedStreamEnd } from "../../simulation/traced.ts";
 import type { TracedGossip } from "../probe.ts";
@@ -119,11 +119,11 @@ export class Ledger {
   }
 
   paused(id: number): void {
-    present(this.nodes.get(id)).isPaused = true;
+    assertDefined(this.nodes.get(id)).isPaused = true;
   }
 
   resumed(time: number, id: number): void {
-    const node = present(this.nodes.get(id));
+    const node = assertDefined(this.nodes.get(id));
     node.isPaused = false;
     node.resumedAt = time;
   }

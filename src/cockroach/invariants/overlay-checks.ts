@@ -1,5 +1,5 @@
 import type { ConnectionEvent } from "../../gossip/environment.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { overlayNeighbours } from "../../scenario/overlay/graph.ts";
 import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import { addressOf } from "../../simulation/address.ts";
@@ -20,7 +20,7 @@ export class OverlayChecks {
   }
 
   happened(time: number, node: NodeRecord, event: ConnectionEvent): void {
-    const { dials, admits } = present(this.#neighbours[node.id - 1]);
+    const { dials, admits } = assertDefined(this.#neighbours[node.id - 1]);
     const keeps = (isSo: boolean, what: string) =>
       must(isSo, "keeps to the overlay", () => `node ${node.id} ${what} at ${seconds(time)}`);
     if (event.type === "dialled") {

@@ -1,5 +1,5 @@
 import type { Info } from "../../gossip/info.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { type Handling, isPublication, type Ledger, type LedgerEntry, type NodeRecord } from "./ledger.ts";
 import { must, seconds } from "./violation.ts";
 
@@ -122,7 +122,7 @@ export class PrefixCheck {
   #checkOne(time: number, node: NodeRecord, publication: LedgerEntry, stamp: number): void {
     const { key, value, originStamp, ttlStamp } = publication.info;
     if ((node.newest.get(key) ?? never) >= value.time || isLeftOut(time, node, publication)) return;
-    const replaced = present(this.#ledger.versions.get(key)).some(
+    const replaced = assertDefined(this.#ledger.versions.get(key)).some(
       (other) =>
         other.info.value.time >= value.time &&
         (isLeftOut(time, node, other) || (this.#ledger.hasPacedLinks && other.origin !== publication.origin)),

@@ -1,6 +1,6 @@
 import type { Info } from "../../gossip/info.ts";
 import type { Request, Response } from "../../gossip/wire/messages.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { TracedStreamEnd } from "../../simulation/traced.ts";
 import {
   type Handling,
@@ -106,7 +106,7 @@ export class StreamChecks {
   /** One for each Request (V4.4); the first may wait for the receiver's first pass. */
   #checkAcks(time: number, stream: StreamRecord): void {
     const since = stream.firstRequestTaken;
-    if (since === null || time - since < present(this.#ledger.nodes.get(stream.listener)).grace) return;
+    if (since === null || time - since < assertDefined(this.#ledger.nodes.get(stream.listener)).grace) return;
     const due = stream.directions[0].received;
     must(
       stream.acks === due,
@@ -120,13 +120,13 @@ export class StreamChecks {
     const { firstRequestTaken: taken } = stream;
     for (const side of [0, 1] as const) {
       const { inFlight, infos, view } = stream.directions[side];
-      const node = present(this.#ledger.nodes.get(side === 0 ? stream.dialler : stream.listener));
+      const node = assertDefined(this.#ledger.nodes.get(side === 0 ? stream.dialler : stream.listener));
       const since = time - node.grace - node.state.options.batchDelay - node.state.longestWait;
       // A client may take a second before it begins (L3).
       if (taken === null || taken > since - second || stream.mustEnd !== null) return;
       if ((inFlight[0]?.time ?? since) < since) continue;
       for (const info of node.infos.values()) {
-        if (info.ttlStamp <= time + node.lead || present(node.storedAt.get(info.key)) > since) continue;
+        if (info.ttlStamp <= time + node.lead || assertDefined(node.storedAt.get(info.key)) > since) continue;
         const isSaid = infos.has(nameOf(info)) || info.originStamp <= (view.get(info.nodeId) ?? never);
         must(
           isSaid,

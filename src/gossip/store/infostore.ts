@@ -24,7 +24,7 @@ import type { MessageId } from "./records/message-records.ts";
 import type { Records } from "./records/records.ts";
 import type { StampMapId } from "./records/stamp-maps.ts";
 import { lengthened } from "./short-list.ts";
-import { type Dice, drawOrder, shuffled, skipShuffle } from "./shuffle.ts";
+import { drawOrder, type Rng, shuffled, skipShuffle } from "./shuffle.ts";
 
 export interface InfoStoreOptions {
   /** See `InfoStore.nodeId`. */
@@ -40,7 +40,7 @@ export interface InfoStoreOptions {
   /** v2.1: own infos that a peer sends back advance the clock (S5). */
   readonly ratchetsClock: boolean;
   /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
-  readonly dice: Dice;
+  readonly dice: Rng;
   readonly observer: Observer | null;
 }
 
@@ -70,7 +70,7 @@ export class InfoStore {
   readonly #infos: Infos;
   readonly #options: InfoStoreOptions;
   readonly #clock: MonotonicClock;
-  readonly #dice: Dice;
+  readonly #dice: Rng;
   readonly #callbacks: Callbacks;
   readonly #observer: Observer | null;
   /** By the index of the key. The store has a reference to each. */

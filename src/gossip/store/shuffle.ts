@@ -4,7 +4,7 @@ import type { Environment } from "../environment.ts";
 import { IntList } from "./records/int-list.ts";
 
 /** A source of random numbers. An object, since V8 does not inline a function of which each node has its own. */
-export type Dice = Pick<Environment, "uniform">;
+export type Rng = Pick<Environment, "uniform">;
 
 /**
  * The items in an order drawn at random (Fisher and Yates), for what the original leaves to the order of a Go map (B.15). The list
@@ -12,13 +12,13 @@ export type Dice = Pick<Environment, "uniform">;
  *
  * Rules: B.15.
  */
-export function shuffled<T>(items: readonly T[], dice: Dice): readonly T[] {
+export function shuffled<T>(items: readonly T[], dice: Rng): readonly T[] {
   if (items.length < 2) return items;
   return Array.from(drawOrder(items.length, dice, new IntList()).values(), (place) => items[place]!);
 }
 
 /** Fills `order` with the numbers below `count`, in the order in which `shuffled` would put them. */
-export function drawOrder(count: number, dice: Dice, order: IntList): IntList {
+export function drawOrder(count: number, dice: Rng, order: IntList): IntList {
   order.length = 0;
   for (let place = 0; place < count; place++) order.push(place);
   for (let rest = count; rest > 1; rest--) {
@@ -31,6 +31,6 @@ export function drawOrder(count: number, dice: Dice, order: IntList): IntList {
 }
 
 /** Draws as many numbers as `shuffled` would for so many items, where their order does not matter. */
-export function skipShuffle(count: number, dice: Dice): void {
+export function skipShuffle(count: number, dice: Rng): void {
   for (let rest = count; rest > 1; rest--) dice.uniform();
 }

@@ -50,7 +50,7 @@ export function connectionProbe(pair: readonly [number, number]): Probe & { hist
   const add = (time: Time, node: number, event: PairEvent["event"]) =>
     events.push({ time, node, event, places: placesOf(node) });
   const peerOf = (node: number) => (node === a ? b : node === b ? a : null);
-  const isMeant = (node: number, event: OverlayEvent): boolean => {
+  const isApplicable = (node: number, event: OverlayEvent): boolean => {
     const peer = peerOf(node);
     if (event.type === "dialled") return peer !== null && event.address === addressOf(peer);
     if (event.type === "hung-up") return peer !== null && (event.peerId === peer || event.address === addressOf(peer));
@@ -68,7 +68,7 @@ export function connectionProbe(pair: readonly [number, number]): Probe & { hist
       if (peerOf(node) !== null) add(time, node, { type: "down" });
     },
     connection(time, node, event) {
-      if (isMeant(node, event)) add(time, node, event);
+      if (isApplicable(node, event)) add(time, node, event);
     },
     history: () => ({ events, places: [placesOf(a), placesOf(b)] }),
   };

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -183,7 +183,7 @@ export function spreadProbe(
     const { sites, latency, loopback } = scenario.network;
     const topology = new Topology({ siteCount: sites.length, latency, loopback, jitter: null });
     const shortest = pathBound(scenario);
-    const siteOf = (node: number) => present(scenario.cluster.nodes[node - 1]).site;
+    const siteOf = (node: number) => assertDefined(scenario.cluster.nodes[node - 1]).site;
     const arrivalAt = (node: number, { time, hops, copy }: StoredCopy): Arrival[] => {
       if (copy === null) return [];
       const { from } = copy;

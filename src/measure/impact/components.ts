@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 
 /** The connected components of a graph that changes edge by edge. Two nodes may have several edges. */
 export class Components {
@@ -35,7 +35,7 @@ export class Components {
 
   /** The node must have no edges left. */
   remove(node: number): void {
-    const component = present(this.#componentOf.get(node));
+    const component = assertDefined(this.#componentOf.get(node));
     this.#all.delete(component);
     this.#componentOf.delete(node);
     this.#edges.delete(node);
@@ -44,7 +44,7 @@ export class Components {
 
   connect(a: number, b: number): void {
     this.#countEdges(a, b, 1);
-    const [one, other] = [present(this.#componentOf.get(a)), present(this.#componentOf.get(b))];
+    const [one, other] = [assertDefined(this.#componentOf.get(a)), assertDefined(this.#componentOf.get(b))];
     if (one === other) return;
     const [small, large] = one.size < other.size ? [one, other] : [other, one];
     this.#all.delete(small);
@@ -56,7 +56,7 @@ export class Components {
     if (this.#countEdges(a, b, -1) > 0) return;
     const part = this.#splitOff(a, b);
     if (part === null) return;
-    const whole = present(this.#componentOf.get(a));
+    const whole = assertDefined(this.#componentOf.get(a));
     for (const node of part) whole.delete(node);
     this.#found(part);
     if (whole === this.#largest) this.#largest = null;
@@ -71,7 +71,7 @@ export class Components {
     for (let [one, other] = [searchFrom(a), searchFrom(b)]; ; [one, other] = [other, one]) {
       const next = one.waiting.next();
       if (next.done) return one.seen;
-      for (const neighbour of present(this.#edges.get(next.value)).keys()) {
+      for (const neighbour of assertDefined(this.#edges.get(next.value)).keys()) {
         if (other.seen.has(neighbour)) return null;
         one.seen.add(neighbour);
       }
@@ -84,7 +84,7 @@ export class Components {
   }
 
   #countEdges(a: number, b: number, change: number): number {
-    const [ofA, ofB] = [present(this.#edges.get(a)), present(this.#edges.get(b))];
+    const [ofA, ofB] = [assertDefined(this.#edges.get(a)), assertDefined(this.#edges.get(b))];
     const count = (ofA.get(b) ?? 0) + change;
     if (count > 0) {
       ofA.set(b, count);

@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
 import { Components } from "./components.ts";
 import type { CutOff } from "./fault-impact.ts";
-import type { Strike } from "./strike.ts";
+import type { ActiveFault } from "./strike.ts";
 
 /** A time for which more nodes are cut off than without the fault. */
 interface Spell {
@@ -13,9 +13,9 @@ interface Spell {
 /** For how long running nodes are outside the largest component of `graph`. A split is charged to the faults that began or ended last before it. */
 export class CutOffWatch {
   readonly graph = new Components();
-  readonly #spells = new Map<Strike, Spell>();
-  readonly #found = new Map<Strike, CutOff>();
-  #suspects: Strike[] = [];
+  readonly #spells = new Map<ActiveFault, Spell>();
+  readonly #found = new Map<ActiveFault, CutOff>();
+  #suspects: ActiveFault[] = [];
   #suspectsSince: Time = 0;
   #now: Time = 0;
   /** Before the changes of this moment. */
@@ -28,7 +28,7 @@ export class CutOffWatch {
   }
 
   /** A fault began or ended. */
-  changed(strike: Strike): void {
+  changed(strike: ActiveFault): void {
     if (this.#now > this.#suspectsSince) this.#suspects = [];
     this.#suspectsSince = this.#now;
     this.#suspects.push(strike);
@@ -40,7 +40,7 @@ export class CutOffWatch {
     for (const [strike, { from }] of this.#spells) this.#note(strike, { longest: time - from, nodes: 0, atEnd });
   }
 
-  of(strike: Strike): CutOff | null {
+  of(strike: ActiveFault): CutOff | null {
     return this.#found.get(strike) ?? null;
   }
 
@@ -59,7 +59,7 @@ export class CutOffWatch {
     this.#outside = outside;
   }
 
-  #note(strike: Strike, { nodes, longest, atEnd }: CutOff): void {
+  #note(strike: ActiveFault, { nodes, longest, atEnd }: CutOff): void {
     const found = this.#found.get(strike) ?? { nodes, longest };
     this.#found.set(strike, { nodes: Math.max(nodes, found.nodes), longest: Math.max(longest, found.longest), atEnd });
   }

@@ -8,7 +8,7 @@ import { type RunPhases, type Span, settledAt } from "../steady.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import { OverlayWatch } from "./overlay-watch.ts";
 import { SpreadLog } from "./spread-log.ts";
-import { type Strike, strikeOf } from "./strike.ts";
+import { type ActiveFault, strikeOf } from "./strike.ts";
 import type { ViewWatch } from "./view-watch.ts";
 
 /** The steady state in which a span ends. */
@@ -28,8 +28,8 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
   if (scenario.faults.length === 0) return { probes: [], spread() {}, impacts: () => [] };
   const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
-  const strikes: Strike[] = [];
-  const active = new Map<FaultEffect, Strike>();
+  const strikes: ActiveFault[] = [];
+  const active = new Map<FaultEffect, ActiveFault>();
   const faults: Probe = {
     fault(time, effect, isActive, source) {
       const strike = active.get(effect) ?? strikeOf(time, effect, source, scenario);
@@ -71,12 +71,12 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
  * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one only if it settled; the first
  * and the last are those of `recovery.bytes`.
  */
-function steadyStates(strikes: readonly Strike[], phases: RunPhases, steadyIn: SteadyIn) {
+function steadyStates(strikes: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
   const [first = 0, ...later] = new Set(strikes.map(({ from }) => from));
   const ends = [first, ...later.filter((time) => settledAt(phases, time) !== null), phases.endTime];
   const states = ends.map((end) => ({ end, steady: steadyIn({ from: 0, to: end }) }));
   const began = new Map<number, Time>(strikes.toReversed().map(({ source, from }) => [source, from]));
-  return ({ source, from, to }: Strike) => ({
+  return ({ source, from, to }: ActiveFault) => ({
     before: states.findLast(({ end, steady }) => steady !== null && end <= (began.get(source) ?? 0))?.steady ?? null,
     after: states.find(({ end, steady }) => steady !== null && end > (to ?? from))?.steady ?? null,
   });

@@ -1,17 +1,17 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { End, OverlayEdge } from "../open-connections.ts";
 import type { FaultDetection } from "./fault-impact.ts";
-import type { Strike } from "./strike.ts";
+import type { ActiveFault } from "./strike.ts";
 
 /** Follows the connections that one fault has hit, until the running nodes have noticed. */
 export class Noticing {
-  readonly #strike: Strike;
+  readonly #strike: ActiveFault;
   readonly #connections: number;
   /** The connections that a running node still holds. */
   readonly #held: Readonly<Record<End, Set<OverlayEdge>>>;
   #time: Duration | null = null;
 
-  constructor(strike: Strike, open: Iterable<OverlayEdge>, runs: (node: number) => boolean) {
+  constructor(strike: ActiveFault, open: Iterable<OverlayEdge>, runs: (node: number) => boolean) {
     const hit = [...open].filter(({ client, server }) => strike.hits(client, server));
     const heldBy = (end: End) => new Set(hit.filter((one) => one.heldBy[end] && runs(one[end])));
     this.#strike = strike;

@@ -5,15 +5,15 @@ import { type OverlayEdge, openConnections } from "../open-connections.ts";
 import { CutOffWatch } from "./cut-off.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import { Noticing } from "./noticing.ts";
-import type { Strike } from "./strike.ts";
+import type { ActiveFault } from "./strike.ts";
 
 /** What faults do to the overlay: when they are noticed, and whom they cut off. */
 export class OverlayWatch {
   readonly #nodes: Scenario["cluster"]["nodes"];
   readonly #cutOff = new CutOffWatch();
-  readonly #noticing = new Map<Strike, Noticing>();
+  readonly #noticing = new Map<ActiveFault, Noticing>();
   readonly #unnoticed = new Set<Noticing>();
-  readonly #blocking = new Set<Strike>();
+  readonly #blocking = new Set<ActiveFault>();
   /** Held by both ends, of which both run, with nothing in between that blocks them. */
   readonly #working = new Set<OverlayEdge>();
   readonly #connections = openConnections({
@@ -49,7 +49,7 @@ export class OverlayWatch {
     ended: (time) => this.#cutOff.ended(time),
   };
 
-  began(strike: Strike): void {
+  began(strike: ActiveFault): void {
     const { effect, from } = strike;
     const near = "nodes" in effect ? effect.nodes : this.#nodes.map((_, index) => index + 1);
     const connections = new Set(near.flatMap((node) => [...this.#connections.of(node)]));
@@ -61,12 +61,12 @@ export class OverlayWatch {
     this.#cutOff.changed(strike);
   }
 
-  ended(time: Time, strike: Strike): void {
+  ended(time: Time, strike: ActiveFault): void {
     this.#review(time, this.#blocking.delete(strike) ? this.#connections.all() : []);
     this.#cutOff.changed(strike);
   }
 
-  of(strike: Strike): Pick<FaultImpact, "detection" | "cutOff"> {
+  of(strike: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
     const detection = this.#noticing.get(strike)?.measurement() ?? { severs: false, connections: 0, time: null };
     return { detection, cutOff: this.#cutOff.of(strike) };
   }

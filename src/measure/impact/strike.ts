@@ -4,7 +4,7 @@ import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import { cutsOf } from "../recording/cuts.ts";
 
 /** A fault as it happens. */
-export interface Strike {
+export interface ActiveFault {
   readonly effect: FaultEffect;
   readonly source: number;
   readonly from: Time;
@@ -16,7 +16,7 @@ export interface Strike {
   readonly hits: (a: number, b: number) => boolean;
 }
 
-export function strikeOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): Strike {
+export function strikeOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): ActiveFault {
   const strike = { effect, source, from, to: null };
   if ("nodes" in effect) {
     const nodes = new Set(effect.nodes);

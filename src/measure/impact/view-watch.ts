@@ -2,7 +2,7 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ViewsProbe } from "../views.ts";
 import type { FaultImpact } from "./fault-impact.ts";
-import type { Strike } from "./strike.ts";
+import type { ActiveFault } from "./strike.ts";
 
 /**
  * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no running node takes a peer
@@ -19,16 +19,16 @@ export class ViewWatch {
   readonly #views: ViewsProbe | null;
   readonly #nodes: readonly number[];
   /** Of the strikes that views can tell of; null until they are noticed. */
-  readonly #times = new Map<Strike, Duration | null>();
-  readonly #severing = new Map<Strike, StaleViews>();
-  readonly #slowing = new Set<Strike>();
+  readonly #times = new Map<ActiveFault, Duration | null>();
+  readonly #severing = new Map<ActiveFault, StaleViews>();
+  readonly #slowing = new Set<ActiveFault>();
 
   constructor(views: ViewsProbe | null, nodes: number) {
     this.#views = views;
     this.#nodes = Array.from({ length: nodes }, (_, index) => index + 1);
   }
 
-  began(strike: Strike): void {
+  began(strike: ActiveFault): void {
     if (this.#views === null) return;
     const stale = new StaleViews(strike, this.#views, this.#nodes);
     if (stale.remain()) {
@@ -43,12 +43,12 @@ export class ViewWatch {
     this.#review(strike.from);
   }
 
-  ended(_: Time, strike: Strike): void {
+  ended(_: Time, strike: ActiveFault): void {
     this.#severing.delete(strike);
     this.#slowing.delete(strike);
   }
 
-  of(strike: Strike): Pick<FaultImpact, "detection" | "cutOff"> {
+  of(strike: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
     const time = this.#times.get(strike);
     const by = time === undefined ? "nothing" : "views";
     return { detection: { severs: strike.action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
@@ -63,7 +63,7 @@ export class ViewWatch {
     for (const [strike, stale] of this.#severing) if (!stale.remain()) this.#noticed(time, strike);
   }
 
-  #noticed(time: Time, strike: Strike): void {
+  #noticed(time: Time, strike: ActiveFault): void {
     this.#times.set(strike, time - strike.from);
     this.ended(time, strike);
   }
@@ -73,13 +73,13 @@ type Pair = readonly [observer: number, peer: number];
 
 /** Whether some node still takes a peer beyond a fault for a member. A partition has too many pairs to store, so this follows one at a time. */
 class StaleViews {
-  readonly #strike: Strike;
+  readonly #strike: ActiveFault;
   readonly #views: ViewsProbe;
   readonly #nodes: readonly number[];
   #rest: Iterator<Pair, undefined> | undefined;
   #witness: Pair | undefined;
 
-  constructor(strike: Strike, views: ViewsProbe, nodes: readonly number[]) {
+  constructor(strike: ActiveFault, views: ViewsProbe, nodes: readonly number[]) {
     this.#strike = strike;
     this.#views = views;
     this.#nodes = nodes;

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
 import type { OverlayEvent } from "../../simulation/traced.ts";
@@ -48,7 +48,7 @@ export class LinkLog {
     const name = this.#nameOf(client, server);
     // The client may have given up before the server came to its request.
     if (!this.#dialling.has(name)) this.#dial(time, client, server, 0);
-    const link = present(this.#dialling.get(name));
+    const link = assertDefined(this.#dialling.get(name));
     this.#dialling.delete(name);
     this.#open.set(name, link);
     this.#opened.set(link, time - this.#dialled.at(link) + 1);

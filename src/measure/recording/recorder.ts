@@ -51,7 +51,7 @@ export function recorder(
   const releases = new ReleaseLog(scenario);
   const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };
   const faults = new Map<FaultEffect, { readonly from: Time; to: Time | null }>();
-  const faultInWords = faultWords(scenario);
+  const formatFault = faultWords(scenario);
   let endTime: Time = 0;
 
   const life = (time: Time, node: number, state: (typeof nodeStates)[number]) => {
@@ -135,7 +135,7 @@ export function recorder(
         releases: releases.names,
         keys,
         faults: [...faults].map(([effect, { from, to }]) => ({
-          words: faultInWords(effect),
+          words: formatFault(effect),
           from,
           to,
           cuts: cutsOf(effect, scenario),

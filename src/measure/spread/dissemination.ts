@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { Slabs } from "../../kernel/slabs.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -179,12 +179,12 @@ export class DisseminationProbe implements Probe {
       if (node !== latest.origin) latest.reachedLateNode = true;
       return;
     }
-    const arrived = present(open[place]);
+    const arrived = assertDefined(open[place]);
     if (arrived.index <= before) return;
     key.held[key.heldAt + node] = arrived.index;
     let isDone = false;
     for (let at = placeAfter(open, before, place); at <= place; at++) {
-      const version = present(open[at]);
+      const version = assertDefined(open[at]);
       if (!this.#audience.awaits(node, version)) continue;
       const crossed = version.times.length;
       this.#reach(time, node, version, version === arrived, info);
@@ -237,7 +237,7 @@ export class DisseminationProbe implements Probe {
 
   #close(key: Followed): void {
     for (let place = key.open.length - 1; place >= 0; place--) {
-      const version = present(key.open[place]);
+      const version = assertDefined(key.open[place]);
       if (!isComplete(version)) continue;
       if (version !== key.latest) this.#samples.add(version);
       key.open.splice(place, 1);
@@ -297,6 +297,7 @@ function placeOf(valueTimes: readonly ClockTime[], valueTime: ClockTime): number
 /** Where those begin that come after version `index`, at or before `place`. */
 function placeAfter(open: readonly SpreadVersion[], index: number, place: number): number {
   let first = place;
-  while (first > 0 && present(open[first]).index > index + 1 && present(open[first - 1]).index > index) first--;
+  while (first > 0 && assertDefined(open[first]).index > index + 1 && assertDefined(open[first - 1]).index > index)
+    first--;
   return first;
 }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { TracedInfo } from "../../simulation/traced.ts";
 import { Histogram } from "../histogram.ts";
@@ -89,7 +89,7 @@ export class SpreadSamples {
 
   /** How many versions reached so many thousandths of the nodes within `limit`. */
   within(threshold: number, limit: Duration): ReturnType<Sample["within"]> {
-    return present(this.#times[thresholds.indexOf(threshold as Threshold)]).within(limit);
+    return assertDefined(this.#times[thresholds.indexOf(threshold as Threshold)]).within(limit);
   }
 
   /** `bytes`: the protobuf bytes that were sent. */
@@ -103,12 +103,12 @@ export class SpreadSamples {
   }
 
   #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
-    const at = (threshold: number) => summaryOf(present(this.#times[threshold]));
+    const at = (threshold: number) => summaryOf(assertDefined(this.#times[threshold]));
     return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
   }
 
   #samplesOf(threshold: number, group: GroupSamples): Sample[] {
-    const all = present(this.#times[threshold]);
+    const all = assertDefined(this.#times[threshold]);
     if (threshold === 0) return [all, group.t50];
     return threshold === 2 ? [all, group.t99] : [all];
   }
@@ -118,7 +118,7 @@ export class SpreadSamples {
     if (exact < reached) this.#counts.overtaken++;
     if (bound === 0) return;
     this.#bounds.add(bound);
-    this.#stretches.add(present(times.at(-1)) / bound);
+    this.#stretches.add(assertDefined(times.at(-1)) / bound);
   }
 
   #addIncomplete({ age, overdue, bound }: Shortfall): void {

@@ -1,4 +1,4 @@
-import { assert, present } from "../../kernel/assert.ts";
+import { assert, assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration } from "../../kernel/time.ts";
@@ -88,7 +88,7 @@ export class Fabric {
   /** All pairs of hosts whose route leads over a link between two sites. */
   selectLink(link: { readonly from: number; readonly to: number; readonly oneWay: boolean }): LinkSelector {
     assert(this.links !== null, "a link between sites needs sites with links");
-    return viaLink(this.links, (id) => present(this.#sites[id - 1]), link);
+    return viaLink(this.links, (id) => assertDefined(this.#sites[id - 1]), link);
   }
 
   path(from: AttachedHost, to: AttachedHost): Path | null {

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Rule, Share } from "../rules/rules.ts";
@@ -86,7 +86,7 @@ export class Path {
       this.#followed = changes.count();
       this.#stretches = this.#stretchesOf(changes.way(), changes.mean());
     }
-    return present(this.#stretches[hop]);
+    return assertDefined(this.#stretches[hop]);
   }
 
   /** How many queues are on it. */
@@ -124,7 +124,7 @@ export class Path {
 
   /** When a packet that leaves at `time` comes to queue number `hop`, or to the end: never before the one that left before it. */
   arrival(hop: number, time: Time, random: Random | null): Time {
-    const arrival = Math.max(present(this.#arrivals[hop]), time + this.transit(hop, random));
+    const arrival = Math.max(assertDefined(this.#arrivals[hop]), time + this.transit(hop, random));
     this.#arrivals[hop] = arrival;
     return arrival;
   }
@@ -138,7 +138,7 @@ export class Path {
 
   /** Takes a packet into queue number `hop`, to which its last bit has come; returns when its last bit has left. */
   pass(hop: number, time: Time, bytes: number): Time {
-    const { queue, rule } = present(this.#stages[hop]);
+    const { queue, rule } = assertDefined(this.#stages[hop]);
     if (rule !== null && !rule.isActive) return time;
     const segment = Math.min(bytes, mtu);
     return queue.forward(time, {

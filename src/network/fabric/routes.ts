@@ -1,4 +1,4 @@
-import { assert, present } from "../../kernel/assert.ts";
+import { assert, assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 
 /** One direction of a link between two sites. */
@@ -30,9 +30,9 @@ export class Routes {
   links(from: number, to: number): number[] {
     const path: number[] = [];
     for (let at = from; at !== to; ) {
-      const link = present(this.#first[at * this.#siteCount + to]);
+      const link = assertDefined(this.#first[at * this.#siteCount + to]);
       path.push(link);
-      at = present(this.#links[link]).to;
+      at = assertDefined(this.#links[link]).to;
     }
     return path;
   }
@@ -45,7 +45,7 @@ function firstLinks(options: {
 }): Int32Array {
   const { siteCount, latency, links } = options;
   const first = new Int32Array(siteCount * siteCount).fill(-1);
-  const between = (from: number, to: number) => (from === to ? 0 : present(latency[from * siteCount + to]));
+  const between = (from: number, to: number) => (from === to ? 0 : assertDefined(latency[from * siteCount + to]));
   for (const [index, link] of links.entries()) {
     assert(link.latency > 0, "a link takes time");
     for (let to = 0; to < siteCount; to++) {

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
 
@@ -22,7 +22,7 @@ export class Topology {
   }
 
   mean(from: number, to: number): Duration {
-    return present(this.#latency[from * this.siteCount + to]);
+    return assertDefined(this.#latency[from * this.siteCount + to]);
   }
 
   /** Draws a latency with this mean. */

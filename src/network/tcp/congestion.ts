@@ -1,5 +1,5 @@
 import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { fullSegment } from "./overhead.ts";
@@ -168,7 +168,7 @@ export class CongestionWindow implements Alarmed {
   #sendWaiting(): void {
     const released: MessagePacket[] = [];
     while (this.#waiting.length > 0) {
-      const packet = present(this.#waiting[0]);
+      const packet = assertDefined(this.#waiting[0]);
       const room = this.#room();
       if (packet.bytes > Math.min(room, acknowledgedTogether)) {
         const bytes = Math.min(Math.floor(room / fullSegment) * fullSegment, acknowledgedTogether);

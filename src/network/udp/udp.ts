@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
@@ -225,11 +225,11 @@ export class Udp implements DatagramCarrier {
   }
 
   #host(id: number): Endpoint {
-    return present(this.#hosts[id - 1]);
+    return assertDefined(this.#hosts[id - 1]);
   }
 
   #site(id: number): number {
-    return this.#fabric.topology.siteCount === 1 ? 0 : present(this.#sites[id - 1]);
+    return this.#fabric.topology.siteCount === 1 ? 0 : assertDefined(this.#sites[id - 1]);
   }
 
   #streamOf(id: number): Random {

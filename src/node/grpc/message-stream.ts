@@ -7,7 +7,7 @@ export interface MessageStreamOptions {
   readonly limits: StreamLimits;
   readonly compresses: boolean;
   /** A stream is closed when its peer has neither read pending data nor continued an incomplete message for this many milliseconds. */
-  readonly patience: number;
+  readonly timeoutMs: number;
   /** Whether this is the side that answers: messages then wait while the peer is slow to read, and the peer has to begin. */
   readonly answers: boolean;
   readonly onMessage: (message: Uint8Array) => void;
@@ -146,9 +146,9 @@ export class MessageStream {
   }
 
   #giveUpLater(reason: string): NodeJS.Timeout {
-    const { patience, onError } = this.#options;
-    const error = new RpcError(statusCode.unavailable, `${reason} for ${patience / 1000} s`);
-    return setTimeout(() => onError(error), patience);
+    const { timeoutMs, onError } = this.#options;
+    const error = new RpcError(statusCode.unavailable, `${reason} for ${timeoutMs / 1000} s`);
+    return setTimeout(() => onError(error), timeoutMs);
   }
 
   #guard(action: () => void): void {

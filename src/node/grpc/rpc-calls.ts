@@ -37,7 +37,7 @@ export interface CallOptions {
   readonly methods: RpcMethods;
   readonly limits: StreamLimits;
   /** Milliseconds that a peer may take to send a request, or to read what it is sent. */
-  readonly patience: number;
+  readonly timeoutMs: number;
   readonly log: Log;
 }
 
@@ -99,7 +99,7 @@ class Call implements OpenCall {
   answer(method: (request: Uint8Array, peer: string) => Uint8Array): void {
     const stream = this.#stream;
     const reader = new MessageReader({ ...this.#options.limits, maxMessage: maxRequest });
-    stream.setTimeout(this.#options.patience, () => stream.close());
+    stream.setTimeout(this.#options.timeoutMs, () => stream.close());
     stream.on("close", () => reader.clear());
     stream.on("end", () => {
       if (stream.headersSent || stream.closed) return;
@@ -123,11 +123,11 @@ class Call implements OpenCall {
 
   open(method: (stream: RpcStream) => RpcStreamHandler): void {
     const stream = this.#stream;
-    const { limits, patience } = this.#options;
+    const { limits, timeoutMs } = this.#options;
     const messages = new MessageStream(stream, {
       limits,
       compresses: this.compresses,
-      patience,
+      timeoutMs,
       answers: true,
       onMessage: (message) => handler.received(message),
       onError: (error) => {
@@ -167,7 +167,7 @@ class Call implements OpenCall {
     stream.end();
     // The remaining data is not needed, but has to be read so that the peer can finish.
     stream.resume();
-    stream.setTimeout(this.#options.patience, () => stream.close());
+    stream.setTimeout(this.#options.timeoutMs, () => stream.close());
     return true;
   }
 

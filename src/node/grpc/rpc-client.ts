@@ -18,7 +18,7 @@ export interface ClientOptions {
   readonly compresses: boolean;
   readonly limits: StreamLimits;
   /** Milliseconds until the connection must be up, and in which the peer has to take in what it is sent. */
-  readonly patience: number;
+  readonly timeoutMs: number;
   /** Bytes that the server may send ahead of what has been read. */
   readonly window: number;
   /** Makes what the connection runs over; without it a TCP connection. */
@@ -29,7 +29,7 @@ export const defaultClientOptions: ClientOptions = {
   identity: null,
   compresses: true,
   limits: { maxMessage: 64 * 1024 * 1024, budget: new MemoryBudget(256 * 1024 * 1024) },
-  patience: 10_000,
+  timeoutMs: 10_000,
   window: 2 * 1024 * 1024,
 };
 
@@ -63,7 +63,7 @@ export class RpcClient {
       setImmediate(() => this.#fail("not an address"));
       return;
     }
-    const { identity, dial, patience, window } = options;
+    const { identity, dial, timeoutMs, window } = options;
     const scheme = identity === null ? "http" : "https";
     const settings = { enablePush: false, initialWindowSize: window };
     const socket = dial === undefined ? openSocket(target, identity) : null;
@@ -71,7 +71,7 @@ export class RpcClient {
     const session = connect(`${scheme}://${formatAddress(target)}`, { settings, createConnection });
     this.#socket = socket;
     this.#session = session;
-    const timer = setTimeout(() => this.#fail(`no connection within ${patience / 1000} s`), patience);
+    const timer = setTimeout(() => this.#fail(`no connection within ${timeoutMs / 1000} s`), timeoutMs);
     session.on("connect", () => {
       clearTimeout(timer);
       if (this.#closed) return;
@@ -207,7 +207,7 @@ export class ClientStreamOfMessages {
     this.#messages = new MessageStream(stream, {
       limits: options.limits,
       compresses: options.compresses && snappy() !== null,
-      patience: options.patience,
+      timeoutMs: options.timeoutMs,
       answers: false,
       onMessage: (message) => handler.received(message),
       onError: (error) => {

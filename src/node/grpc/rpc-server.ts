@@ -17,14 +17,14 @@ export interface ServerLimits {
   /** Bytes of all messages that are arriving, or that peers do not take. */
   readonly maxBuffered: number;
   /** Milliseconds that a peer may take to send a request, or to read what it is sent. */
-  readonly patience: number;
+  readonly timeoutMs: number;
 }
 
 export const defaultLimits: ServerLimits = {
   maxConnections: 1000,
   maxMessage: 64 * 1024 * 1024,
   maxBuffered: 256 * 1024 * 1024,
-  patience: 30_000,
+  timeoutMs: 30_000,
 };
 
 export interface ServerOptions {
@@ -51,14 +51,14 @@ export class RpcServer {
 
   constructor(options: ServerOptions) {
     const { credentials, limits, methods, log } = options;
-    const { maxMessage, maxBuffered, patience } = limits;
+    const { maxMessage, maxBuffered, timeoutMs } = limits;
     this.#options = options;
-    this.#calls = { methods, limits: { maxMessage, budget: new MemoryBudget(maxBuffered) }, patience, log };
+    this.#calls = { methods, limits: { maxMessage, budget: new MemoryBudget(maxBuffered) }, timeoutMs, log };
     const shared = { settings: { maxConcurrentStreams, initialWindowSize } };
     this.#server =
       credentials === null
         ? createServer(shared)
-        : createSecureServer({ ...shared, ...credentials.server, requestCert: true, handshakeTimeout: patience });
+        : createSecureServer({ ...shared, ...credentials.server, requestCert: true, handshakeTimeout: timeoutMs });
     this.#server.on("connection", (socket: Socket) => this.#admit(socket));
     this.#server.on("session", (session) => this.#begin(session));
     this.#server.on("stream", (stream, headers) => {

@@ -1,6 +1,6 @@
 import type { Canvas } from "@napi-rs/canvas";
 import type { Chart, ChartConfiguration, ChartItem } from "chart.js";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { packageFolder } from "../package-folder.ts";
 import { pageConfig } from "./page.ts";
 import type { ChartAxis, Picture } from "./picture.ts";
@@ -98,7 +98,7 @@ async function loadRenderer(): Promise<Renderer> {
     });
     /** The service cannot get SVG out of this canvas, so its Chart.js draws that directly. It needs no more of a canvas than its context. */
     const draw = (canvas: unknown, config: ChartConfiguration) =>
-      new (present(chartClass))(canvas as ChartItem, config);
+      new (assertDefined(chartClass))(canvas as ChartItem, config);
     return {
       png: async (config) => {
         // biome-ignore lint/complexity/useLiteralKeys: it is private, but the public methods can encode this canvas only on this thread.

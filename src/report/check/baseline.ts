@@ -1,6 +1,6 @@
 import { parse } from "yaml";
 import * as z from "zod";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { maxSeed } from "../../kernel/max-seed.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { fnv1a } from "../fnv.ts";
@@ -115,7 +115,7 @@ function recordedIn({ scenario, settings, metrics, runs }: z.infer<typeof docume
       seed,
       fingerprint,
       course: { events, marks },
-      ...storedMetrics(Object.entries(metrics).map(([name, values]) => [name, present(values[column])])),
+      ...storedMetrics(Object.entries(metrics).map(([name, values]) => [name, assertDefined(values[column])])),
     })),
   };
 }

@@ -1,5 +1,5 @@
 import { attribute } from "../compare/attribution.ts";
-import { attributionInWords } from "../compare/comparison-text.ts";
+import { formatAttribution } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
@@ -58,7 +58,7 @@ function lines(checked: CheckedScenario): string[] {
   const head = headline(checked);
   if (failed.length > 0) return [head, ...failed.map(({ seed, reason }) => `seed ${seed}: ${reason}`)];
   const violated = expectations.filter(({ met }) => !met).map(({ label, words }) => `${label}: ${words}`);
-  const from = comparison === null ? [] : attribute(comparison).map(attributionInWords);
+  const from = comparison === null ? [] : attribute(comparison).map(formatAttribution);
   const first = divergence === null ? [] : [`first difference: seed ${divergence.seed}: ${divergence.words}`];
   const settings = comparison?.sameSettings === false ? [otherSettings] : [];
   return [head, ...violated, ...settings, ...from, ...first];

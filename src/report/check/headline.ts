@@ -1,9 +1,9 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { attribute } from "../compare/attribution.ts";
-import { differenceInWords, relativeOf } from "../compare/change-words.ts";
+import { formatDifference, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
-import { mostTelling, uncomparedFingerprints } from "../compare/comparison-text.ts";
-import { deliveredLessInWords } from "../compare/delivery-gap.ts";
+import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
+import { formatDeliveredLess } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
@@ -18,11 +18,9 @@ export function headline(checked: CheckedScenario): string {
     case "failed":
       return `${failed.length} of ${countOf(seeds.length, "run")} failed`;
     case "violated":
-      return (
-        violationInWords(expectations) + (comparison?.verdict === "changed" ? `; ${changeInWords(comparison)}` : "")
-      );
+      return formatViolation(expectations) + (comparison?.verdict === "changed" ? `; ${formatChange(comparison)}` : "");
     default:
-      if (comparison !== null) return changeInWords(comparison);
+      if (comparison !== null) return formatChange(comparison);
       return expectations.length === 0 ? "no baseline to compare with" : "meets its expectations";
   }
 }
@@ -31,14 +29,14 @@ export function headline(checked: CheckedScenario): string {
 export const otherSettings = "its settings, defaults included, are not those that were recorded";
 
 /** `violates bytes.total and 1 more expectation`; at least one must be violated. */
-export function violationInWords(expectations: CheckedScenario["expectations"]): string {
+export function formatViolation(expectations: CheckedScenario["expectations"]): string {
   const violated = expectations.filter(({ met }) => !met);
   const more = violated.length > 1 ? ` and ${countOf(violated.length - 1, "more expectation")}` : "";
-  return `violates ${present(violated[0]).label}${more}`;
+  return `violates ${assertDefined(violated[0]).label}${more}`;
 }
 
 /** Whether the scenario got better or worse overall, by how much, and where. */
-export function changeInWords(comparison: Comparison): string {
+export function formatChange(comparison: Comparison): string {
   const { verdict, changes } = comparison;
   if (verdict === "same")
     return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
@@ -68,7 +66,7 @@ function tellings(comparison: Comparison): Telling[] {
   const intolerable = changes.filter(({ isTolerated }) => !isTolerated);
   const telling = tellingChanges({ ...comparison, changes: intolerable.length > 0 ? intolerable : changes });
   if (shortfall === null) return [...recovered(changes), ...telling];
-  const less = { direction: "worse", words: deliveredLessInWords(shortfall) } as const;
+  const less = { direction: "worse", words: formatDeliveredLess(shortfall) } as const;
   if (shortfall.isLoss) return [less, ...telling];
   return savesAnything(comparison) ? [...telling, less] : telling;
 }
@@ -91,17 +89,17 @@ function tellingChanges(comparison: Comparison): Telling[] {
   const bytes = areas.get("bytes");
   const wire = areas.get("wire");
   const telling: Telling[] = [];
-  if (bytes?.total != null) telling.push(sumInWords("payload bytes", bytes.total, bytes.parts));
-  else if (wire?.total != null) telling.push(sumInWords("bytes on the wire", wire.total, wire.parts));
+  if (bytes?.total != null) telling.push(formatSum("payload bytes", bytes.total, bytes.parts));
+  else if (wire?.total != null) telling.push(formatSum("bytes on the wire", wire.total, wire.parts));
   // Of those that stand for the others; the one that moved most is first.
   const times = areas.get("time")?.parts ?? [];
-  const shown = new Set(mostTelling(times));
+  const shown = new Set(mostSignificant(times));
   const time = times.find((change) => shown.has(change) && change.direction !== "neither" && isWorthAWord(change));
-  if (time !== undefined) telling.push(timeInWords(time));
+  if (time !== undefined) telling.push(formatTime(time));
   if (telling.length > 0) return telling;
-  return mostTelling(comparison.changes)
+  return mostSignificant(comparison.changes)
     .slice(0, 2)
-    .map((change) => ({ direction: change.direction, words: `${change.metric.name} ${amountInWords(change)}` }));
+    .map((change) => ({ direction: change.direction, words: `${change.metric.name} ${formatAmount(change)}` }));
 }
 
 /** A time that changed by less than a thousandth is left out when bytes changed. */
@@ -110,23 +108,25 @@ function isWorthAWord(change: Change): boolean {
 }
 
 /** A part that makes up more than half of all that moved is named. */
-function sumInWords(name: string, total: Change, parts: readonly Change[]): Telling {
+function formatSum(name: string, total: Change, parts: readonly Change[]): Telling {
   const amounts = parts.map(({ difference }) => Math.abs(difference ?? 0));
   const all = amounts.reduce((sum, amount) => sum + amount, 0);
   const [most] = parts;
   const mainly =
-    most !== undefined && present(amounts[0]) * 2 > all ? `, mainly ${most.metric.name.replace(/^\w+\./, "")}` : "";
-  return { direction: total.direction, words: `${name} ${amountInWords(total)}${mainly}` };
+    most !== undefined && assertDefined(amounts[0]) * 2 > all
+      ? `, mainly ${most.metric.name.replace(/^\w+\./, "")}`
+      : "";
+  return { direction: total.direction, words: `${name} ${formatAmount(total)}${mainly}` };
 }
 
-function timeInWords(change: Change): Telling {
+function formatTime(change: Change): Telling {
   const { metric, direction } = change;
   const worse = direction === "worse";
   if (comesOrGoes(change) > 0) {
     return { direction, words: `${metric.name} ${worse ? "no longer reached" : "now reached"}${someSeeds(change)}` };
   }
   const word = metric.unit === "ns" ? (worse ? "slower" : "faster") : direction;
-  return { direction, words: `${word}: ${metric.name} ${amountInWords(change)}` };
+  return { direction, words: `${word}: ${metric.name} ${formatAmount(change)}` };
 }
 
 function someSeeds(change: Change): string {
@@ -141,7 +141,7 @@ function comesOrGoes({ pairs }: Change): number {
 }
 
 /** Runs that differ from seed to seed may show a change where there is none. */
-function amountInWords(change: Change): string {
-  const amount = relativeOf(change) || differenceInWords(change);
+function formatAmount(change: Change): string {
+  const amount = relativeOf(change) || formatDifference(change);
   return change.metric.worse !== "neither" && isUnclear(change) ? `${amount} (unclear)` : amount;
 }

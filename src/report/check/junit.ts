@@ -1,11 +1,11 @@
 import XMLBuilder from "fast-xml-builder";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
-import { changeInWords, headline, otherSettings } from "./headline.ts";
+import { formatChange, headline, otherSettings } from "./headline.ts";
 
 /**
  * Checked scenarios as JUnit XML, as Jenkins and GitLab read it: a suite for each scenario, a case for each expectation and for
@@ -85,7 +85,7 @@ function expectationCases({ expectations }: CheckedScenario): CaseOfSuite[] {
     const result = met
       ? { "system-out": words }
       : { failure: { "@type": "expectation", "@message": words, "#text": words } };
-    return { "@name": present(names[index]), ...result };
+    return { "@name": assertDefined(names[index]), ...result };
   });
 }
 
@@ -128,7 +128,7 @@ function courseCase(checked: CheckedScenario, isHeld: boolean): CaseOfSuite {
   const { comparison, divergence } = checked;
   const name = { "@name": courseName };
   if (comparison === null || comparison.divergences.length === 0) return name;
-  const words = changeInWords(comparison);
+  const words = formatChange(comparison);
   const lines = [
     words,
     ...(comparison.sameSettings ? [] : [otherSettings]),
@@ -158,6 +158,6 @@ function groupOf(name: string): (typeof groups)[number] {
 
 /** The first of at least one change, and how many more there are. */
 function leading([first, ...more]: readonly Change[]): string {
-  const [row] = comparisonRows([present(first)]).map((line) => line.replace(/ +/g, " "));
-  return more.length === 0 ? present(row) : `${row}, and ${countOf(more.length, "more metric")}`;
+  const [row] = comparisonRows([assertDefined(first)]).map((line) => line.replace(/ +/g, " "));
+  return more.length === 0 ? assertDefined(row) : `${row}, and ${countOf(more.length, "more metric")}`;
 }

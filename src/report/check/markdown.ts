@@ -1,19 +1,19 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { attribute } from "../compare/attribution.ts";
 import { comparisonTable, foldedMetrics } from "../compare/comparison-markdown.ts";
-import { attributionInWords, mostTelling } from "../compare/comparison-text.ts";
+import { formatAttribution, mostSignificant } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
 import { type CheckedScenario, hasDetails, type Recording } from "./checked.ts";
 import { headline, otherSettings } from "./headline.ts";
 import {
-  bandwidthInWords,
+  formatBandwidth,
+  formatStates,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
   overviewOf,
-  statesInWords,
 } from "./overview.ts";
 
 /** The first line, by which bots find the comment. */
@@ -36,7 +36,7 @@ export function checkedMarkdown(
     const text = joined(blocks(rows, recording, detail));
     if (bytesOf(text) <= limit) return text;
   }
-  return cut(blocks(rows, recording, present(details.at(-1))), limit);
+  return cut(blocks(rows, recording, assertDefined(details.at(-1))), limit);
 }
 
 /** How much detail a scenario gets. */
@@ -65,16 +65,16 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
   const detailed = rows.filter(({ checked }) => hasDetails(checked));
   const shown = detailed.slice(0, maxRows);
   const others = rows.filter((row) => !shown.includes(row));
-  const bandwidth = bandwidthInWords(rows.map(({ checked }) => checked));
+  const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";
   const sections = detailed.map((row) => section(row, detail)).join("\n\n");
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
   return [
-    `${markdownMarker}\n### gossipsim check: ${statesInWords(rows)}${withheld}`,
+    `${markdownMarker}\n### gossipsim check: ${formatStates(rows)}${withheld}`,
     ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
     ...(shown.length === 0 ? [] : [overviewTable(shown)]),
     ...(detail.note === null ? [] : [`_Omitted for length: ${detail.note}._`]),
-    ...(others.length === 0 ? [] : [folded(`${more}: ${statesInWords(others)}`, overviewTable(others))]),
+    ...(others.length === 0 ? [] : [folded(`${more}: ${formatStates(others)}`, overviewTable(others))]),
     ...(detailed.length === 0 ? [] : [folded(`Details of ${countOf(detailed.length, "scenario")}`, sections)]),
   ];
 }
@@ -90,14 +90,14 @@ function overviewTable(rows: readonly OverviewRow[]): string {
     rows.map(({ checked, state, cells, note }) => [
       code(checked.name),
       note === "" ? state : note.startsWith("violates") ? `**${plain(note)}**` : `${state}: ${plain(note)}`,
-      ...cells.map(cellInWords),
+      ...cells.map(formatCell),
     ]),
   );
 }
 
 const marks = { worse: " 🔴", better: " 🟢", neither: "" } as const;
 
-function cellInWords({ after, change, direction }: OverviewCell): string {
+function formatCell({ after, change, direction }: OverviewCell): string {
   return plain(`${after?.words ?? "–"}${change === "" ? "" : ` (${change})`}${marks[direction]}`);
 }
 
@@ -120,8 +120,9 @@ function section({ checked, state }: OverviewRow, detail: Detail): string {
   const head = `**${plain(name)}** ${state}: ${plain(headline(checked))} (${code(file)})`;
   const blocks = [head, ...failedRuns(checked), ...violatedExpectations(checked)];
   if (checked.failed.length > 0 || comparison === null || comparison.verdict === "same") return blocks.join("\n\n");
-  if (!comparison.sameSettings) blocks.push(`${present(otherSettings[0]).toUpperCase()}${otherSettings.slice(1)}.`);
-  const telling = mostTelling(comparison.changes);
+  if (!comparison.sameSettings)
+    blocks.push(`${assertDefined(otherSettings[0]).toUpperCase()}${otherSettings.slice(1)}.`);
+  const telling = mostSignificant(comparison.changes);
   if (detail.keyMetrics && telling.length > 0) blocks.push(comparisonTable(telling));
   const origin = originLines(checked);
   if (detail.origin && origin.length > 0) blocks.push(codeBlock(origin));
@@ -152,7 +153,7 @@ function rest(listed: readonly unknown[]): string[] {
 
 function originLines({ comparison, divergence }: CheckedScenario): string[] {
   if (comparison === null) return [];
-  const from = attribute(comparison).map(attributionInWords);
+  const from = attribute(comparison).map(formatAttribution);
   if (divergence === null) return from;
   return [
     ...from,

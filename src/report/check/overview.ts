@@ -1,12 +1,12 @@
 import { formatBytes } from "../../kernel/units.ts";
-import { changeSize, relativeInWords } from "../compare/change-words.ts";
+import { changeSize, formatRelative } from "../compare/change-words.ts";
 import type { Change, Comparison } from "../compare/comparison.ts";
-import { lossInWords } from "../compare/delivery-gap.ts";
+import { formatLoss } from "../compare/delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
 import { type CheckedScenario, outcomeOf, type Recording, type State, stateOf } from "./checked.ts";
-import { changeInWords, headline, overallOf, savesAnything, violationInWords } from "./headline.ts";
+import { formatChange, formatViolation, headline, overallOf, savesAnything } from "./headline.ts";
 
 /** What every reporter shows of each scenario at a glance. */
 export const overviewColumns = [
@@ -75,12 +75,12 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
   const change = changeOf(comparison, name);
   const figure = ({ runs }: Recorded) => meanValueOf(runs, metricNamed(name));
   // Nodes without descriptors or views have no membership, which is not the same as never completing it.
-  const isMeant =
+  const isApplicable =
     name !== "membership.time" ||
     current.runs.some(({ metrics }) => metrics[name] !== undefined && metrics["membership.share"] !== null);
   return {
     before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
-    after: isMeant ? figure(current) : null,
+    after: isApplicable ? figure(current) : null,
     change: change === undefined ? "" : changeSize(change),
     direction: change === undefined || change.isTolerated ? "neither" : change.direction,
   };
@@ -90,14 +90,14 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
   const { comparison, expectations } = checked;
   const outcome = outcomeOf(checked);
   if (outcome === "failed") return headline(checked);
-  const violation = outcome === "violated" ? [violationInWords(expectations)] : [];
+  const violation = outcome === "violated" ? [formatViolation(expectations)] : [];
   if (hasDeliveredLess(checked)) return [...violation, "delivered less"].join("; ");
   // A cluster that was as broken when it was recorded is still broken.
-  const lost = lossInWords(checked.current?.runs ?? []);
+  const lost = formatLoss(checked.current?.runs ?? []);
   const notes = [...violation, ...(lost === null ? [] : [lost])];
   if (notes.length > 0 || comparison === null || comparison.verdict !== "changed") return notes.join("; ");
   const isHidden = overallOf(comparison).endsWith("worse") && cells.every(({ direction }) => direction !== "worse");
-  return isHidden || cells.every(({ change }) => change === "") ? changeInWords(comparison) : "";
+  return isHidden || cells.every(({ change }) => change === "") ? formatChange(comparison) : "";
 }
 
 /** Whether its savings have to be qualified. */
@@ -108,7 +108,7 @@ export function hasDeliveredLess({ comparison }: CheckedScenario): boolean {
 }
 
 /** `1 violated, 2 changed, 57 ok`. */
-export function statesInWords(rows: readonly OverviewRow[]): string {
+export function formatStates(rows: readonly OverviewRow[]): string {
   const states = rows.map(({ state }) => state);
   return [...new Set(states)].map((state) => `${states.filter((other) => other === state).length} ${state}`).join(", ");
 }
@@ -140,11 +140,11 @@ export function bandwidthOf(all: readonly CheckedScenario[], name: "bytes.total"
 }
 
 /** `12 MiB → 13 MiB (+8.3 %; on the wire +6.1 %), up in 2 scenarios, down in 1`; null without anything to compare. */
-export function bandwidthInWords(all: readonly CheckedScenario[]): string | null {
+export function formatBandwidth(all: readonly CheckedScenario[]): string | null {
   const [protobuf, wire] = [bandwidthOf(all, "bytes.total"), bandwidthOf(all, "bytes.wire")];
   if (protobuf === null) return null;
   const { scenarios, before, after, more, less } = protobuf;
-  const relative = ({ before, after }: Bandwidth) => relativeInWords({ relative: before ? after / before - 1 : null });
+  const relative = ({ before, after }: Bandwidth) => formatRelative({ relative: before ? after / before - 1 : null });
   const onWire = wire === null || relative(wire) === "" ? [] : [`on the wire ${relative(wire)}`];
   const total =
     more + less === 0

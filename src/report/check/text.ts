@@ -4,7 +4,7 @@ import { visibleText } from "../safe-text.ts";
 import { alignedTable } from "../text-table.ts";
 import { type CheckedScenario, hasDetails, type Recording, type State } from "./checked.ts";
 import { headline, otherSettings } from "./headline.ts";
-import { bandwidthInWords, type OverviewRow, overviewColumns, overviewOf, statesInWords } from "./overview.ts";
+import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
 
 /**
  * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the totals. Ends with a
@@ -14,7 +14,7 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
   const rows = overviewOf(all, recording);
   const detailed = rows.map(({ checked }) => checked).filter(hasDetails);
   const [shown, others] = isVerbose ? [detailed, []] : [detailed.slice(0, 1), detailed.slice(1)];
-  const bandwidth = bandwidthInWords(all);
+  const bandwidth = formatBandwidth(all);
   const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
   const blocks = [
     table(rows),
@@ -22,7 +22,7 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
     // Why a scenario fails is never left for a second run.
     ...others.flatMap((checked) => (reasons(checked).length === 0 ? [] : [section(checked, reasons(checked))])),
     [
-      `${countOf(all.length, "scenario")}: ${statesInWords(rows)}${hint}`,
+      `${countOf(all.length, "scenario")}: ${formatStates(rows)}${hint}`,
       ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
     ],
   ];

@@ -14,7 +14,7 @@ export function exactMetric(
 }
 
 /** `+123 B`, `-1.2 ms`; `new` and `gone` where there was or is no value; the number of seeds where they differ in that. */
-export function differenceInWords(change: Change): string {
+export function formatDifference(change: Change): string {
   const { metric, difference, pairs } = change;
   const appeared = pairs.filter(({ before, after }) => before === null && after !== null).length;
   const vanished = pairs.filter(({ before, after }) => before !== null && after === null).length;
@@ -27,7 +27,7 @@ export function differenceInWords(change: Change): string {
 }
 
 /** `+1.24 %`; empty where there is nothing to relate it to. */
-export function relativeInWords({ relative }: Pick<Change, "relative">): string {
+export function formatRelative({ relative }: Pick<Change, "relative">): string {
   return relative === null || relative === 0 ? "" : `${sign(relative)}${formatPercent(Math.abs(relative))}`;
 }
 
@@ -35,12 +35,12 @@ export function relativeInWords({ relative }: Pick<Change, "relative">): string 
 export function changeSize(change: Change): string {
   const relative = relativeOf(change);
   const comesOrGoes = change.pairs.some(({ before, after }) => (before === null) !== (after === null));
-  return relative === "" || comesOrGoes ? differenceInWords(change) : relative;
+  return relative === "" || comesOrGoes ? formatDifference(change) : relative;
 }
 
-/** `relativeInWords` of values that may be censored. */
+/** `formatRelative` of values that may be censored. */
 export function relativeOf(change: Change): string {
-  const relative = isUndecided(change) ? "" : relativeInWords(change);
+  const relative = isUndecided(change) ? "" : formatRelative(change);
   return relative === "" ? "" : `${boundSign(change)}${relative}`;
 }
 

@@ -8,7 +8,7 @@ import { arrivalCurve, delayAxis } from "../run/chart-dissemination.ts";
 import { membershipCurve, shareAxis, timeAxis } from "../run/chart-membership.ts";
 import { faultBands, markAt, measurementsOf, medianCurve, runConditions } from "../run/chart-parts.ts";
 import type { Report } from "../run/report.ts";
-import { measuredSpanInWords } from "../run/rows.ts";
+import { formatMeasuredSpan } from "../run/rows.ts";
 import { settingsDifferences } from "./settings-difference.ts";
 
 /**
@@ -16,12 +16,12 @@ import { settingsDifferences } from "./settings-difference.ts";
  * run, and the mean of bytes.
  */
 export function comparisonPicture(a: Report, b: Report, names: { readonly a: string; readonly b: string }): Picture {
-  const { heading, labels } = comparedInWords(a, b, names);
+  const { heading, labels } = formatCompared(a, b, names);
   const sides = [
     { label: labels[0], runs: measurementsOf(a), look: { colour: colours.first }, width: 4 },
     { label: labels[1], runs: measurementsOf(b), look: { colour: colours.second, dash: [7, 5] }, width: 2 },
   ];
-  const span = measuredSpanInWords(a.scenario, b.scenario);
+  const span = formatMeasuredSpan(a.scenario, b.scenario);
   const [ofA, ofB] = [runConditions(a), runConditions(b)];
   return {
     file: "comparison",
@@ -42,7 +42,7 @@ interface Side {
 }
 
 /** A single setting that differs names the sides better than their files do. */
-function comparedInWords(a: Report, b: Report, names: { readonly a: string; readonly b: string }) {
+function formatCompared(a: Report, b: Report, names: { readonly a: string; readonly b: string }) {
   const [difference, ...others] = settingsDifferences(a.scenario, b.scenario);
   if (difference === undefined || others.length > 0) {
     const isLong = names.a.length + names.b.length > 70;

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { attribute } from "./attribution.ts";
 import type { Change, Comparison } from "./comparison.ts";
 
@@ -6,7 +6,7 @@ import type { Change, Comparison } from "./comparison.ts";
 export function comparisonFields(comparison: Comparison) {
   const { before, after, seeds, sameSettings, changes, unpaired, divergences, shortfall, verdict } = comparison;
   const runOf = ({ runs }: typeof before, seed: number) => {
-    const { fingerprint, course } = present(runs.find((run) => run.seed === seed));
+    const { fingerprint, course } = assertDefined(runs.find((run) => run.seed === seed));
     return { fingerprint, events: course.events };
   };
   return {

@@ -1,7 +1,7 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { renamedInComparison } from "../../scenario/compat/old-names.ts";
 import { withOldNames } from "../../scenario/compat/renamed.ts";
-import { changeInWords } from "../check/headline.ts";
+import { formatChange } from "../check/headline.ts";
 import { countOf } from "../format.ts";
 import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
@@ -12,9 +12,9 @@ import { attribute } from "./attribution.ts";
 import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
-import { attributionInWords, comparisonLines, mostTelling, type ShownDivergence } from "./comparison-text.ts";
+import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
 import type { SettingsDifference } from "./settings-difference.ts";
-import { figuresNote, type NamedReport, rankingInWords, type SideBySide, warningsInWords } from "./sides.ts";
+import { figuresNote, formatRanking, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
 
 /** Two to eight reports, and how they differ. */
 export interface ComparedReports {
@@ -34,7 +34,7 @@ export interface ComparedPair {
 
 /** Two sides are a before and an after; more are alternatives. Null for those. */
 export function onlyPair({ pairs }: ComparedReports): ComparedPair | null {
-  return pairs.length === 1 ? present(pairs[0]) : null;
+  return pairs.length === 1 ? assertDefined(pairs[0]) : null;
 }
 
 /** `a → b`, or `a, b, c`. */
@@ -42,7 +42,7 @@ export function comparisonName({ table: { sides } }: ComparedReports): string {
   return sides.map(({ name }) => name).join(sides.length === 2 ? " → " : ", ");
 }
 
-export function seedsInWords({ seeds }: SideBySide): string {
+export function formatSeeds({ seeds }: SideBySide): string {
   return seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed");
 }
 
@@ -52,15 +52,15 @@ export function verdictLines(compared: ComparedReports): string[] {
     return ["nothing differs: all runs are the same, event by event"];
   }
   const pair = onlyPair(compared);
-  return pair === null ? rankingInWords(compared.table) : [changeInWords(pair.comparison)];
+  return pair === null ? formatRanking(compared.table) : [formatChange(pair.comparison)];
 }
 
-/** `warningsInWords`, without what the verdict has said. */
+/** `formatWarnings`, without what the verdict has said. */
 export function warningLines(compared: ComparedReports): string[] {
   const verdict = verdictLines(compared).join();
   const name = onlyPair(compared)?.after.name;
   const isSaid = (line: string) => line.startsWith(`${name} delivered less`) && verdict.includes("delivered less");
-  return warningsInWords(compared.table).filter((line) => !isSaid(line));
+  return formatWarnings(compared.table).filter((line) => !isSaid(line));
 }
 
 /** Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files are; null for nowhere. */
@@ -71,7 +71,7 @@ export function comparisonText(compared: ComparedReports, folder: string | null,
   const answer = [...verdictLines(compared), ...warningLines(compared)];
   const blocks = [
     [
-      visibleLine(`${comparisonName(compared)}: ${seedsInWords(table)}`),
+      visibleLine(`${comparisonName(compared)}: ${formatSeeds(table)}`),
       ...answer.flatMap((line) => hanging("  ", line, width)),
     ],
     indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
@@ -106,7 +106,7 @@ export function comparisonJson(compared: ComparedReports): string {
   const sides = compared.table.sides.map(({ name, report, figures, loss }) => ({
     name,
     scenario: report.scenario.name,
-    figures: Object.fromEntries(columns.map(({ metric }, column) => [metric, present(figures[column]).value])),
+    figures: Object.fromEntries(columns.map(({ metric }, column) => [metric, assertDefined(figures[column]).value])),
     censored: columns.filter((_, column) => figures[column]?.isCensored).map(({ metric }) => metric),
     deliveredLess: loss,
   }));
@@ -117,7 +117,7 @@ export function comparisonJson(compared: ComparedReports): string {
       ...withOldNames(pairFields(pair), renamedInComparison),
       sides,
     });
-  const ranking = rankingInWords(compared.table);
+  const ranking = formatRanking(compared.table);
   return writeJson({
     format: "gossipsim-comparisons/1",
     seeds,
@@ -131,7 +131,7 @@ function pairFields({ before, after, comparison, divergence, settings }: Compare
   return {
     before: { name: before.name, scenario: before.report.scenario.name },
     after: { name: after.name, scenario: after.report.scenario.name },
-    headline: changeInWords(comparison),
+    headline: formatChange(comparison),
     settings,
     ...comparisonFields(comparison),
     firstDifference: divergence,
@@ -147,7 +147,7 @@ export function comparisonSummary(
   const [head = [], ...rows] = figureRows(table).map((row) => row.map(plain));
   const pair = onlyPair(compared);
   const blocks = [
-    `# ${plain(comparisonName(compared))}: ${seedsInWords(table)}`,
+    `# ${plain(comparisonName(compared))}: ${formatSeeds(table)}`,
     [...verdictLines(compared), ...warningLines(compared)].map((line) => `- ${plain(line)}`).join("\n"),
     markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
     figuresNote(table),
@@ -160,16 +160,16 @@ export function comparisonSummary(
 }
 
 function alternativeBlocks({ before, after, comparison }: ComparedPair): string[] {
-  const telling = mostTelling(comparison.changes);
+  const telling = mostSignificant(comparison.changes);
   return [
     `## ${plain(before.name)} → ${plain(after.name)}`,
-    comparison.verdict === "same" ? "Nothing differs." : `${plain(changeInWords(comparison))}.`,
+    comparison.verdict === "same" ? "Nothing differs." : `${plain(formatChange(comparison))}.`,
     ...(telling.length === 0 ? [] : [comparisonTable(telling)]),
   ];
 }
 
 function pairBlocks({ comparison, divergence, settings }: ComparedPair): string[] {
-  const telling = mostTelling(comparison.changes);
+  const telling = mostSignificant(comparison.changes);
   const others = comparison.changes.filter((change) => !telling.includes(change)).sort(bySize);
   const [larger, smaller] = [others.filter(isNoticeable), others.filter((change) => !isNoticeable(change))];
   return [
@@ -187,7 +187,7 @@ function settingsTable(settings: readonly SettingsDifference[]): string {
 }
 
 function originBlocks(comparison: Comparison, divergence: ShownDivergence | null): string[] {
-  const from = attribute(comparison).map((area) => `- ${plain(attributionInWords(area))}`);
+  const from = attribute(comparison).map((area) => `- ${plain(formatAttribution(area))}`);
   const first =
     divergence === null ? [] : [codeBlock([`seed ${divergence.seed}: ${divergence.words}`, ...divergence.lines])];
   return [

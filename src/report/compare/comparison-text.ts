@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { countOf } from "../format.ts";
@@ -6,7 +6,7 @@ import { keyMetrics } from "../run/key-metrics.ts";
 import { keysOf } from "../run/record.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
-import { differenceInWords, exactMetric, relativeOf } from "./change-words.ts";
+import { exactMetric, formatDifference, relativeOf } from "./change-words.ts";
 import { bySize, type Change, type Comparison, isNoticeable, isUnclear, isUndecided } from "./comparison.ts";
 
 /** Where two runs diverge, and the events there, as far as they are known. */
@@ -35,13 +35,13 @@ export function comparisonLines(
   maxRows = Number.POSITIVE_INFINITY,
 ): string[] {
   const { changes, unpaired, divergences, seeds } = comparison;
-  const telling = mostTelling(changes);
+  const telling = mostSignificant(changes);
   const isMain = ({ metric }: Change) => Number(mainMetrics.includes(metric.name));
   const kept = telling.toSorted((a, b) => isMain(b) - isMain(a)).slice(0, maxRows);
   const lines = comparisonRows(telling.filter((change) => kept.includes(change)));
   const more = changes.length - kept.length;
   if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
-  lines.push(...attribute(comparison).map(attributionInWords));
+  lines.push(...attribute(comparison).map(formatAttribution));
   if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${someNames(unpaired)}`);
   if (!comparison.fingerprintsCompared) lines.push(uncomparedFingerprints);
   if (changes.length === 0 && divergences.length > 0) lines.push("no metric differs, but the events do");
@@ -59,11 +59,11 @@ export function comparisonLines(
 const mainMetrics = ["bytes.total", "membership.time", "dissemination.t99.p50"];
 
 /** `stamps -543 MiB, infos +1.2 KiB (node +1 KiB)`: in which parts, the one that moved most first. */
-export function attributionInWords({ area, parts, keys, ownParts = [] }: Attribution): string {
+export function formatAttribution({ area, parts, keys, ownParts = [] }: Attribution): string {
   const most = parts.slice(0, maxParts).map((part) => {
     const name = area === "bytes" || area === "wire" ? part.metric.name.replace(/^\w+\./, "") : part.metric.name;
-    const of = detailsInWords({ "bytes.infos": keys, "bytes.envelope": ownParts }[part.metric.name] ?? []);
-    return `${name} ${differenceInWords(part)}${area === "bytes" || area === "wire" ? "" : relativeIn(part)}${of}`;
+    const of = formatDetails({ "bytes.infos": keys, "bytes.envelope": ownParts }[part.metric.name] ?? []);
+    return `${name} ${formatDifference(part)}${area === "bytes" || area === "wire" ? "" : relativeIn(part)}${of}`;
   });
   const more = parts.length > maxParts ? `, and ${parts.length - maxParts} more` : "";
   return `${areaNames[area]}: ${most.join(", ")}${more}`;
@@ -83,15 +83,15 @@ function relativeIn(change: Change): string {
   return relative === "" ? "" : ` (${relative})`;
 }
 
-function detailsInWords(details: readonly Change[]): string {
+function formatDetails(details: readonly Change[]): string {
   if (details.length === 0) return "";
   const nameOf = ({ metric: { name } }: Change) => keysOf(name) ?? name.replace("protocol.parts.", "");
-  const most = details.slice(0, 3).map((change) => `${nameOf(change)} ${differenceInWords(change)}`);
+  const most = details.slice(0, 3).map((change) => `${nameOf(change)} ${formatDifference(change)}`);
   return ` (${most.join(", ")}${details.length > 3 ? ", …" : ""})`;
 }
 
 /** The key metrics that changed noticeably, or else the other metrics that changed most; the largest change first. */
-export function mostTelling(changes: readonly Change[]): readonly Change[] {
+export function mostSignificant(changes: readonly Change[]): readonly Change[] {
   const sorted = changes.toSorted(bySize);
   const key = sorted.filter(({ metric }) => keyMetrics.has(metric.name));
   const noticeable = key.filter(isNoticeable);
@@ -112,9 +112,9 @@ export function comparisonRows(changes: readonly Change[]): string[] {
 export function changeCells(change: Change): [string, string, string, string, string] {
   const { metric, before, after, pairs, censored } = change;
   return [
-    exactMetric(metric, before ?? present(pairs[0]).before, censored.before),
-    exactMetric(metric, after ?? present(pairs[0]).after, censored.after),
-    differenceInWords(change),
+    exactMetric(metric, before ?? assertDefined(pairs[0]).before, censored.before),
+    exactMetric(metric, after ?? assertDefined(pairs[0]).after, censored.after),
+    formatDifference(change),
     relativeOf(change),
     judgementOf(change),
   ];
@@ -129,7 +129,7 @@ function judgementOf(change: Change): string {
 }
 
 /** "the first 272 of 12,345 events are the same, the 273rd is not". */
-export function divergenceInWords({ after, by }: { after: number; by: number }, events: number): string {
+export function formatDivergence({ after, by }: { after: number; by: number }, events: number): string {
   const same = after === 0 ? "" : `the first ${countOf(after, "event")} of ${formatCount(events)} are the same; `;
   return by === after + 1
     ? `${same}event ${formatCount(by)} is the first that differs`

@@ -1,6 +1,6 @@
 import { formatPercent } from "../../kernel/units.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
-import { deliveredLess, shortfallInWords } from "../delivery.ts";
+import { deliveredLess, formatShortfall } from "../delivery.ts";
 
 /** How one side delivered less than another. Its savings in time and bytes must never be reported without this. */
 export interface DeliveryGap {
@@ -39,13 +39,13 @@ export function deliveryOf({ metrics }: RunMetrics): Delivery[number] {
 }
 
 /** What runs left live nodes without, whatever other runs did; null for nothing. */
-export function lossInWords(runs: Delivery): string | null {
+export function formatLoss(runs: Delivery): string | null {
   const known = meanOf(runs, "membership.share") ?? 1;
-  return shortfallInWords(runs) ?? (known < 1 ? membersInWords(known) : null);
+  return formatShortfall(runs) ?? (known < 1 ? formatMembers(known) : null);
 }
 
 /** `delivered less: 787 of 902 versions did not reach every node`. */
-export function deliveredLessInWords({ words }: DeliveryGap): string {
+export function formatDeliveredLess({ words }: DeliveryGap): string {
   return `delivered less: ${words}`;
 }
 
@@ -60,29 +60,29 @@ const lossNoise = 1.02;
 function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
   // A short baseline may say nothing of versions.
   if (meanOf(others, "dissemination.published") === null || !deliveredLess(runs, others)) return null;
-  const words = shortfallInWords(runs);
+  const words = formatShortfall(runs);
   if (words === null) {
     const isRecorded = meanOf(runs, "dissemination.incomplete") !== null;
     return isRecorded ? null : { isLoss: true, words: "a smaller share of its versions reached every node" };
   }
   const [is, was] = [meanOf(runs, "dissemination.delivered") ?? 0, meanOf(others, "dissemination.delivered") ?? 1];
-  const against = was < 1 ? ` (delivery ratio ${shareInWords(is)} against ${shareInWords(was)})` : "";
+  const against = was < 1 ? ` (delivery ratio ${formatShare(is)} against ${formatShare(was)})` : "";
   return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${words}${against}` };
 }
 
 function lostMembers(runs: Delivery, others: Delivery): DeliveryGap | null {
   const [is, was] = [meanOf(runs, "membership.share"), meanOf(others, "membership.share")];
   if (is === null || was === null || is >= was) return null;
-  const against = was < 1 ? ` (against ${shareInWords(was)})` : "";
-  return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${membersInWords(is)}${against}` };
+  const against = was < 1 ? ` (against ${formatShare(was)})` : "";
+  return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${formatMembers(is)}${against}` };
 }
 
-function membersInWords(share: number): string {
-  return `${shareInWords(share)} of membership known at the end`;
+function formatMembers(share: number): string {
+  return `${formatShare(share)} of membership known at the end`;
 }
 
 /** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
-export function shareInWords(share: number): string {
+export function formatShare(share: number): string {
   return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
 }
 

@@ -1,7 +1,7 @@
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { absentMetric, formatMetric } from "../format.ts";
-import { shareInWords } from "./delivery-gap.ts";
+import { formatShare } from "./delivery-gap.ts";
 
 /** One metric over the runs of one side. */
 export interface MeanValue {
@@ -23,5 +23,5 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
   }
   const value = values.reduce((sum, value) => sum + value, 0) / values.length;
   const isCensored = runs.some(({ censored }) => censored?.includes(name));
-  return { value, isCensored, words: unit === "share" ? shareInWords(value) : formatMetric(value, unit, isCensored) };
+  return { value, isCensored, words: unit === "share" ? formatShare(value) : formatMetric(value, unit, isCensored) };
 }

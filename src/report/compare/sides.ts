@@ -1,10 +1,10 @@
 import { formatPercent } from "../../kernel/units.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { measuredSpanInWords } from "../run/rows.ts";
-import { type DeliveryGap, deliveredLessInWords, deliveryGapOf, lossInWords } from "./delivery-gap.ts";
+import { formatMeasuredSpan } from "../run/rows.ts";
+import { type DeliveryGap, deliveryGapOf, formatDeliveredLess, formatLoss } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 
 /** One of the scenarios or reports that are compared. */
@@ -50,14 +50,14 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
   const columns = sideColumns.filter(({ metric }) =>
     all.some(({ report, runs }) =>
       metric === "membership.time"
-        ? isMeant(metric, report.scenario)
+        ? isApplicable(metric, report.scenario)
         : runs.some(({ metrics }) => metrics[metric] != null),
     ),
   );
   const sides = all.map((side) => ({
     ...side,
     figures: columns.map(({ metric }) =>
-      meanValueOf(isMeant(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
+      meanValueOf(isApplicable(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
     ),
     loss: all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
   }));
@@ -89,7 +89,7 @@ export function winnersOf({ columns, sides }: SideBySide, metric: string): SideF
 }
 
 /** `fewest bytes: tree, 1.2 MiB (ring +40 %)`, for each contest that has a winner; then which winners had less to deliver. */
-export function rankingInWords(table: SideBySide): string[] {
+export function formatRanking(table: SideBySide): string[] {
   const results = contests.flatMap((contest) => resultOf(table, contest) ?? []);
   return [...results.map(({ words }) => words), ...new Set(results.flatMap(({ caveat }) => caveat ?? []))];
 }
@@ -103,7 +103,7 @@ function resultOf(table: SideBySide, { metric, title }: (typeof contests)[number
   const others = table.sides.filter((side) => side.loss === null && costOf(side) > costOf(first));
   const behind = others
     .toSorted((a, b) => costOf(a) - costOf(b))
-    .map((side) => `${side.name} ${leadInWords(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
+    .map((side) => `${side.name} ${formatLead(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
   const against = behind.length === 0 || costOf(first) === 0 ? "" : ` (${behind.join(", ")})`;
   const isUndercut = table.sides.some((side) => side.loss !== null && costOf(side) < costOf(first));
   const names = winners.map(({ name }) => name).join(" and ");
@@ -117,18 +117,18 @@ function resultOf(table: SideBySide, { metric, title }: (typeof contests)[number
   };
 }
 
-function leadInWords(factor: number, isCensored = false): string {
+function formatLead(factor: number, isCensored = false): string {
   return factor < 2 && !isCensored ? `+${formatPercent(factor - 1)}` : formatMetric(factor, "ratio", isCensored);
 }
 
 /** What is wrong with each side: what it did not deliver, and the expectations that it violates. */
-export function warningsInWords({ sides }: SideBySide): string[] {
+export function formatWarnings({ sides }: SideBySide): string[] {
   return sides.flatMap(({ name, runs, loss, report }) => {
-    const lost = lossInWords(runs);
+    const lost = formatLoss(runs);
     const [first, ...more] = report.verdicts.filter(({ met }) => !met);
     const others = more.length === 0 ? "" : `; also ${more.map(({ subject }) => subject).join(", ")}`;
     return [
-      ...(loss !== null ? [`${name} ${deliveredLessInWords(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
+      ...(loss !== null ? [`${name} ${formatDeliveredLess(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
       ...(first === undefined ? [] : [`${name} violates ${first.subject}: ${first.finding}${others}`]),
     ];
   });
@@ -136,6 +136,6 @@ export function warningsInWords({ sides }: SideBySide): string[] {
 
 /** What the figures are, for a reader who sees only their titles. */
 export function figuresNote({ seeds, sides }: SideBySide): string {
-  const span = measuredSpanInWords(...sides.map(({ report }) => report.scenario));
+  const span = formatMeasuredSpan(...sides.map(({ report }) => report.scenario));
   return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are payload bytes (${span}).`;
 }

@@ -11,11 +11,11 @@ export function connectionText([a, b]: readonly [number, number], { events, plac
     : state !== null
       ? `Connected since ${exactTime(state.time)}: node ${state.client} is the client, node ${state.server} the server.`
       : `Not connected at the end. ${reasonFor([a, b], events)}`;
-  const full = [placesInWords(a, places[0]), placesInWords(b, places[1])].join(". ");
+  const full = [formatPlaces(a, places[0]), formatPlaces(b, places[1])].join(". ");
   const rows = events.map(({ time, node, event, places: then }) => [
     exactTime(time),
     `node ${node}`,
-    eventInWords(event, [a, b], node),
+    formatEvent(event, [a, b], node),
     event.type === "up" || event.type === "down" ? "" : shortPlaces(then),
   ]);
   const table = rows.length === 0 ? [] : [...leftAligned([["time", "", "", "in, out"], ...rows]), ""];
@@ -67,7 +67,7 @@ const dialCauses = {
   policy: "its neighbour in the fixed overlay, or a peer that its policy chose",
 } as const;
 
-function eventInWords(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {
+function formatEvent(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {
   const other = node === a ? b : a;
   switch (event.type) {
     case "up":
@@ -93,7 +93,7 @@ function eventInWords(event: PairEvent["event"], [a, b]: readonly [number, numbe
   }
 }
 
-function placesInWords(node: number, places: ConnectionSlots | null): string {
+function formatPlaces(node: number, places: ConnectionSlots | null): string {
   if (places === null) return `Node ${node} is down`;
   const { incoming, maxIncoming, outgoing, maxOutgoing } = places;
   return `Node ${node} has ${incoming} of ${maxIncoming} incoming and ${outgoing} of ${maxOutgoing} outgoing connections`;

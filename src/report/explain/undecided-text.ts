@@ -1,17 +1,17 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
 import { faultLines, sentenceOf } from "../run/fault-lines.ts";
-import { typicalInWords } from "../run/key-metrics.ts";
+import { formatTypical } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
 import { wrap } from "../text-layout.ts";
 
 /** Why no single arrival or connection decided a metric in the only run of a report: as a rule, because something never happened. */
 export function undecidedText(report: Report, metric: MetricName, width: number): string {
-  const run = present(report.runs[0]);
-  const value = typicalInWords(report, metric);
+  const run = assertDefined(report.runs[0]);
+  const value = formatTypical(report, metric);
   const sentences = isCensored(run, metric)
     ? [`${metric} is ${value}: it had not happened when the run ended.`, ...causesFor(report, metric)]
     : run.metrics[metric] === null
@@ -24,7 +24,7 @@ export function undecidedText(report: Report, metric: MetricName, width: number)
 
 function causesFor(report: Report, metric: MetricName): string[] {
   const { scenario } = report;
-  const { faults, dissemination } = present(report.runs[0]).measurements;
+  const { faults, dissemination } = assertDefined(report.runs[0]).measurements;
   if (metric.includes("membership") && !scenario.cluster.descriptors)
     return ["Nodes publish no descriptors, so there is no membership (`cluster.descriptors`)."];
   if (metric.startsWith("dissemination.") && dissemination.published === 0)

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { ViewEvent, ViewHistory } from "../../measure/explain/view-history.ts";
 import { countOf } from "../format.ts";
 import { leftAligned } from "./left-aligned.ts";
@@ -41,7 +41,7 @@ function waves(history: ViewHistory): ViewEvent[][] {
 }
 
 function rowOf(subject: number, wave: readonly ViewEvent[]): string[] {
-  const first = present(wave[0]);
+  const first = assertDefined(wave[0]);
   const from = exactTime(first.time);
   if (!("observer" in first))
     return [from, "", `node ${subject} ${first.event === "resumed" ? "resumes" : `is ${first.event}`}`];

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { eventFields, eventFieldTypes } from "./event-fields.ts";
 import { eventLines } from "./event-lines.ts";
@@ -29,7 +29,7 @@ export function eventExporter({ notes, ...options }: ExportOptions): Exporter {
     for (const field in values) {
       const value = values[field];
       if (value === undefined) continue;
-      fields[end++] = present(places.get(field));
+      fields[end++] = assertDefined(places.get(field));
       fields[end++] = typeof value === "string" ? (texts.get(value) ?? noteText(value, texts, notes)) : Number(value);
     }
     notes.begin(3 + end);
@@ -68,8 +68,8 @@ export function eventFormatter(writer: EventWriter): Formatter {
     for (let left = fields; left > 0; left--) {
       const place = notes.word();
       const value = notes.word();
-      const type = eventFieldTypes[present(eventFields[place])];
-      writer.field(place, type === "text" ? present(texts[value]) : type === "boolean" ? value === 1 : value);
+      const type = eventFieldTypes[assertDefined(eventFields[place])];
+      writer.field(place, type === "text" ? assertDefined(texts[value]) : type === "boolean" ? value === 1 : value);
     }
     writer.end();
   };

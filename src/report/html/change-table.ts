@@ -1,5 +1,5 @@
 import type { Change } from "../compare/comparison.ts";
-import { changeCells, mostTelling } from "../compare/comparison-text.ts";
+import { changeCells, mostSignificant } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { html, type Markup } from "./markup.ts";
 import { dataTable } from "./tables.ts";
@@ -7,7 +7,7 @@ import { dataTable } from "./tables.ts";
 /** The most important changes, and the others in a collapsed section. `titleId`: of the heading above. */
 export function changeTables(titleId: string, changes: readonly Change[]): Markup | null {
   if (changes.length === 0) return null;
-  const telling = mostTelling(changes);
+  const telling = mostSignificant(changes);
   const others = changes.filter((change) => !telling.includes(change));
   return html`${changeTable(titleId, telling)}${
     others.length === 0

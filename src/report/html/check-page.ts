@@ -1,13 +1,13 @@
 import type { CheckedScenario, Recording } from "../check/checked.ts";
 import { headline, otherSettings, overallOf } from "../check/headline.ts";
 import {
-  bandwidthInWords,
+  formatBandwidth,
+  formatStates,
   hasDeliveredLess,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
   overviewOf,
-  statesInWords,
 } from "../check/overview.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
@@ -26,8 +26,8 @@ export function checkPage(
   { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },
 ): Page {
   const rows = overviewOf(all, recording);
-  const title = `${countOf(all.length, "scenario")}: ${statesInWords(rows)}`;
-  const bandwidth = bandwidthInWords(all);
+  const title = `${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
+  const bandwidth = formatBandwidth(all);
   return {
     title,
     kind: "check",

@@ -1,13 +1,13 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { Picture } from "../charts/picture.ts";
 import { categoryLooks } from "../charts/style.ts";
-import { changeInWords, overallOf } from "../check/headline.ts";
+import { formatChange, overallOf } from "../check/headline.ts";
 import {
   type ComparedPair,
   type ComparedReports,
   comparisonName,
+  formatSeeds,
   onlyPair,
-  seedsInWords,
   verdictLines,
   warningLines,
 } from "../compare/comparison-report.ts";
@@ -46,7 +46,7 @@ export function comparePage(
     data: new Map([...runs, ...curves.data]),
     body: html`
 <header class="intro">
-<h1>${comparisonName(compared)} <small>${seedsInWords(table)}</small></h1>
+<h1>${comparisonName(compared)} <small>${formatSeeds(table)}</small></h1>
 <div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
 ${warningLines(compared).map((line) => html`<p class="warning">${withUnitsTied(line)}</p>`)}
 </header>
@@ -90,7 +90,7 @@ function sideCards(table: SideBySide): Markup {
 }
 
 function alternative({ after, comparison, settings }: ComparedPair): Markup {
-  const words = comparison.verdict === "same" ? "nothing differs" : changeInWords(comparison);
+  const words = comparison.verdict === "same" ? "nothing differs" : formatChange(comparison);
   return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
 ${settingsChanged(settings)}${changeTables("changes", comparison.changes)}</details>`;
 }

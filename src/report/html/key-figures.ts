@@ -1,10 +1,10 @@
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import { absentMetric } from "../format.ts";
-import { typicalInWords } from "../run/key-metrics.ts";
+import { formatTypical } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
-import { windowInWords } from "../run/rows.ts";
+import { formatWindow } from "../run/rows.ts";
 import { html, type Markup } from "./markup.ts";
 
 /** A key metric. `bound` is the lower bound for any protocol. */
@@ -29,11 +29,11 @@ const figures: readonly {
 /** The most important metrics in a row, with what is possible at best; of several seeds the medians. */
 export function keyFigures(report: Report): Markup {
   const shown = figures.flatMap(({ title, metric, note, bound }) => {
-    const value = typicalInWords(report, metric);
-    if (value === absentMetric("") || !isMeant(metric, report.scenario)) return [];
-    const best = bound === undefined ? "" : `${bound.words} ${typicalInWords(report, bound.metric)}`;
+    const value = formatTypical(report, metric);
+    if (value === absentMetric("") || !isApplicable(metric, report.scenario)) return [];
+    const best = bound === undefined ? "" : `${bound.words} ${formatTypical(report, bound.metric)}`;
     const heading =
-      (metric === "bytes.total" ? windowInWords(report.scenario) : null) ??
+      (metric === "bytes.total" ? formatWindow(report.scenario) : null) ??
       (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);
     return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });

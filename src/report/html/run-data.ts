@@ -1,6 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { measuredSpanInWords } from "../run/rows.ts";
+import { formatMeasuredSpan } from "../run/rows.ts";
 import { packData } from "./page.ts";
 
 /** What the page's script needs of a report beside the recording. */
@@ -38,7 +38,7 @@ export function packRunData(
     membership: membership.series,
     settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
-    measuredSpan: measuredSpanInWords(scenario),
+    measuredSpan: formatMeasuredSpan(scenario),
   };
   const columns: Record<RunDataColumn, readonly number[]> = {
     infos,

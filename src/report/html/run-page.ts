@@ -1,18 +1,18 @@
 import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
-import { countOf, metricInWords } from "../format.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { countOf, describeMetric } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
-import { clockInWords, lagInWords, lateRunsInWords } from "../run/real-time.ts";
+import { formatClock, formatLag, formatLateRuns } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
-import { refusalsOf, windowInWords } from "../run/rows.ts";
-import { settingsInWords } from "../run/settings.ts";
-import { membershipInWords, replicationInWords } from "../run/terminal.ts";
+import { formatWindow, refusalsOf } from "../run/rows.ts";
+import { formatSettings } from "../run/settings.ts";
+import { formatMembership, formatReplication } from "../run/terminal.ts";
 import { codeSpans } from "../safe-text.ts";
 import { commandBlock } from "./command-block.ts";
 import { keyFigures } from "./key-figures.ts";
@@ -42,7 +42,7 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
   const { scenario, runs } = report;
   const [first] = runs;
   if (first === undefined) throw new RangeError("a report without runs");
-  const [lag, late] = [lagInWords(first), lateRunsInWords(report)];
+  const [lag, late] = [formatLag(first), formatLateRuns(report)];
   const cause = causesOf(report).at(-1) ?? null;
   const data = new Map<string, Uint8Array>(
     recording === null
@@ -75,7 +75,7 @@ ${metricTable(report)}
 <div>
 <section aria-labelledby="scenario-title">
 <h2 id="scenario-title">Scenario</h2>
-<dl class="settings">${settingsInWords(scenario).map(({ topic, text }) => html`<dt>${topic}</dt><dd>${text}</dd>`)}</dl>
+<dl class="settings">${formatSettings(scenario).map(({ topic, text }) => html`<dt>${topic}</dt><dd>${text}</dd>`)}</dl>
 <details><summary>Complete scenario, with every default; times in nanoseconds, sizes in bytes</summary>
 <pre tabindex="0">${stringify(scenario, { lineWidth: 0, aliasDuplicateObjects: false, flowCollectionPadding: false })}</pre></details>
 </section>
@@ -92,8 +92,8 @@ ${lag === null ? html`<p>Fingerprint <code>${first.fingerprint}</code>: the same
 function conditions({ runs, scenario }: Report, { seed, measurements }: ReportedRun): string {
   const nodes = countOf(scenario.cluster.nodes, "node");
   const seeds = runs.length === 1 ? `seed ${seed}` : `medians of ${runs.length} seeds, in motion seed ${seed}`;
-  const window = windowInWords(scenario);
-  return `${nodes}, ${formatDuration(measurements.endTime)} of ${clockInWords({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
+  const window = formatWindow(scenario);
+  return `${nodes}, ${formatDuration(measurements.endTime)} of ${formatClock({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
 }
 
 /** The interpretation of the metrics, in sentences. */
@@ -101,7 +101,7 @@ function answer(report: Report, { measurements }: ReportedRun): Markup {
   const { descriptors } = report.scenario.cluster;
   // If membership was never complete, the cause above says so.
   const isWorthSaying = descriptors && measurements.membership.time !== null && report.runs.length === 1;
-  const membership = isWorthSaying ? [`Membership ${membershipInWords(measurements)}.`] : [];
+  const membership = isWorthSaying ? [`Membership ${formatMembership(measurements)}.`] : [];
   return codeInText([...membership, ...observationsOf(report)].join(" "));
 }
 
@@ -175,14 +175,14 @@ ${met.length === 0 ? null : html`<details><summary>${countOf(met.length, "expect
 function metricTable(report: Report): Markup {
   const { scenario, runs, replications } = report;
   const rows = metricsNamed([...metrics.map(({ name }) => name), ...Object.keys(runs[0]?.metrics ?? {})])
-    .filter(({ name }) => isMeant(name, scenario))
+    .filter(({ name }) => isApplicable(name, scenario))
     .sort((a, b) => Number(isKeyMetric(b.name, scenario)) - Number(isKeyMetric(a.name, scenario)));
   const many = runs.length > 1;
   const cells = (name: string, unit: (typeof rows)[number]["unit"]): readonly string[] => {
     if (!many)
-      return [metricInWords({ name, unit }, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
+      return [describeMetric({ name, unit }, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
     const replication = replications.find((candidate) => candidate.name === name);
-    return replication === undefined ? [] : replicationInWords(replication);
+    return replication === undefined ? [] : formatReplication(replication);
   };
   const columns = many ? ["median", "mean", "95 % interval", "worst (seed)"] : ["value"];
   return html`<section class="metrics">

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { metricsOfEarlierBuild } from "../../scenario/compat/old-metrics.ts";
 import { type Renamed, withOldNames } from "../../scenario/compat/renamed.ts";
 import type { Axis } from "../../scenario/sweep/sweep.ts";
@@ -24,7 +24,7 @@ export function oldColumns(
       (name, column): OldColumn => ({
         name,
         type: "text",
-        cellOf: (levels) => present(all[present(levels[axis])]?.values[column]),
+        cellOf: (levels) => assertDefined(all[assertDefined(levels[axis])]?.values[column]),
       }),
     ),
   );
@@ -84,7 +84,7 @@ export function withOldSweepNames<Fields extends SweepFields>(fields: Fields, si
   const costs = points.flatMap(({ point, levels, metrics, deliveredLess }) => {
     const [time, bytes] = [front.time, front.bytes].map((name) => metrics[name] && exactMean(metrics[name]));
     if (time == null || bytes == null || deliveredLess) return [];
-    return { point, nodes: present(sizes.nodes[present(levels[sizes.axis])]), time, bytes };
+    return { point, nodes: assertDefined(sizes.nodes[assertDefined(levels[sizes.axis])]), time, bytes };
   });
   const ascending = [...new Set(costs.map(({ nodes }) => nodes))].sort((a, b) => a - b);
   const fronts = ascending.map((nodes) => ({ nodes, points: undominated(costs.filter((one) => one.nodes === nodes)) }));

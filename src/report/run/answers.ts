@@ -1,17 +1,17 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
-import { shortfallInWords } from "../delivery.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { formatShortfall } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
-import { typicalInWords } from "./key-metrics.ts";
-import { lagInWords } from "./real-time.ts";
+import { formatTypical } from "./key-metrics.ts";
+import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import { faultRows, type Row, refusalRows, viewRows, windowInWords } from "./rows.ts";
-import { membershipInWords } from "./terminal.ts";
+import { faultRows, formatWindow, type Row, refusalRows, viewRows } from "./rows.ts";
+import { formatMembership } from "./terminal.ts";
 
 /** The results that every reader wants: convergence, traffic and faults. Of several seeds, medians. */
 export function answersOf(report: Report): Row[] {
-  const lag = lagInWords(present(report.runs[0]));
+  const lag = formatLag(assertDefined(report.runs[0]));
   return [
     ...(report.scenario.cluster.descriptors ? [["membership", membership(report)] as const] : []),
     ...viewRows(report),
@@ -25,7 +25,7 @@ export function answersOf(report: Report): Row[] {
 
 function membership(report: Report): string {
   const { runs } = report;
-  if (runs.length === 1) return membershipInWords(present(runs[0]).measurements);
+  if (runs.length === 1) return formatMembership(assertDefined(runs[0]).measurements);
   const all = runs.map(({ seed, metrics, measurements }) => ({ seed, metrics, ...measurements.membership }));
   const never = all.filter(({ time }) => time === null).length;
   const lost = all.filter(({ time, complete }) => time !== null && !complete).length;
@@ -36,32 +36,32 @@ function membership(report: Report): string {
     never > 0
       ? `never in ${countOf(never, "seed")}`
       : `${formatDuration(slowest.time ?? 0)} at worst (seed ${slowest.seed})`;
-  const median = typicalInWords(report, "membership.time");
+  const median = formatTypical(report, "membership.time");
   const end = lost === 0 ? "" : `; not complete at the end in ${countOf(lost, "seed")}`;
   return `${median === "never" ? "complete in few seeds" : `complete at ${median} (median seed)`}, ${worst}${end}`;
 }
 
 function dissemination(report: Report): string {
   if (report.runs.every(({ measurements }) => measurements.dissemination.published === 0)) return "nothing published";
-  const [median, tail] = ["dissemination.t99.p50", "dissemination.t99.p99"].map((name) => typicalInWords(report, name));
+  const [median, tail] = ["dissemination.t99.p50", "dissemination.t99.p99"].map((name) => formatTypical(report, name));
   const times =
     median === absentMetric("")
       ? "no version reached 99 % of the nodes"
       : `99 % of nodes reached in ${median} (median version), ${tail} (p99)`;
-  const shortfall = shortfallInWords(report.runs);
+  const shortfall = formatShortfall(report.runs);
   return shortfall === null ? times : `${times}; ${shortfall}`;
 }
 
 function traffic(report: Report): string {
   const [all, each, total] = ["steady.bytesPerSecond", "steady.bytesPerSecondPerNode", "bytes.total"].map((name) =>
-    typicalInWords(report, name),
+    formatTypical(report, name),
   );
-  const whole = `${total} ${windowInWords(report.scenario) ?? "in all"}${report.runs.length > 1 ? " (median seed)" : ""}`;
+  const whole = `${total} ${formatWindow(report.scenario) ?? "in all"}${report.runs.length > 1 ? " (median seed)" : ""}`;
   if (all === absentMetric("")) return `${whole}; the run ended too early for a steady rate`;
   const runs = report.runs.map(({ measurements }) => measurements);
   if (report.scenario.measure.to !== undefined) return `${all} at the window's end, ${each} per node; ${whole}`;
   const isSettled = runs.every(({ settled }) => settled.time !== null);
   const steady = runs.some(({ faults }) => faults.length > 0) ? "steady after the faults" : "steady";
-  const late = isMeant("settled.time", report.scenario) ? "at the end, unsettled" : "at the end";
+  const late = isApplicable("settled.time", report.scenario) ? "at the end, unsettled" : "at the end";
   return `${all} ${isSettled ? steady : late}, ${each} per node; ${whole}`;
 }

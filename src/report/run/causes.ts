@@ -1,7 +1,7 @@
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
-import { shortfallInWords } from "../delivery.ts";
+import { formatShortfall } from "../delivery.ts";
 import { countOf } from "../format.ts";
 import { lacksSentinel, livePartsOf, longerRun, obstacleOf } from "./obstacles.ts";
 import { policyAtWork, searchesForSentinel } from "./policy-causes.ts";
@@ -19,7 +19,7 @@ export function whyUnconverged({ runs, scenario }: Report): string | null {
   const failures: readonly (readonly [(run: Measurements) => boolean, string])[] = [
     [({ membership }) => descriptors && membership.time === null, "Membership was never complete"],
     [({ membership }) => descriptors && !membership.complete, "Membership was not complete at the end"],
-    [({ dissemination }) => dissemination.incomplete > 0, shortfallInWords(runs) ?? ""],
+    [({ dissemination }) => dissemination.incomplete > 0, formatShortfall(runs) ?? ""],
     [({ faults, isSplit }) => isSplit && faults.length > 0, "The cluster ended split"],
   ];
   for (const [hasFailed, what] of failures) {

@@ -5,7 +5,7 @@ import type { Curve, Picture, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
 import { headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
-import { measuredSpanInWords } from "./rows.ts";
+import { formatMeasuredSpan } from "./rows.ts";
 
 /** Up to this many nodes each has a bar of its own under its id; more are drawn as curves from the busiest down. */
 const nodesAsBars = 40;
@@ -41,7 +41,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
         x: isById
           ? namesAxis("node", ids, 1)
           : { title: "number of nodes that sent at least this much", quantity: "count" },
-        y: { title: `payload, ${measuredSpanInWords(report.scenario)}`, quantity: "B" },
+        y: { title: `payload, ${formatMeasuredSpan(report.scenario)}`, quantity: "B" },
         curves: [
           curve("sent", sent, colours.first),
           curve("received", received, isById ? colours.third : colours.second),

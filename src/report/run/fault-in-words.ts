@@ -1,12 +1,12 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../../kernel/units.ts";
 import type { Names } from "../../measure/fault-words.ts";
 import type { Affected, Fault, LinkReach } from "../../scenario/faults/settings.ts";
 import { countOf } from "../format.ts";
-import { quantityInWords } from "../quantity-in-words.ts";
+import { formatQuantity } from "../quantity-in-words.ts";
 
 /** What goes wrong, and when, in a clause: `at 10 s a crash of node 3, back 8 s later`. */
-export function faultInWords(fault: Fault, names: Names): string {
+export function formatFault(fault: Fault, names: Names): string {
   const { at } = fault;
   if (fault.kind === "churn") return churn(fault, names);
   const { within, every, times } = fault;
@@ -67,14 +67,16 @@ function what(fault: Exclude<Fault, { kind: "churn" }>, names: Names): string {
 function reach(item: LinkReach, { nodes, sites }: Names): string {
   if (item.kind === "nodes") return `to and from ${nodes(item.nodes)}`;
   const [from, to] =
-    item.kind === "link" ? [present(sites[item.from]), present(sites[item.to])] : [nodes(item.from), nodes(item.to)];
+    item.kind === "link"
+      ? [assertDefined(sites[item.from]), assertDefined(sites[item.to])]
+      : [nodes(item.from), nodes(item.to)];
   return item.oneWay ? `from ${from} to ${to}` : `between ${from} and ${to}`;
 }
 
 function churn({ at, until, nodes, every, down, keep, by }: Extract<Fault, { kind: "churn" }>, names: Names): string {
   const span = `from ${formatDuration(at)} to ${formatDuration(until)}`;
   const who = `a ${by === "powerOff" ? "power loss at" : `${by} of`} one of ${names.nodes(nodes)}`;
-  return `${span} ${who} every ${formatDuration(every)} on average, down for ${quantityInWords(down, formatDuration)}, ${keep} of them left up`;
+  return `${span} ${who} every ${formatDuration(every)} on average, down for ${formatQuantity(down, formatDuration)}, ${keep} of them left up`;
 }
 
 function affected(nodes: Affected, names: Names): string {

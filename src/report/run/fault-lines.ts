@@ -1,14 +1,14 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { effectInWords, namesOf } from "../../measure/fault-words.ts";
+import { formatEffect, namesOf } from "../../measure/fault-words.ts";
 import type { FaultMeasurement } from "../../measure/measurements.ts";
-import { faultInWords } from "./fault-in-words.ts";
-import { type ImpactInWords, impactInWords } from "./impact-words.ts";
+import { formatFault } from "./fault-in-words.ts";
+import { formatImpact, type ImpactText } from "./impact-words.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
 /** A fault and what it did, for every summary. */
-export interface FaultLine extends ImpactInWords {
+export interface FaultLine extends ImpactText {
   /** When it struck, whom, and for how long. */
   readonly what: string;
 }
@@ -25,7 +25,7 @@ export function faultLines({
 }: Pick<Report, "scenario" | "runs" | "hasOldFingerprints">): FaultLine[] {
   // Such a report is from before faults were measured.
   const unmeasured = hasOldFingerprints ? "its effects were not recorded" : "never struck";
-  const first = present(runs[0]);
+  const first = assertDefined(runs[0]);
   if (first.measurements.faults.some(({ impact }) => impact === undefined)) return linesOfEach(first);
   return scenario.faults.flatMap((fault, source): FaultLine | [] => {
     if (fault.kind === "heal") return [];
@@ -34,32 +34,32 @@ export function faultLines({
     );
     const shown = bySeed.findIndex((struck) => struck.length > 0);
     if (shown < 0)
-      return { what: `${faultInWords(fault, namesOf(scenario))}: ${unmeasured}`, effects: [], isLasting: false };
-    const what = bySeed.map((struck) => (struck.length === 0 ? "" : strikesInWords(struck, scenario, source)));
-    const seed = what.every((text) => text === what[0]) ? "" : ` (seed ${present(runs[shown]).seed})`;
+      return { what: `${formatFault(fault, namesOf(scenario))}: ${unmeasured}`, effects: [], isLasting: false };
+    const what = bySeed.map((struck) => (struck.length === 0 ? "" : formatStrikes(struck, scenario, source)));
+    const seed = what.every((text) => text === what[0]) ? "" : ` (seed ${assertDefined(runs[shown]).seed})`;
     const worst = runs.length === 1 ? "" : `; worst of ${runs.length} seeds`;
-    return { what: `${what[shown]}${seed}${worst}`, ...impactInWords(bySeed) };
+    return { what: `${what[shown]}${seed}${worst}`, ...formatImpact(bySeed) };
   });
 }
 
 /** A line for each time that a fault struck in the first run; none where `faultLines` has said it all. */
 export function strikeLines({ runs }: Pick<Report, "runs">): FaultLine[] {
-  const first = present(runs[0]);
+  const first = assertDefined(runs[0]);
   const sources = first.measurements.faults.flatMap(({ impact }) => impact?.source ?? []);
   return new Set(sources).size === sources.length ? [] : linesOfEach(first);
 }
 
 function linesOfEach({ measurements }: ReportedRun): FaultLine[] {
-  return measurements.faults.map((fault) => ({ what: strikeInWords(fault), ...impactInWords([[fault]]) }));
+  return measurements.faults.map((fault) => ({ what: formatStrike(fault), ...formatImpact([[fault]]) }));
 }
 
-function strikeInWords({ from, to, words }: FaultMeasurement): string {
+function formatStrike({ from, to, words }: FaultMeasurement): string {
   return `at ${formatDuration(from)}, ${words}, ${to === null ? "until the end" : `for ${formatDuration(to - from)}`}`;
 }
 
-function strikesInWords(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string {
-  const [first, last] = [present(struck[0]), present(struck.at(-1))];
-  if (struck.length === 1) return strikeInWords(first);
+function formatStrikes(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string {
+  const [first, last] = [assertDefined(struck[0]), assertDefined(struck.at(-1))];
+  if (struck.length === 1) return formatStrike(first);
   const lengths = struck.flatMap(({ from, to }) => (to === null ? [] : to - from));
   const longest = lengths.reduce((a, b) => Math.max(a, b), 0);
   const open = struck.length - lengths.length;
@@ -70,15 +70,15 @@ function strikesInWords(struck: readonly FaultMeasurement[], scenario: ReportedS
     ...(open === 0 ? [] : [lengths.length === 0 ? "until the end" : `${open} until the end`]),
   ];
   const when = `${struck.length} times from ${formatDuration(first.from)} to ${formatDuration(last.from)}`;
-  return [when, allHitInWords(struck, scenario, source) ?? first.words, ...lasting].join(", ");
+  return [when, formatAllHit(struck, scenario, source) ?? first.words, ...lasting].join(", ");
 }
 
 /** The fault with all nodes that it ever hit; null for a fault of the network. */
-function allHitInWords(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string | null {
-  const fault = present(scenario.faults[source]);
+function formatAllHit(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string | null {
+  const fault = assertDefined(scenario.faults[source]);
   if (!("nodes" in fault)) return null;
   const nodes = [...new Set(struck.flatMap(({ impact }) => impact?.nodes ?? []))];
   const effect = fault.kind === "churn" ? { kind: fault.by, memory: "lost" as const, nodes } : { ...fault, nodes };
   const inTurn = struck.some(({ impact }) => impact?.nodes.length !== nodes.length) ? " in turn" : "";
-  return effectInWords(effect, namesOf(scenario)) + inTurn;
+  return formatEffect(effect, namesOf(scenario)) + inTurn;
 }

@@ -3,7 +3,7 @@ import { bytesTolerance, type FaultImpact } from "../../measure/impact/fault-imp
 import type { FaultMeasurement } from "../../measure/measurements.ts";
 import { countOf, formatMetric } from "../format.ts";
 
-export interface ImpactInWords {
+export interface ImpactText {
   /** Detection, nodes cut off, traffic and recovery, as far as they were measured. */
   readonly effects: readonly string[];
   /** Whether the cluster ended worse off than it was before. */
@@ -13,7 +13,7 @@ export interface ImpactInWords {
 type Struck = FaultMeasurement & { readonly impact: FaultImpact };
 
 /** The worst case of one fault. For each seed: the times that it struck, of which the last decides the outcome. */
-export function impactInWords(bySeed: readonly (readonly FaultMeasurement[])[]): ImpactInWords {
+export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): ImpactText {
   const isMeasured = (fault: FaultMeasurement | undefined): fault is Struck => fault?.impact !== undefined;
   const all = bySeed.flat().filter(isMeasured);
   if (all.length === 0) return { effects: [], isLasting: false };
@@ -24,18 +24,18 @@ export function impactInWords(bySeed: readonly (readonly FaultMeasurement[])[]):
   const outcomes = [time, bytes].filter((outcome) => outcome !== null);
   const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
   return {
-    effects: [...noticing(all), trafficInWords(traffic), ...recovery],
+    effects: [...noticing(all), formatTraffic(traffic), ...recovery],
     isLasting: outcomes.some(({ isWorse }) => isWorse),
   };
 }
 
 /** Without an overlay nobody is cut off, and only views tell that a fault was noticed. */
 function noticing(all: readonly Struck[]): string[] {
-  if (all.every(({ impact }) => impact.detection.by === undefined)) return [detectionInWords(all), cutOffInWords(all)];
-  return all.some(({ impact }) => impact.detection.by === "views") ? [detectionInWords(all)] : [];
+  if (all.every(({ impact }) => impact.detection.by === undefined)) return [formatDetection(all), formatCutOff(all)];
+  return all.some(({ impact }) => impact.detection.by === "views") ? [formatDetection(all)] : [];
 }
 
-function detectionInWords(all: readonly Struck[]): string {
+function formatDetection(all: readonly Struck[]): string {
   const hit = all.filter(({ impact: { detection } }) => detection.connections > 0 || detection.by === "views");
   if (hit.length === 0) return "it hit no open connection";
   const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
@@ -50,7 +50,7 @@ function detectionInWords(all: readonly Struck[]): string {
   return `noticed ${times.length > 1 ? "within" : "after"} ${longest}${unnoticed}`;
 }
 
-function cutOffInWords(all: readonly Struck[]): string {
+function formatCutOff(all: readonly Struck[]): string {
   const cuts = all.flatMap(({ impact }) => impact.cutOff ?? []);
   if (cuts.length === 0) return "no live node cut off";
   const lasting = cuts.filter(({ atEnd }) => atEnd.length > 0);
@@ -63,7 +63,7 @@ function cutOffInWords(all: readonly Struck[]): string {
   return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;
 }
 
-function trafficInWords({ traffic: { before, after }, includesLater }: FaultImpact): string {
+function formatTraffic({ traffic: { before, after }, includesLater }: FaultImpact): string {
   const when = includesLater ? "after it and later faults" : "after";
   const rate = (bytes: number) => formatMetric(bytes, "B/s");
   if (before !== null && after !== null) return `traffic ${rate(before)} before, ${rate(after)} ${when}`;

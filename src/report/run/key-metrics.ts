@@ -1,8 +1,8 @@
 import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { listedMetrics, type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
-import { metricInWords } from "../format.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { describeMetric } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
@@ -49,20 +49,20 @@ export function keyMetricsOf(scenario: ReportedScenario): Metric[] {
 /** Without faults there is nothing to detect, and nothing to recover from. */
 export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
   const isOfFaults = /^(?:detection|recovery)\./.test(name);
-  return keyMetrics.has(name) && isMeant(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
+  return keyMetrics.has(name) && isApplicable(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
 }
 
 /** The diameter of the overlay in words: of a very large one it is not known exactly. */
-export function diameterInWords({ nodes, connections }: Measurements): string | null {
+export function formatDiameter({ nodes, connections }: Measurements): string | null {
   const { diameter } = connections.overlay;
   return diameter === null ? null : `diameter ${nodes > exactUpTo ? "at least " : ""}${diameter}`;
 }
 
 /** A metric of the only run, or its median over the seeds. */
-export function typicalInWords({ runs, replications }: Report, name: string): string {
+export function formatTypical({ runs, replications }: Report, name: string): string {
   const metric = { name, unit: metricByName.get(name)?.unit ?? "count" };
   if (runs.length === 1)
-    return metricInWords(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name));
+    return describeMetric(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name));
   const over = replications.find((candidate) => candidate.name === name)?.over;
-  return metricInWords(metric, over?.median ?? null, over?.censored?.includes("median"));
+  return describeMetric(metric, over?.median ?? null, over?.censored?.includes("median"));
 }

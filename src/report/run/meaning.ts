@@ -3,7 +3,7 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
-import { shortfallInWords } from "../delivery.ts";
+import { formatShortfall } from "../delivery.ts";
 import { countOf, formatMetric } from "../format.ts";
 import { causesOf, whyUnconverged } from "./causes.ts";
 import { measurementsOf } from "./chart-parts.ts";
@@ -15,7 +15,7 @@ export function meaningOf(report: Report): string[] {
 }
 
 export function observationsOf(report: Report): string[] {
-  return [...bytesInWords(report), ...spreadInWords(report), ...recoveryInWords(measurementsOf(report))];
+  return [...describeBytes(report), ...formatSpread(report), ...formatRecovery(measurementsOf(report))];
 }
 
 const components = {
@@ -26,7 +26,7 @@ const components = {
 } as const;
 
 /** What most bytes are for, and the setting that would save them where there is one. */
-function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
+function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
   const sum = (of: (bytes: Measurements["bytes"]) => number) =>
     runs.reduce((total, run) => total + of(run.measurements.bytes), 0);
   const total = sum((bytes) => bytes.total);
@@ -57,8 +57,8 @@ function bytesInWords({ runs, scenario: { protocol } }: Report): string[] {
 }
 
 /** How fast infos spread; where most did not, the times of the few that did would mislead. */
-function spreadInWords(report: Report): string[] {
-  const shortfall = shortfallInWords(report.runs);
+function formatSpread(report: Report): string[] {
+  const shortfall = formatShortfall(report.runs);
   // The cause of the shortfall states it, unless membership was incomplete as well.
   if (shortfall !== null) return whyUnconverged(report)?.startsWith(shortfall) ? [] : [`${shortfall}.`];
   const runs = measurementsOf(report);
@@ -79,7 +79,7 @@ function spreadInWords(report: Report): string[] {
 }
 
 /** After which fault it took longest until membership was complete again. */
-function recoveryInWords(runs: readonly Measurements[]): string[] {
+function formatRecovery(runs: readonly Measurements[]): string[] {
   const ended = runs.flatMap(({ faults }) =>
     faults.flatMap(({ words, recovery }) => (recovery === null ? [] : { words, ...recovery })),
   );

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { Measurements } from "../../measure/measurements.ts";
@@ -88,7 +88,9 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     replications:
       runs.length === 1
         ? []
-        : metricsNamed(Object.keys(present(reported[0]).metrics)).map((metric) => replicationOf(reported, metric)),
+        : metricsNamed(Object.keys(assertDefined(reported[0]).metrics)).map((metric) =>
+            replicationOf(reported, metric),
+          ),
     verdicts: [...invariantVerdicts(scenario.invariants, runs), ...verdictsOn(scenario.expect, runs)],
     ...(failed.length === 0 ? {} : { failed: [...failed].sort((a, b) => a.seed - b.seed) }),
   };
@@ -97,7 +99,7 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
 /** "20 seeds", or how many of them when some failed; the seed where there is one only. */
 export function countSeeds({ runs, failed = [] }: Report): string {
   if (failed.length > 0) return `${runs.length} of ${runs.length + failed.length} seeds`;
-  return runs.length === 1 ? `seed ${present(runs[0]).seed}` : `${runs.length} seeds`;
+  return runs.length === 1 ? `seed ${assertDefined(runs[0]).seed}` : `${runs.length} seeds`;
 }
 
 /** `report.json`: deterministic to the byte, no dates, no names of machines. */

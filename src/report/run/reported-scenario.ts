@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { type Summary, summarize } from "../../measure/statistics.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
@@ -130,8 +130,8 @@ export function reportedReplay({ replay, leftOut }: Recording): ReportedReplay {
       infos: replay.length,
       keys: new Set(replay.map(({ key }) => key)).size,
       nodes: [...new Set(replay.map(({ node }) => node))].sort((a, b) => a - b),
-      first: present(replay[0]).at,
-      last: present(replay.at(-1)).at,
+      first: assertDefined(replay[0]).at,
+      last: assertDefined(replay.at(-1)).at,
       bytes: replay.reduce((sum, { size }) => sum + size, 0),
       checksum: fnv1a(rows.join()),
     },

@@ -2,7 +2,7 @@ import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf } from "../format.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
-import { clockInWords, lateRunsInWords } from "./real-time.ts";
+import { formatClock, formatLateRuns } from "./real-time.ts";
 import { countSeeds, type Report } from "./report.ts";
 
 /** A line of a summary on the terminal. */
@@ -10,19 +10,19 @@ export type Row = readonly [label: string, text: string];
 
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
-  const window = windowInWords(report.scenario);
-  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${clockInWords(report)}${window === null ? "" : `, measured ${window}`}`;
+  const window = formatWindow(report.scenario);
+  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}`;
 }
 
 /** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */
-export function windowInWords({ measure: { from, to } }: Report["scenario"]): string | null {
+export function formatWindow({ measure: { from, to } }: Report["scenario"]): string | null {
   if (from === undefined && to === undefined) return null;
   return `from ${formatDuration(from ?? 0)} to ${to === undefined ? "the end" : formatDuration(to)}`;
 }
 
 /** What the totals of these scenarios cover: "whole run", "from 20 s to 40 s", or each of them where they differ. */
-export function measuredSpanInWords(...scenarios: readonly Report["scenario"][]): string {
-  const spans = scenarios.map((scenario) => windowInWords(scenario) ?? "whole run");
+export function formatMeasuredSpan(...scenarios: readonly Report["scenario"][]): string {
+  const spans = scenarios.map((scenario) => formatWindow(scenario) ?? "whole run");
   return (new Set(spans).size === 1 ? spans.slice(0, 1) : spans).join(" / ");
 }
 
@@ -36,7 +36,7 @@ export function lengthOfRuns({ runs }: Report): string {
 
 /** What a reader must know before trusting the numbers. */
 export function warningRows(report: Report): Row[] {
-  const late = lateRunsInWords(report);
+  const late = formatLateRuns(report);
   return [
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),

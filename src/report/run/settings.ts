@@ -4,19 +4,19 @@ import { namesOf } from "../../measure/fault-words.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
-import { overlayInWords } from "../../scenario/overlay/overlay-words.ts";
+import { formatOverlay } from "../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
-import { quantityInWords } from "../quantity-in-words.ts";
-import { faultInWords } from "./fault-in-words.ts";
-import { replayInWords } from "./replay-in-words.ts";
+import { formatQuantity } from "../quantity-in-words.ts";
+import { formatFault } from "./fault-in-words.ts";
+import { formatReplay } from "./replay-in-words.ts";
 import type { ReportedProtocol, ReportedScenario } from "./reported-scenario.ts";
 
 /** The scenario's settings in a few lines for people; all of them, exactly, are in report.json. */
-export function settingsInWords(scenario: ReportedScenario): { readonly topic: string; readonly text: string }[] {
+export function formatSettings(scenario: ReportedScenario): { readonly topic: string; readonly text: string }[] {
   const { faults, workload } = scenario;
   const lines = [
     { topic: "Cluster", text: cluster(scenario) },
@@ -24,14 +24,14 @@ export function settingsInWords(scenario: ReportedScenario): { readonly topic: s
     { topic: "Protocol", text: protocol(scenario) },
     { topic: "Workload", text: listed(workload.map(workloadItem)) },
   ];
-  if (faults.length > 0) lines.push({ topic: "Faults", text: listed(faultsInWords(scenario)) });
+  if (faults.length > 0) lines.push({ topic: "Faults", text: listed(formatFaults(scenario)) });
   if (scenario.remarks.length > 0) lines.push({ topic: "Remark", text: scenario.remarks.join("; ") });
   return lines;
 }
 
-function faultsInWords(scenario: ReportedScenario): string[] {
+function formatFaults(scenario: ReportedScenario): string[] {
   const names = namesOf(scenario);
-  return scenario.faults.map((fault) => faultInWords(fault, names));
+  return scenario.faults.map((fault) => formatFault(fault, names));
 }
 
 function cluster({ cluster, network, protocol, duration, stop }: ReportedScenario): string {
@@ -41,14 +41,14 @@ function cluster({ cluster, network, protocol, duration, stop }: ReportedScenari
   const until = stop === null ? "" : `, or until ${formatDuration(stop.settle)} after membership is complete`;
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
-    cluster.overlay === undefined ? joinInWords(cluster.join) : overlayInWords(cluster.overlay),
+    cluster.overlay === undefined ? formatJoin(cluster.join) : formatOverlay(cluster.overlay),
     ...(cluster.descriptors || !isCockroach(protocol) ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,
     `run for ${formatDuration(duration)}${until}`,
   ].join("; ");
 }
 
-function joinInWords(join: Join): string {
+function formatJoin(join: Join): string {
   switch (join.kind) {
     case "nodes":
       return `everybody knows ${join.nodes.length === 1 ? "node" : "nodes"} ${formatIds(join.nodes)}`;
@@ -59,12 +59,12 @@ function joinInWords(join: Join): string {
     case "random":
       return `each knows ${join.count} others, drawn by seed`;
     case "lists":
-      return listsInWords(join.lists);
+      return formatLists(join.lists);
   }
 }
 
 /** Nodes that know the same stand together; where almost all differ, the list of each is in report.json. */
-function listsInWords(lists: readonly (readonly number[])[]): string {
+function formatLists(lists: readonly (readonly number[])[]): string {
   const same = new Map<string, number[]>();
   for (const [index, list] of lists.entries()) {
     const known = list.length === 0 ? "nobody" : nodes(list);
@@ -82,11 +82,11 @@ function network(scenario: ReportedScenario): string {
   const high = formatDuration(values.reduce((a, b) => Math.max(a, b), 0));
   return [
     `one-way latency ${low === high ? low : `${low} to ${high}`}`,
-    ...(network.links === null ? [] : [linksInWords(network.links)]),
+    ...(network.links === null ? [] : [formatLinks(network.links)]),
     ...network.remarks,
-    jitterInWords(jitter),
+    formatJitter(jitter),
     ...lossAndLimits(network),
-    ...changesInWords(network),
+    ...formatChanges(network),
     `per host ${formatRate(network.host.up)} up and ${formatRate(network.host.down)} down`,
     ...otherHosts(scenario),
     !isCockroach(scenario.protocol) && network.transport.kind !== "none"
@@ -96,7 +96,7 @@ function network(scenario: ReportedScenario): string {
   ].join("; ");
 }
 
-function changesInWords({ latencyChanges, reroute }: ReportedScenario["network"]): string[] {
+function formatChanges({ latencyChanges, reroute }: ReportedScenario["network"]): string[] {
   return [
     ...(latencyChanges === undefined
       ? []
@@ -119,7 +119,7 @@ function otherHosts({ network: { siteHosts = [], sites }, groupHosts = [], host 
   return [...(shown.length > 0 ? shown : ofSites), ...ofGroups];
 }
 
-function linksInWords(links: readonly Link[]): string {
+function formatLinks(links: readonly Link[]): string {
   if (links.length === 0) return "no links";
   const latencies = links.map(({ latency }) => latency);
   const rates = links.map(({ rate }) => rate);
@@ -148,7 +148,7 @@ function lossAndLimits({ loss, limits, sites }: ReportedScenario["network"]): st
       const what = [
         ...(rate === null ? [] : [formatRate(rate)]),
         ...(loss === null ? [] : [`${formatPercent(loss)} lost`]),
-        ...(jitter === undefined ? [] : [jitterInWords(jitter)]),
+        ...(jitter === undefined ? [] : [formatJitter(jitter)]),
       ].join(", ");
       const where = hasBack(link) ? `between ${sites[from]} and ${sites[to]}` : `from ${sites[from]} to ${sites[to]}`;
       return `${where} ${what}`;
@@ -156,7 +156,7 @@ function lossAndLimits({ loss, limits, sites }: ReportedScenario["network"]): st
   return [...(loss === 0 ? [] : [`${formatPercent(loss)} of segments lost`]), ...links];
 }
 
-function jitterInWords(jitter: JitterSettings): string {
+function formatJitter(jitter: JitterSettings): string {
   switch (jitter.kind) {
     case "none":
       return "no jitter";
@@ -185,11 +185,11 @@ function processing({ processing, processor, cores = 1, order }: ReportedScenari
   ];
   const spent = costs.filter(([cost]) => cost > 0).map(([cost, what]) => `${formatDuration(cost)} ${what}`);
   const delay = wakeDelay > 0 ? `, loops waiting ${formatDuration(wakeDelay)} for a thread` : "";
-  return `processing ${spent.length === 0 ? "takes no time" : spent.join(", ")}${delay}${processorsInWords(processor, cores)}${order === "go" ? ", in Go's order" : ""}`;
+  return `processing ${spent.length === 0 ? "takes no time" : spent.join(", ")}${delay}${formatProcessors(processor, cores)}${order === "go" ? ", in Go's order" : ""}`;
 }
 
 /** Nothing where each node has a processor with one core. */
-function processorsInWords(processor: "own" | "shared", cores: number): string {
+function formatProcessors(processor: "own" | "shared", cores: number): string {
   const withCores = cores > 1 ? ` with ${cores} cores` : "";
   if (processor === "shared") return `, on one processor${withCores} for all nodes`;
   return cores > 1 ? `, on processors${withCores}` : "";
@@ -204,7 +204,7 @@ function transport({ kind, compression, ...counted }: TransportSettings): string
 function protocol({ protocol, customPolicy }: ReportedScenario): string {
   if (!isCockroach(protocol)) {
     // A module's options are as written already.
-    const options = protocol.module === undefined ? shippedInWords(protocol) : Object.entries(protocol.options);
+    const options = protocol.module === undefined ? formatShipped(protocol) : Object.entries(protocol.options);
     return [protocol.preset, ...options.map(([name, value]) => `${name} ${value}`)].join("; ");
   }
   return [
@@ -220,7 +220,7 @@ function protocol({ protocol, customPolicy }: ReportedScenario): string {
 }
 
 /** The options that differ from the preset's. */
-function shippedInWords({ preset, options }: ReportedProtocol): [string, unknown][] {
+function formatShipped({ preset, options }: ReportedProtocol): [string, unknown][] {
   const usual = shippedWith(preset)?.presets[preset]?.options ?? {};
   const changed = Object.entries(options).filter(([name, value]) => value !== usual[name]);
   const specs = shippedWith(preset)?.protocol.options;
@@ -232,12 +232,12 @@ function shippedInWords({ preset, options }: ReportedProtocol): [string, unknown
 }
 
 function workloadItem(item: ReportedScenario["workload"][number]): string {
-  if ("replay" in item) return replayInWords(item);
+  if ("replay" in item) return formatReplay(item);
   if ("module" in item)
     return `an application on every node${item.module === null ? "" : ` (\`${item.module.name}\`)`}`;
   if ("use" in item)
     return `what a real ${item.use} node publishes by itself, ${countOf(item.storesPerNode, "store")} each`;
-  const every = item.every === null ? "once" : `every ${quantityInWords(item.every, formatDuration)}`;
+  const every = item.every === null ? "once" : `every ${formatQuantity(item.every, formatDuration)}`;
   const burst = item.burst === null ? "" : ` ${item.burst.count} times ${formatDuration(item.burst.spacing)} apart`;
   const jitter = item.every === null || item.jitter === 0 ? "" : ` ± ${formatPercent(item.jitter)}`;
   const from = nodes(item.from);
@@ -249,7 +249,7 @@ function workloadItem(item: ReportedScenario["workload"][number]): string {
 
 function publishedInfo({ key, size, ttl }: PublishedInfo): string {
   const life = ttl === Number.POSITIVE_INFINITY ? "no expiry" : `expiring after ${formatDuration(ttl)}`;
-  return `\`${key}\` of ${quantityInWords(size, formatBytes)} with ${life}`;
+  return `\`${key}\` of ${formatQuantity(size, formatBytes)} with ${life}`;
 }
 
 function nodes(ids: readonly number[]): string {

@@ -1,22 +1,22 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
-import { isMeant } from "../../scenario/metrics/meaning.ts";
-import { countOf, formatMetric, metricInWords, shareOf, statisticInWords } from "../format.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { countOf, describeMetric, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, sentenceOf, strikeLines } from "./fault-lines.ts";
-import { diameterInWords, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
+import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
-import { clockInWords, lagInWords, lateRunsInWords } from "./real-time.ts";
+import { formatClock, formatLag, formatLateRuns } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
-import { refusalsOf, windowInWords } from "./rows.ts";
-import { settingsInWords } from "./settings.ts";
-import { membershipInWords, noMembership, replicationInWords } from "./terminal.ts";
+import { formatWindow, refusalsOf } from "./rows.ts";
+import { formatSettings } from "./settings.ts";
+import { formatMembership, formatReplication, noMembership } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
 
 export interface SummaryOptions {
@@ -29,16 +29,16 @@ export interface SummaryOptions {
 /** `summary.md`: the report as a page. Ends with a newline. */
 export function summaryMarkdown(report: Report, { charts, command }: SummaryOptions): string {
   const { scenario, runs } = report;
-  const first = present(runs[0]);
+  const first = assertDefined(runs[0]);
   const many = runs.length > 1;
-  const window = windowInWords(scenario);
-  const late = lateRunsInWords(report);
+  const window = formatWindow(scenario);
+  const late = formatLateRuns(report);
   const parts = [
     `# ${scenario.name}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
     incomplete(report),
     late === null ? "" : `**Does not count:** ${late}.`,
-    settingsInWords(scenario)
+    formatSettings(scenario)
       .map(({ topic, text }) => `- **${topic}:** ${prose(text)}.`)
       .join("\n"),
     ...expectations(report.verdicts),
@@ -80,13 +80,13 @@ function resultOfOne(run: ReportedRun, scenario: ReportedScenario): string[] {
   const { seed, metrics, censored, measurements } = run;
   const rows = keyMetricsOf(scenario).map(({ name, label, unit }) => [
     label,
-    metricInWords({ name, unit }, metrics[name] ?? null, censored?.includes(name)),
+    describeMetric({ name, unit }, metrics[name] ?? null, censored?.includes(name)),
     `\`${name}\``,
   ]);
   const end = formatDuration(measurements.endTime);
-  const membership = scenario.cluster.descriptors ? membershipInWords(measurements) : noMembership(measurements);
+  const membership = scenario.cluster.descriptors ? formatMembership(measurements) : noMembership(measurements);
   return [
-    `Seed ${seed}, ${end} of ${clockInWords({ runs: [run] })}. Membership ${membership}.`,
+    `Seed ${seed}, ${end} of ${formatClock({ runs: [run] })}. Membership ${membership}.`,
     markdownTable("lrl", ["metric", "value", "name"], rows),
   ];
 }
@@ -94,12 +94,12 @@ function resultOfOne(run: ReportedRun, scenario: ReportedScenario): string[] {
 function resultOfMany({ runs, replications, scenario }: Report): string[] {
   const rows = replications
     .filter(({ name }) => isKeyMetric(name, scenario))
-    .map((replication) => [replication.label, ...replicationInWords(replication), `\`${replication.name}\``]);
+    .map((replication) => [replication.label, ...formatReplication(replication), `\`${replication.name}\``]);
   const time = (value: number | null) => (value === null ? "never" : formatDuration(value));
   const bySeed = runs.map(({ seed, measurements, fingerprint }) => [
     `${seed}`,
     scenario.cluster.descriptors ? time(measurements.membership.time) : "–",
-    isMeant("settled.time", scenario) ? time(measurements.settled.time) : "–",
+    isApplicable("settled.time", scenario) ? time(measurements.settled.time) : "–",
     formatBytes(measurements.bytes.total),
     formatBytes(measurements.bytes.wire.total),
     `\`${fingerprint}\``,
@@ -145,7 +145,7 @@ function sumTable(
     shareOf(bytes, total),
   ];
   const sums =
-    rows[0]?.counts.map((_, column) => rows.reduce((all, { counts }) => all + present(counts[column]), 0)) ?? [];
+    rows[0]?.counts.map((_, column) => rows.reduce((all, { counts }) => all + assertDefined(counts[column]), 0)) ?? [];
   const lines = rows.map(({ name, counts, bytes }) => row(name, counts.map(formatCount), bytes));
   lines.push(row("**sum**", sums.map(formatCount), sum));
   if (sum !== total)
@@ -232,7 +232,7 @@ function disseminationTable({
   if (published === 0) return "Nothing was published.";
   const counts = `${countOf(published, "info version")} published: ${formatCount(complete)} reached every node, ${incomplete > 0 ? `${formatCount(incomplete)} never did, ` : ""}${formatCount(overtaken)} were overtaken on the way to some.`;
   const cells = (times: Summary<number>) =>
-    (["p50", "p99"] as const).map((name) => statisticInWords(times, name, "ns") ?? "–");
+    (["p50", "p99"] as const).map((name) => formatStatistic(times, name, "ns") ?? "–");
   const rows = byKey
     .slice(0, maxKeys)
     .map((entry) => [code(entry.key), formatCount(entry.published), ...cells(entry.t50), ...cells(entry.t99)]);
@@ -247,7 +247,7 @@ function connectionTable(measurements: Measurements): string {
   const names = ["opened", "refused", "forwarded", "duplicate", "culled", "tightened", "closed", "failed"] as const;
   const rows = names.map((name) => [name, formatCount(connections[name])]);
   const degree = overlay.degrees.reduce((most, value) => Math.max(most, value), 0);
-  const diameter = diameterInWords(measurements);
+  const diameter = formatDiameter(measurements);
   const shape = diameter === null ? "The overlay is not connected" : `The overlay has ${diameter}`;
   const end = `At the end ${countOf(overlay.edges.length, "connection")} ${overlay.edges.length === 1 ? "is" : "are"} open. ${shape}; no node has more than ${countOf(degree, "connection")}.`;
   return `${markdownTable("lr", ["connections", "count"], rows)}\n\n${end}`;
@@ -264,9 +264,9 @@ function boundTable(bound: Measurements["bound"], { total }: BytesMeasurement): 
         "time to every node, median version",
         time === null ? "–" : formatDuration(time),
         "",
-        statisticInWords(stretch, "p50", "ratio") ?? "–",
+        formatStatistic(stretch, "p50", "ratio") ?? "–",
       ],
-      ["the same, p99 of versions", "", "", statisticInWords(stretch, "p99", "ratio") ?? "–"],
+      ["the same, p99 of versions", "", "", formatStatistic(stretch, "p99", "ratio") ?? "–"],
       ["payload bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
     ],
   );
@@ -287,9 +287,9 @@ function faultList(lines: readonly FaultLine[]): string {
 }
 
 function reproduce(runs: readonly ReportedRun[], command: string): string {
-  const first = present(runs[0]);
+  const first = assertDefined(runs[0]);
   const lags = runs.flatMap((run) => {
-    const lag = lagInWords(run);
+    const lag = formatLag(run);
     return lag === null ? [] : [`- Seed ${run.seed}: ${lag}.`];
   });
   if (lags.length > 0)

@@ -20,7 +20,7 @@ export function tallyOf(values: readonly ExpectedValue[]): Tally {
 }
 
 /** `2,999 of 3,000 versions (99.96 %)`. */
-export function tallyInWords({ within, count }: Tally): string {
+export function formatTally({ within, count }: Tally): string {
   return `${formatCount(within)} of ${countOf(count, "version")} (${percentDown(within / count)})`;
 }
 

@@ -1,17 +1,17 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
-import { absentMetric, countOf, formatMean, formatMetric, shareOf, statisticInWords } from "../format.ts";
+import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
 import { byteComponents } from "./components.ts";
 import { sentenceOf, strikeLines } from "./fault-lines.ts";
-import { diameterInWords, isKeyMetric } from "./key-metrics.ts";
+import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
-import { lagInWords } from "./real-time.ts";
+import { formatLag } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
-import { faultRows, type Row, refusalRows, runHeading, viewRows, warningRows, windowInWords } from "./rows.ts";
+import { faultRows, formatWindow, type Row, refusalRows, runHeading, viewRows, warningRows } from "./rows.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
@@ -45,7 +45,7 @@ function expectationRows(verdicts: readonly Verdict[]): [string, string][] {
 }
 
 /** Membership, when it was complete and lost, in words. */
-export function membershipInWords({ membership, ...rest }: Measurements): string {
+export function formatMembership({ membership, ...rest }: Measurements): string {
   const share = formatPercent(membershipShare({ membership, ...rest }) ?? 0);
   const { time, changes, complete } = membership;
   if (time === null) {
@@ -57,7 +57,7 @@ export function membershipInWords({ membership, ...rest }: Measurements): string
   const start = `complete at ${formatDuration(time)}`;
   if (changes.length > 4) {
     const losses = changes.filter((change) => !change.complete).length;
-    return `${start}, then lost ${countOf(losses, "time")}, last change at ${formatDuration(present(changes.at(-1)).time)}${end}`;
+    return `${start}, then lost ${countOf(losses, "time")}, last change at ${formatDuration(assertDefined(changes.at(-1)).time)}${end}`;
   }
   const events = changes.map((change) => `${change.complete ? "regained" : "lost"} at ${formatDuration(change.time)}`);
   return `${[start, ...events].join(", ")}${end}`;
@@ -81,17 +81,17 @@ function eventRows(report: Report): Row[] {
 const maxStrikes = 20;
 
 function runLines(report: Report, width: number): string[] {
-  const run = present(report.runs[0]);
+  const run = assertDefined(report.runs[0]);
   const { cluster } = report.scenario;
   const { measurements: m, fingerprint } = run;
-  const lag = lagInWords(run);
+  const lag = formatLag(run);
   const rows: Row[] = [
-    ["membership", cluster.descriptors ? membershipInWords(m) : noMembership(m)],
+    ["membership", cluster.descriptors ? formatMembership(m) : noMembership(m)],
     ...viewRows(report),
-    ...(m.protocol?.views === null ? [] : [["settled", settledInWords(m)] as const]),
+    ...(m.protocol?.views === null ? [] : [["settled", formatSettled(m)] as const]),
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
     ["steady state", steady(m)],
-    [windowInWords(report.scenario) === null ? "whole run" : "window", wholeRun(m)],
+    [formatWindow(report.scenario) === null ? "whole run" : "window", wholeRun(m)],
     ["components", components(m)],
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
@@ -104,7 +104,7 @@ function runLines(report: Report, width: number): string[] {
   return aligned(rows, width);
 }
 
-function settledInWords({ settled: { time, beforeFaults }, faults }: Measurements): string {
+function formatSettled({ settled: { time, beforeFaults }, faults }: Measurements): string {
   const when = time === null ? "never" : `at ${formatDuration(time)}`;
   if (faults.length === 0) return when;
   return `${when} after the faults${beforeFaults == null ? "" : `; before them at ${formatDuration(beforeFaults)}`}`;
@@ -163,9 +163,9 @@ function perNode({ bytes: { perNode } }: Measurements): string {
 function dissemination({ dissemination: d }: Measurements): string {
   if (d.published === 0) return "nothing published";
   const parts = (["t50", "t99", "t100"] as const).map(
-    (name) => `${name} ${statisticInWords(d[name], "p50", "ns") ?? "never"}`,
+    (name) => `${name} ${formatStatistic(d[name], "p50", "ns") ?? "never"}`,
   );
-  const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${statisticInWords(d.t99, "p99", "ns")}`;
+  const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${formatStatistic(d.t99, "p99", "ns")}`;
   const incomplete = d.incomplete > 0 ? `, ${formatCount(d.incomplete)} never did` : "";
   const reached = `${formatCount(d.complete)} of ${countOf(d.published, "version")} reached every node`;
   return `${parts.join(", ")} (median version)${slowest}; ${reached}${incomplete}`;
@@ -181,7 +181,7 @@ function redundancy(m: Measurements): string {
 
 function connections(m: Measurements): string {
   const { connections: c } = m;
-  const diameter = diameterInWords(m) ?? "not connected";
+  const diameter = formatDiameter(m) ?? "not connected";
   const counts = (["opened", "refused", "forwarded", "duplicate", "culled", "tightened", "closed", "failed"] as const)
     .filter((name) => name === "opened" || c[name] > 0)
     .map((name) => `${formatCount(c[name])} ${name}`);
@@ -194,7 +194,7 @@ function bounds({ bound }: Measurements): string {
   const time =
     stretch.p50 === null
       ? "no version reached every node"
-      : `time ${statisticInWords(stretch, "p50", "ratio")} (median version)`;
+      : `time ${formatStatistic(stretch, "p50", "ratio")} (median version)`;
   const bytes = overhead === null ? "no bytes due" : `bytes ${formatMetric(overhead, "ratio")}`;
   return `${time}, ${bytes} the lower bound`;
 }
@@ -202,7 +202,7 @@ function bounds({ bound }: Measurements): string {
 function replicationLines(report: Report, width: number): string[] {
   const shown = report.replications.filter(({ name }) => isKeyMetric(name, report.scenario));
   const rows = shown.map((replication) => {
-    const [median, mean, , worst] = replicationInWords(replication);
+    const [median, mean, , worst] = formatReplication(replication);
     const { over, unit, label } = replication;
     const half =
       over === null || over.interval === null || over.censored?.includes("mean") ? 0 : over.interval[1] - over.mean;
@@ -212,7 +212,7 @@ function replicationLines(report: Report, width: number): string[] {
   const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
   const events = eventRows(report);
   const lags = report.runs.flatMap((run): [string, string][] => {
-    const lag = lagInWords(run);
+    const lag = formatLag(run);
     return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];
   });
   if (lags.length > 0) return [...table, ...aligned([...events, ...lags], width)];
@@ -222,13 +222,13 @@ function replicationLines(report: Report, width: number): string[] {
 }
 
 /** Median, mean, 95 % confidence interval of the mean, and worst value with its seed. */
-export function replicationInWords({ name, unit, over, missing }: Replication): [string, string, string, string] {
+export function formatReplication({ name, unit, over, missing }: Replication): [string, string, string, string] {
   const seeds = missing.length === 0 ? "" : seedList(missing);
   if (over === null) return [absentMetric(name), "", "", seeds === "" ? "" : `all ${missing.length} seeds`];
   const metric = (value: number, statistic: "mean" | "median" | "worst") =>
     formatMetric(value, unit, over.censored?.includes(statistic));
   const [low, high] = over.interval === null ? ["", ""] : over.interval.map((value) => formatMetric(value, unit));
-  const interval = low === high ? present(low) : `${low} … ${high}`;
+  const interval = low === high ? assertDefined(low) : `${low} … ${high}`;
   const worst = `${metric(over.worst.value, "worst")} (${over.worst.seed})`;
   return [
     over.median === null ? absentMetric(name) : metric(over.median, "median"),

@@ -1,4 +1,4 @@
-import { notNull, present } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { exactDuration, exactPercent, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
@@ -6,7 +6,7 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
 import { type MetricUnit, metricByName } from "../../scenario/metrics/catalog.ts";
 import { formatMetric } from "../format.ts";
-import { tallyInWords, tallyOf } from "./tally.ts";
+import { formatTally, tallyOf } from "./tally.ts";
 
 /** Whether an expectation of the scenario was met. Values in the metric's unit. */
 export interface Verdict {
@@ -50,11 +50,11 @@ export interface MeasuredRun {
 export function verdictsOn(expect: readonly Expectation[], runs: readonly MeasuredRun[]): Verdict[] {
   return expect.map((expectation, index): Verdict => {
     const { metric, scope, over } = expectation;
-    const { label, unit } = present(metricByName.get(metric));
+    const { label, unit } = assertDefined(metricByName.get(metric));
     const found = runs.map(({ seed, measurements: { expected, endTime } }) => ({
       seed,
       endTime,
-      expected: present(expected[index]),
+      expected: assertDefined(expected[index]),
     }));
     const values = found.map(({ seed, expected }) => ({
       seed,
@@ -66,15 +66,15 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
       .map(([bound, limit]) => boundVerdict(bound, limit, over, values))
       .sort((a, b) => Number(a.met) - Number(b.met));
     const met = bounds.every((bound) => bound.met);
-    const finding = findingInWords(expectation, present(bounds[0]), found, unit);
-    return { subject: `${metric}${scopeInWords(scope)}`, metric, unit, label, met, finding, over, bounds, values };
+    const finding = formatFinding(expectation, assertDefined(bounds[0]), found, unit);
+    return { subject: `${metric}${formatScope(scope)}`, metric, unit, label, met, finding, over, bounds, values };
   });
 }
 
 /** The values are the shares of the versions that were in time. Their mean is weighted, so that it is the share of all versions. */
 function onShare({ metric, scope, over, max, share }: Expectation, found: readonly Found[], values: Verdict["values"]) {
-  const [limit, time] = [present(share), exactDuration(notNull(max))];
-  const subject = `${metric.replace(/\.max$/, "")} within ${time}${scopeInWords(scope)}`;
+  const [limit, time] = [assertDefined(share), exactDuration(notNull(max))];
+  const subject = `${metric.replace(/\.max$/, "")} within ${time}${formatScope(scope)}`;
   const bySeed = boundVerdict("min", limit, over, values);
   const deciding =
     over === "mean" ? found : found.filter(({ expected }) => expected.value === bySeed.value).slice(0, 1);
@@ -83,7 +83,7 @@ function onShare({ metric, scope, over, max, share }: Expectation, found: readon
   const bound = { ...bySeed, value, met: meetsLimit("min", limit, { value }) };
   const seeds = over === "mean" || found.length === 1 ? "" : ` with seed ${deciding[0]?.seed}`;
   const without = found.find(({ expected }) => expected.value === null);
-  const said = value === null ? absenceInWords(metric, scope, present(without)) : `${tallyInWords(tally)}${seeds}`;
+  const said = value === null ? formatAbsence(metric, scope, assertDefined(without)) : `${formatTally(tally)}${seeds}`;
   const finding = `${said}, at least ${exactPercent(limit)} expected`;
   return {
     subject,
@@ -146,7 +146,7 @@ interface Found {
   readonly expected: ExpectedValue;
 }
 
-function findingInWords(
+function formatFinding(
   expectation: Expectation,
   verdict: BoundVerdict,
   found: readonly Found[],
@@ -161,23 +161,21 @@ function findingInWords(
   const many = found.length > 1;
   if (value === null) {
     const without = found.filter((run) => run.expected.value === null);
-    const why = absenceInWords(metric, scope, present(without[0]));
-    return `${why}${many ? ` (${seedsInWords(without, found.length)})` : ""}, ${expected}`;
+    const why = formatAbsence(metric, scope, assertDefined(without[0]));
+    return `${why}${many ? ` (${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
   const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit, censored)}, ${expected}`;
-  return verdict.met
-    ? said
-    : `${said} (${missInWords(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
+  return verdict.met ? said : `${said} (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
 }
 
-function seedsInWords(without: readonly Found[], count: number): string {
+function formatSeeds(without: readonly Found[], count: number): string {
   if (without.length === count) return `all ${count} seeds`;
   const seeds = without.slice(0, 3).map(({ seed }) => seed);
   return `seed${without.length === 1 ? "" : "s"} ${seeds.join(", ")}${without.length > 3 ? ", …" : ""}`;
 }
 
 /** "3 % over", "236 × the limit"; in points where the metric is a percentage itself. */
-function missInWords(verdict: BoundVerdict, value: number, unit: MetricUnit): string {
+function formatMiss(verdict: BoundVerdict, value: number, unit: MetricUnit): string {
   const { bound, limit, censored } = verdict;
   if (censored && bound === "max") return "not over when the run ended";
   const side = bound === "max" ? "over" : "under";
@@ -191,7 +189,7 @@ function missInWords(verdict: BoundVerdict, value: number, unit: MetricUnit): st
 }
 
 /** " of load:* at nodes 1–3 from 10 s to 20 s"; nothing for the whole run. */
-function scopeInWords({ keys, nodes, from, to }: Scope): string {
+function formatScope({ keys, nodes, from, to }: Scope): string {
   const of = keys === null ? "" : ` of ${keys}`;
   const at = nodes === null ? "" : ` at ${nodes.length === 1 ? "node" : "nodes"} ${formatIds(nodes, 4)}`;
   const start = from === 0 ? "" : ` from ${formatDuration(from)}`;
@@ -200,17 +198,17 @@ function scopeInWords({ keys, nodes, from, to }: Scope): string {
 }
 
 /** Why a metric has no value. */
-function absenceInWords(metric: string, scope: Scope, { expected, endTime }: Found): string {
+function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Found): string {
   const why = "why" in expected ? expected.why : "nothing";
   if (why === "ended") return `the run ended at ${formatDuration(endTime)}, before ${formatDuration(scope.from)}`;
-  const table = why === "never" ? neverInWords : nothingInWords;
-  const words = present(table.find(([start]) => metric.startsWith(start)))[1];
+  const table = why === "never" ? neverText : nothingText;
+  const words = assertDefined(table.find(([start]) => metric.startsWith(start)))[1];
   const share = /\.t([\d.]+)\./.exec(metric)?.[1];
   return words.replace("{share}", share ?? "");
 }
 
 /** By how names of metrics begin. */
-const neverInWords: readonly (readonly [string, string])[] = [
+const neverText: readonly (readonly [string, string])[] = [
   ["coldStart.", "membership was never complete"],
   ["overlay.diameter", "the overlay is not connected"],
   ["dissemination.delivered", "no version was due at another node"],
@@ -222,7 +220,7 @@ const neverInWords: readonly (readonly [string, string])[] = [
   ["", "never"],
 ];
 
-const nothingInWords: readonly (readonly [string, string])[] = [
+const nothingText: readonly (readonly [string, string])[] = [
   ["dissemination.", "no info was published"],
   ["bound.overhead", "no info was delivered"],
   ["bound.", "no info was published"],

@@ -1,5 +1,5 @@
 import { ByteWriter, ParquetWriter, schemaFromColumnData } from "hyparquet-writer";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Cell, Column, Table } from "./table.ts";
 
 /** Rows that are kept until they are written together. */
@@ -36,7 +36,7 @@ export class ParquetFile {
   /** Sets a cell of the current row. Those that are not set are null. */
   set(column: number, cell: Cell): void {
     const isLarge = typeof cell === "number" && this.#columns[column]?.type === "integer";
-    present(this.#cells[column])[this.#rows] = isLarge ? BigInt(cell) : cell;
+    assertDefined(this.#cells[column])[this.#rows] = isLarge ? BigInt(cell) : cell;
   }
 
   endRow(): void {
@@ -55,7 +55,7 @@ export class ParquetFile {
     // Only the first column is in order, so that readers can skip groups by its limits. To find those of the others takes long.
     const columnData = this.#columns.map(({ name }, index) => ({
       name,
-      data: present(this.#cells[index]).slice(0, rowGroupSize),
+      data: assertDefined(this.#cells[index]).slice(0, rowGroupSize),
       offsetIndex: false,
       statistics: index === 0,
     }));

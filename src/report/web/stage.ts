@@ -93,7 +93,7 @@ function keyLegend(): Node[] {
 function colourLegend(run: RunModel, other: RunModel | null, colour: NodeColour): Node[] {
   const names = categoriesOf(run, colour);
   if (names === null) {
-    const words = scaleInWords[colour] ?? formatCount;
+    const words = scaleText[colour] ?? formatCount;
     return [
       make("span", {}, "0"),
       make("span", { class: "ramp" }),
@@ -105,7 +105,7 @@ function colourLegend(run: RunModel, other: RunModel | null, colour: NodeColour)
   return names.map((name, index) => make("span", {}, make("span", { class: `swatch series-${index + 1}` }), name));
 }
 
-const scaleInWords: Partial<Record<NodeColour, (value: number) => string>> = {
+const scaleText: Partial<Record<NodeColour, (value: number) => string>> = {
   known: formatPercent,
   traffic: (bytes) => `${formatBytes(bytes)}/s`,
   busy: formatPercent,

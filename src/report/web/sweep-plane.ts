@@ -247,10 +247,10 @@ function settingsOf({ axes }: SweepData, { levels }: SweepPoint): string[] {
 const nameOf = (data: SweepData, point: SweepPoint) => settingsOf(data, point).join(" · ");
 
 function wordsOf(data: SweepData, point: SweepPoint, metric: number): string {
-  return `${data.metrics[metric]?.label}: ${valueInWords(data, point, metric)}`;
+  return `${data.metrics[metric]?.label}: ${formatValue(data, point, metric)}`;
 }
 
-function valueInWords({ metrics }: SweepData, { values, censored }: SweepPoint, metric: number): string {
+function formatValue({ metrics }: SweepData, { values, censored }: SweepPoint, metric: number): string {
   const value = values[metric];
   return value == null ? "–" : formatMetric(value, metrics[metric]?.unit ?? "count", censored.includes(metric));
 }
@@ -271,7 +271,7 @@ function detailsOf(data: SweepData, point: SweepPoint): Node[] {
   const rows = (pairs: readonly (readonly [string, string])[], look = "") =>
     make("dl", { class: look }, ...pairs.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
   const settings = data.axes.map(({ name, levels }, axis) => [name, levels[point.levels[axis] ?? 0] ?? ""] as const);
-  const values = data.metrics.map(({ label }, index) => [label, valueInWords(data, point, index)] as const);
+  const values = data.metrics.map(({ label }, index) => [label, formatValue(data, point, index)] as const);
   return [
     make("h3", {}, "Point"),
     rows(settings),

@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
@@ -117,7 +117,7 @@ function withMetaRenamed(source: string, isTypeScript: boolean): string {
     if (textAt(index) !== "import" || textAt(index + 1) !== "." || textAt(index + 2) !== "meta") continue;
     // A property that happens to be called `import`.
     if ([".", "?.", "#"].includes(textAt(index - 1))) continue;
-    const { end } = present(tokens[index + 2]);
+    const { end } = assertDefined(tokens[index + 2]);
     renamed += source.slice(copied, start) + metaName + source.slice(start, end).replace(/[^\n]/g, "");
     copied = end;
   }

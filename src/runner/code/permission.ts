@@ -18,7 +18,7 @@ export function refusingCode(simulator: Simulator): Simulator {
   return {
     simulate: async (job, onProgress) => simulator.simulate(checked(job), onProgress),
     summarize: async (job, onProgress, limit) => simulator.summarize(checked(job), onProgress, limit),
-    estimate: async (job, patience) => simulator.estimate(checked(job), patience),
+    estimate: async (job, timeoutMs) => simulator.estimate(checked(job), timeoutMs),
     replay: async (job) => simulator.replay(checked(job)),
     explain: async (job, onProgress) => simulator.explain(checked(job), onProgress),
     close: () => simulator.close(),

@@ -8,7 +8,7 @@ import { isAlive, temporaryName } from "./temporary-names.ts";
 
 /** Milliseconds between signs of life, and after which a silent owner counts as dead, on whatever machine it was. */
 const heartbeatInterval = 10_000;
-const patience = 60_000;
+const timeoutMs = 60_000;
 
 /**
  * Holds a lock on a file for as long as `action` lasts: a file `<path>.lock` with the owner's process id and host. Takes over the lock of a dead
@@ -76,9 +76,9 @@ function owner(): string {
 
 function isHeld(lock: string, text: string): boolean {
   const [, pid, host] = /^process (\d{1,10}) on (.*)\n$/.exec(text) ?? [];
-  if (pid === undefined) return age(lock) < patience;
+  if (pid === undefined) return age(lock) < timeoutMs;
   // A process id may have been given to another process since: the age decides, too.
-  return age(lock) < patience && (host !== hostname() || isAlive(Number(pid)));
+  return age(lock) < timeoutMs && (host !== hostname() || isAlive(Number(pid)));
 }
 
 function age(path: string): number {

@@ -3,7 +3,7 @@ import { type FileHandle, mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import crc32 from "crc-32";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { openRegularFile } from "../../node/files/read-file.ts";
@@ -76,7 +76,7 @@ export class JournalReader<Entry extends Keyed> {
 
   /** In the order of the file, one at a time. */
   *entries(): Generator<Entry> {
-    for (const key of this.#lines.keys()) yield present(this.read(key) ?? undefined);
+    for (const key of this.#lines.keys()) yield assertDefined(this.read(key) ?? undefined);
   }
 
   /** Null for a run that is not there. Throws `UserError` when it cannot be read any more. */
@@ -268,7 +268,7 @@ async function writeFirstLine(file: FileHandle, name: string): Promise<void> {
 async function lastByte(file: FileHandle, size: number): Promise<number> {
   const byte = Buffer.alloc(1);
   await file.read(byte, 0, 1, size - 1);
-  return present(byte[0]);
+  return assertDefined(byte[0]);
 }
 
 /** Null for a line that is torn or damaged, or says something else. */

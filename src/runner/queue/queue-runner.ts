@@ -8,7 +8,7 @@ import { keepRun } from "./expiry.ts";
 import type { Participant, QueuedRun } from "./messages.ts";
 import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
-import { isRefusal, refusalInWords } from "./refusals.ts";
+import { formatRefusal, isRefusal } from "./refusals.ts";
 import { jobIdOf, queueName, queueOptions } from "./run-queue.ts";
 import { runStateOf } from "./run-state.ts";
 import { ScenarioStore } from "./scenario-store.ts";
@@ -75,8 +75,8 @@ export async function queueRunner(
       run.failures = 0;
     } catch (error) {
       // A lost connection, or a conflict with another sweep: the next check will tell.
-      if (++run.failures < patience) return;
-      run.end(() => run.reject(isRefusal(error) ? new UserError(refusalInWords(error, address)) : (error as Error)));
+      if (++run.failures < timeoutMs) return;
+      run.end(() => run.reject(isRefusal(error) ? new UserError(formatRefusal(error, address)) : (error as Error)));
     }
   };
 
@@ -128,7 +128,7 @@ const maxPause = 2000;
 /** Milliseconds after which a waiting request is renewed, so that it does not expire. */
 const renewal = 3_600_000;
 /** Consecutive checks that may fail. */
-const patience = 10;
+const timeoutMs = 10;
 
 /** A run that this sweep waits for. */
 interface WaitingRun {

@@ -11,7 +11,7 @@ export function isReadOnly({ message }: Error): boolean {
 }
 
 /** One line, safe for a terminal. */
-export function refusalInWords(error: Error, { shown, password }: QueueAddress): string {
+export function formatRefusal(error: Error, { shown, password }: QueueAddress): string {
   const said = password === null ? error.message : error.message.replaceAll(password, "***");
   const reason = said.replace(/ script: .*/s, "").replace(/\p{C}/gu, " ");
   return `the queue at ${shown} refuses: ${reason.slice(0, 200)}`;
@@ -37,7 +37,7 @@ export class Refusals {
   /** Takes any error of a command. Those of a lost connection are ignored: the connection reports that itself. */
   readonly note = (error: unknown): void => {
     if (!isRefusal(error)) return;
-    const words = refusalInWords(error, this.#address);
+    const words = formatRefusal(error, this.#address);
     this.#last = { words, at: performance.now() };
     const kind = isReadOnly(error) ? "READONLY" : (/^(?!ERR )[A-Z]+\b/.exec(error.message)?.[0] ?? words);
     if (this.#kinds.has(kind) || this.#kinds.size === maxKinds) return;

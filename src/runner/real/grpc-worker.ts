@@ -1,7 +1,7 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { Waker } from "../waker.ts";
 import { serveRun } from "./serve-run.ts";
 
 // The entry point of a worker thread.
-serveRun(present(parentPort ?? undefined), new Waker(workerData));
+serveRun(assertDefined(parentPort ?? undefined), new Waker(workerData));

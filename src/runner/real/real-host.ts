@@ -3,7 +3,7 @@ import { CockroachNode, type CockroachNodeOptions } from "../../cockroach/node.t
 import type { ClientStream, ClientStreamHandler, ServerStream, ServerStreamHandler } from "../../gossip/environment.ts";
 import { copyMessage, type Request, type Response } from "../../gossip/wire/messages.ts";
 import { Codec } from "../../gossip/wire/wire.ts";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { GossipClient } from "../../node/grpc/gossip-client.ts";
@@ -51,7 +51,7 @@ export class RealHost extends CockroachNode {
       wallTime: () => this.wallTime(),
       log,
     });
-    const thread = present(run.threads[host.id % run.threads.length]);
+    const thread = assertDefined(run.threads[host.id % run.threads.length]);
     this.#server = thread.serve(options.clusterId, (stream) => this.#accept(stream));
   }
 
@@ -71,7 +71,7 @@ export class RealHost extends CockroachNode {
 
   override dial(address: string, handler: ClientStreamHandler): ClientStream {
     const { clusterId, resolve } = this.options;
-    const target = present(resolve(address) ?? undefined);
+    const target = assertDefined(resolve(address) ?? undefined);
     const { run } = this;
     const tunnel = new Tunnel(run, this.host.endpoint, target);
     const client: GossipClient = new GossipClient(address, this.#entered(handler, tunnel.outlet), {

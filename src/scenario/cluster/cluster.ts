@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { defaults } from "../defaults.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { FixedOverlay } from "../overlay/settings.ts";
@@ -85,7 +85,7 @@ function writtenNodes(declared: DeclaredCluster, sites: readonly string[], probl
       problems.add(path, `missing key "site": expected even or one of ${sites.length} sites`);
     }
     const places = placeNodes(name, nodes, site ?? "even", [...path, "site"], sites, problems);
-    return places.map((place) => ({ ...place, cluster: present(clusters[index]), startDelay }));
+    return places.map((place) => ({ ...place, cluster: assertDefined(clusters[index]), startDelay }));
   });
 }
 
@@ -116,7 +116,7 @@ function placeNodes(
   }
   const siteOf = (index: number) => {
     if (site >= 0) return site;
-    if (zones.length > 0) return present(zones[index % zones.length]);
+    if (zones.length > 0) return assertDefined(zones[index % zones.length]);
     // Equal blocks of consecutive nodes, or one node to each site in turn: the numbers of nodes differ by one at most.
     return placement === "even" ? Math.floor((index * sites.length) / count) : index % sites.length;
   };

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { NodePlace } from "./settings.ts";
 
 /**
@@ -9,9 +9,9 @@ export function grown(nodes: readonly NodePlace[], count: number): NodePlace[] {
   const { length } = nodes;
   const rest = count % length;
   return Array.from({ length: count }, (_, index) => {
-    if (index < length) return present(nodes[index]);
+    if (index < length) return assertDefined(nodes[index]);
     const step = index % length;
     const original = index < count - rest ? step : Math.floor(((step + 0.5) * length) / rest);
-    return { ...present(nodes[original]), copyOf: original + 1 };
+    return { ...assertDefined(nodes[original]), copyOf: original + 1 };
   });
 }

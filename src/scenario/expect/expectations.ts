@@ -4,7 +4,7 @@ import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
 import type { Metric } from "../metrics/catalog.ts";
-import { whyNotMeant } from "../metrics/meaning.ts";
+import { whyNotApplicable } from "../metrics/meaning.ts";
 import { suggestion } from "../nearest-name.ts";
 import { publishedKeys } from "../protocol/choice.ts";
 import { shippedIn } from "../protocol/registry.ts";
@@ -34,7 +34,7 @@ export function resolveExpectations(
       context.problems.add(path, "expected a name of letters, digits and hyphens");
       return [];
     }
-    const lack = whyNotMeant(metric.name, scenario) ?? lackedByPreset(metric.name, scenario);
+    const lack = whyNotApplicable(metric.name, scenario) ?? lackedByPreset(metric.name, scenario);
     if (lack !== null) context.problems.add(path, lack);
     const several = Array.isArray(expectations);
     return [expectations].flat().map((expectation, index): Expectation => {

@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
 import {
@@ -49,8 +49,8 @@ export function expectationFields() {
     return kind.describe(`Expectations about: ${metric.label}.`);
   };
   const names = listedMetrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
-  const fields = Object.fromEntries(names.map((name) => [name, fieldOf(present(expectedMetric(name)))]));
-  const own = (family: string) => fieldOf(present(metricByName.get(`protocol.${family}NAME`)));
+  const fields = Object.fromEntries(names.map((name) => [name, fieldOf(assertDefined(expectedMetric(name)))]));
+  const own = (family: string) => fieldOf(assertDefined(metricByName.get(`protocol.${family}NAME`)));
   const byName = (family: string, description: string) =>
     anyKeys(own(`${family}.`), "a mapping from names to expectations")
       .exactOptional()

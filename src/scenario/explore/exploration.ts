@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
@@ -44,7 +44,7 @@ export function resolveExploration(
   const add = (path: FieldPath, problem: string) => problems.add(["explore", "vary", ...path], problem);
   const fields = columns.flatMap((column) => {
     const isField = checkVariedField(column, columns, add);
-    return isField ? (fieldAt(column.path, present(vary?.[column.path]), tree, problems) ?? []) : [];
+    return isField ? (fieldAt(column.path, assertDefined(vary?.[column.path]), tree, problems) ?? []) : [];
   });
   return { metric: metric as MetricName | null, fields: vary === undefined ? null : fields };
 }
@@ -58,7 +58,7 @@ function fieldAt(
   const at: FieldPath = ["explore", "vary", path];
   if (Array.isArray(declared)) {
     const values = listedValues(tree, at);
-    return { path, at: (share) => present(values[Math.floor(share * values.length)]).written };
+    return { path, at: (share) => assertDefined(values[Math.floor(share * values.length)]).written };
   }
   const whole = outlinesAt(overridePath(path)).some(isWhole);
   const range = levelRangeOf(tree, declared as DeclaredRange, { at, isWhole: whole, problems });

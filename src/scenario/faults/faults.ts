@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
@@ -124,7 +124,7 @@ class Resolver {
   #times({ at, every, times, until }: DeclaredTimes, path: FieldPath): FaultTimes {
     const { problems, duration, written } = this.#context;
     const random = typeof at === "number" ? [at, at] : at.random;
-    const [earliest, latest] = [present(random[0]), present(random[1])];
+    const [earliest, latest] = [assertDefined(random[0]), assertDefined(random[1])];
     if (typeof at === "number") {
       checkBeforeEnd(at, [...path, "at"], this.#context);
     } else {
@@ -294,7 +294,7 @@ function checkNodesAreUp(faults: readonly Fault[], { problems }: Context): void 
     const isDown = ({ id, from }: End) => (downUntil.get(id) ?? 0) > from;
     if (ends.length > 0 && ends.every(isDown) && !reported.has(index)) {
       reported.add(index);
-      const who = ends.length === 1 ? `node ${present(ends[0]).id} is` : "all of these nodes are";
+      const who = ends.length === 1 ? `node ${assertDefined(ends[0]).id} is` : "all of these nodes are";
       problems.add(["faults", index, kind], `${who} down already at ${formatDuration(at)}`);
     }
     for (const { id, until } of ends) downUntil.set(id, Math.max(until, downUntil.get(id) ?? 0));

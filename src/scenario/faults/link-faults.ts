@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
@@ -94,7 +94,7 @@ function resolveReach(
   const oneWay = !("between" in reach);
   const sides = "between" in reach ? reach.between : [reach.from, reach.to];
   if (sides.length > 2) problems.add([...path, "between"], `expected two sides, found ${sides.length}`);
-  const [sender, receiver] = [present(sides[0]), present(sides[1])];
+  const [sender, receiver] = [assertDefined(sides[0]), assertDefined(sides[1])];
   const senderPath: FieldPath = oneWay ? [...path, "from"] : [...path, "between", 0];
   const receiverPath: FieldPath = oneWay ? [...path, "to"] : [...path, "between", 1];
   const siteOf = (side: typeof sender) => (typeof side === "string" ? indexOfName(network.sites, side) : -1);

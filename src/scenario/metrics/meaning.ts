@@ -18,7 +18,7 @@ const ofMembership = /^(?:membership|coldStart)\./;
 const ofViews = /^(?:settled\.|detection\.|recovery\.(?:membership|connections))/;
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
-export function whyNotMeant(name: string, { cluster, protocol }: MetricContext): string | null {
+export function whyNotApplicable(name: string, { cluster, protocol }: MetricContext): string | null {
   if (isCockroach(protocol)) {
     if (ofOthers.test(name)) return "has no meaning for CockroachDB's protocol";
     return cluster.descriptors || !ofMembership.test(name)
@@ -31,8 +31,8 @@ export function whyNotMeant(name: string, { cluster, protocol }: MetricContext):
     : "has no meaning where membership is not measured (protocol.membership, cluster.descriptors)";
 }
 
-export function isMeant(name: string, scenario: MetricContext): boolean {
-  return whyNotMeant(name, scenario) === null;
+export function isApplicable(name: string, scenario: MetricContext): boolean {
+  return whyNotApplicable(name, scenario) === null;
 }
 
 /** The metrics that a run with these values would have, if today's gossipsim had made it. */

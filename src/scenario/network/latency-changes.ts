@@ -68,7 +68,7 @@ export function parseLatencyChanges(
     const problem = `expected a time before ${exactDuration(options.duration)}, found ${table.text(first, "time")}`;
     failAt(first, table.index("time"), `all rows are past the end of the run: ${problem}`);
   }
-  source.note(`${table.inWords()}; ${reader.inWords()}; ${changesInWords(during, changes.length)}`);
+  source.note(`${table.inWords()}; ${reader.inWords()}; ${formatChanges(during, changes.length)}`);
   const silent = written.filter(({ links }) => links.length === 0).length;
   const leftOut = silent === 0 ? [] : [`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
   return { changes: during, remarks: [...table.remarks(), ...leftOut, ...implausibleChange(during)] };
@@ -84,7 +84,7 @@ function rangeOf(changes: readonly LatencyChange[]): readonly [Duration, Duratio
   return [sorted[0] ?? 0, sorted.at(-1) ?? 0];
 }
 
-function changesInWords(during: readonly LatencyChange[], count: number): string {
+function formatChanges(during: readonly LatencyChange[], count: number): string {
   const [least, most] = rangeOf(during).map(formatDuration);
   const span = `${formatDuration(during[0]?.at ?? 0)} to ${formatDuration(during.at(-1)?.at ?? 0)}`;
   return `${formatCount(during.length)} of ${formatCount(count)} changes are within the run (${span}), to ${least === most ? least : `between ${least} and ${most}`} one way`;

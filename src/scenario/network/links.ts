@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { hasKey, isMapping, listOf, mapping, oneOf, positiveDuration, rate, share, text } from "../fields.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -111,7 +111,7 @@ function bothDirections(
   problems: Problems,
 ): Direction[] {
   if (names.length > 2) problems.add([...path, "between"], `expected two sites, found ${names.length}`);
-  const endAt = (index: number) => find(present(names[index]), ["between", index]);
+  const endAt = (index: number) => find(assertDefined(names[index]), ["between", index]);
   const [a, b] = [endAt(0), endAt(1)];
   if (a === b && a >= 0) {
     problems.add([...path, "between"], 'expected two different sites; inside one, write "from" and "to"');

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { type Duration, millisecond } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { ScenarioFile } from "../named-file.ts";
@@ -41,7 +41,7 @@ export function parseLatencies(source: ScenarioFile): Quantile[] {
   if (!isTable && values.length === 0) failAt(table.header, 0, "expected values below the header, found none");
   const quantiles = isTable ? readQuantiles(table, rows, read) : quantilesOf(values);
   const mean = meanOf(quantiles);
-  if (mean === 0) failAt(present(rows[0]), 0, "expected latencies that are not all 0");
+  if (mean === 0) failAt(assertDefined(rows[0]), 0, "expected latencies that are not all 0");
   const factors = quantiles.map(({ share, factor }) => ({ share, factor: factor / mean }));
   const [least, most] = [factors[0], factors.at(-1)].map((each) => each?.factor.toPrecision(3));
   const count = isTable
@@ -69,8 +69,8 @@ function readQuantiles(
     previous = { share, factor };
     return previous;
   });
-  const last = present(quantiles.at(-1));
-  if (last.share !== 1) failAt(present(rows.at(-1)), shares, `expected the quantile 1 last, found ${last.share}`);
+  const last = assertDefined(quantiles.at(-1));
+  if (last.share !== 1) failAt(assertDefined(rows.at(-1)), shares, `expected the quantile 1 last, found ${last.share}`);
   return quantiles;
 }
 
@@ -97,8 +97,8 @@ function quantilesOf(values: readonly number[]): Quantile[] {
     const share = step / steps;
     const place = share * (sorted.length - 1);
     const below = Math.floor(place);
-    const low = present(sorted[below]);
-    const high = present(sorted[Math.min(below + 1, sorted.length - 1)]);
+    const low = assertDefined(sorted[below]);
+    const high = assertDefined(sorted[Math.min(below + 1, sorted.length - 1)]);
     return { share, factor: low + (place - below) * (high - low) };
   });
 }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import type { FixedOverlay } from "./settings.ts";
 
@@ -13,8 +13,8 @@ export interface OverlayWalk {
 export function walkOverlay(count: number, edges: readonly Edge[]): OverlayWalk {
   const neighbours = Array.from({ length: count }, (): number[] => []);
   for (const [a, b] of edges) {
-    present(neighbours[a]).push(b);
-    present(neighbours[b]).push(a);
+    assertDefined(neighbours[a]).push(b);
+    assertDefined(neighbours[b]).push(a);
   }
   const depths = new Array<number>(count).fill(-1);
   const parts: number[][] = [];
@@ -23,9 +23,9 @@ export function walkOverlay(count: number, edges: readonly Edge[]): OverlayWalk 
     depths[first] = 0;
     const part = [first];
     for (const node of part) {
-      for (const next of present(neighbours[node])) {
+      for (const next of assertDefined(neighbours[node])) {
         if (depths[next] !== -1) continue;
-        depths[next] = present(depths[node]) + 1;
+        depths[next] = assertDefined(depths[node]) + 1;
         part.push(next);
       }
     }
@@ -58,8 +58,8 @@ export function overlayNeighbours(
 ): { dials: number[]; admits: number[] }[] {
   const neighbours = Array.from({ length: count }, () => ({ dials: [] as number[], admits: [] as number[] }));
   for (const [from, to] of connections) {
-    present(neighbours[from - 1]).dials.push(to);
-    present(neighbours[to - 1]).admits.push(from);
+    assertDefined(neighbours[from - 1]).dials.push(to);
+    assertDefined(neighbours[to - 1]).admits.push(from);
   }
   return neighbours;
 }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { nodeIdIn } from "../cluster/node-names.ts";
 import type { NamedFile } from "../named-file.ts";
 import { ScenarioError } from "../scenario-error.ts";
@@ -24,7 +24,7 @@ export function edgesInFile({ file, text }: NamedFile, count: number): Edge[] {
     throw new ScenarioError({ file, line: 0, column: 0 }, problem);
   }
   const indices = indicesOf(names);
-  return edges.map(([a, b]) => [present(indices[a]), present(indices[b])]);
+  return edges.map(([a, b]) => [assertDefined(indices[a]), assertDefined(indices[b])]);
 }
 
 /** Nodes that are numbered without gaps, from 0 or from 1 (also as n1 or node-1), keep their order. */
@@ -50,7 +50,7 @@ function edgeListIn(file: string, text: string): NamedGraph {
     const name = cellText(row, column).replace(/^\d[\d.E+]*$/, (digits) => `${nodeIdIn(digits) ?? digits}`);
     if (name === "") failAt(row, column, "expected the two nodes of a connection");
     if (!indices.has(plainName(name))) indices.set(plainName(name), names.push(name) - 1);
-    return present(indices.get(plainName(name)));
+    return assertDefined(indices.get(plainName(name)));
   };
   const separator = separatorOf(text, (rows) => rows.filter((cells) => cells.length > 1).length);
   const { body, from, to } = belowHeader([...readRows({ file, text }, separator)]);

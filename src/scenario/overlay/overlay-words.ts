@@ -2,11 +2,11 @@ import { formatCount, formatPercent } from "../../kernel/units.ts";
 import type { FixedOverlay, OverlayShape } from "./settings.ts";
 
 /** `fixed overlay: ring, 50 connections` */
-export function overlayInWords({ shape, connections: { length } }: FixedOverlay): string {
-  return `fixed overlay: ${shapeInWords(shape)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}`;
+export function formatOverlay({ shape, connections: { length } }: FixedOverlay): string {
+  return `fixed overlay: ${formatShape(shape)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}`;
 }
 
-function shapeInWords(shape: OverlayShape): string {
+function formatShape(shape: OverlayShape): string {
   switch (shape.kind) {
     case "tree":
       return `tree with fan-out ${shape.children}`;

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { NodePlace } from "../cluster/settings.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
@@ -40,7 +40,7 @@ function connectionsOf(edges: readonly Edge[], count: number): FixedConnection[]
   const connections = new Map<number, FixedConnection>();
   for (const [a, b] of edges) {
     if (a === b) continue;
-    const [from, to] = (present(depths[a]) - present(depths[b]) || a - b) > 0 ? [a, b] : [b, a];
+    const [from, to] = (assertDefined(depths[a]) - assertDefined(depths[b]) || a - b) > 0 ? [a, b] : [b, a];
     connections.set(from * count + to, [from + 1, to + 1]);
   }
   return [...connections.values()].sort(([a, b], [c, d]) => a - c || b - d);

@@ -1,21 +1,21 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import type { KeyForm, Publishing } from "../workload/published-keys.ts";
 import type { WrittenMapping } from "../written.ts";
-import { chooseHosted, usualRules } from "./hosted.ts";
+import { chooseHosted, defaultRules } from "./hosted.ts";
 import { shippedIn, shippedWith } from "./registry.ts";
 import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 
 export function chooseProtocol(declared: Declared, tree: WrittenMapping, reading: ScenarioReading): ProtocolChoice {
   const { protocol, cluster } = declared;
   return "preset" in protocol
-    ? present(shippedWith(protocol.preset)?.rules).choose(protocol, cluster, reading)
+    ? assertDefined(shippedWith(protocol.preset)?.rules).choose(protocol, cluster, reading)
     : chooseHosted({ ...declared, protocol }, tree, reading);
 }
 
 export function rulesOf(scenario: Pick<Scenario, "protocol">): Omit<ScenarioRules, "choose"> {
-  return shippedIn(scenario)?.rules ?? usualRules;
+  return shippedIn(scenario)?.rules ?? defaultRules;
 }
 
 /** All the keys that can be published in a scenario. */

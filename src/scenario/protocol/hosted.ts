@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
 import type { OptionValue } from "../../protocols/options.ts";
 import { moduleAt } from "../module-code.ts";
@@ -7,7 +7,7 @@ import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import { listedKeys } from "../workload/published-keys.ts";
 import type { WrittenMapping } from "../written.ts";
-import { lapsedFields } from "./lapsed.ts";
+import { ignoredFields } from "./lapsed.ts";
 import { shippedWith } from "./registry.ts";
 import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 import type { DeclaredHosted } from "./schema.ts";
@@ -20,7 +20,7 @@ export interface HostedChoice {
 }
 
 /** The rules of a protocol without any of its own. */
-export const usualRules: Omit<ScenarioRules, "choose"> = {
+export const defaultRules: Omit<ScenarioRules, "choose"> = {
   assignsIds: false,
   usualWorkload: () => [],
   supplied: () => null,
@@ -66,7 +66,7 @@ export function chooseHosted(
     },
     complete(common) {
       const scenario = withHosted(common, hosted);
-      remarks.push(...lapsedFields(declared, tree, preset));
+      remarks.push(...ignoredFields(declared, tree, preset));
       if (scenario.stop !== null && !scenario.cluster.descriptors)
         problems.add(
           ["stop"],
@@ -87,8 +87,8 @@ function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: Scenar
     const settings = { preset: module?.files[0]?.path ?? "", options: declared.options ?? {}, module };
     return { settings, hasMembership: declared.membership ?? false };
   }
-  const shipped = present(shippedWith(declared.shipped));
-  const preset = present(shipped.presets[declared.shipped]);
+  const shipped = assertDefined(shippedWith(declared.shipped));
+  const preset = assertDefined(shipped.presets[declared.shipped]);
   const options = { ...preset.options, ...declared.options } as Record<string, OptionValue>;
   for (const { option, message } of shipped.problems?.(options) ?? [])
     problems.add(option in declared.options ? ["protocol", option] : ["protocol"], message);

@@ -3,7 +3,7 @@ import type { Declared } from "../schema.ts";
 import { type WrittenMapping, writtenAt } from "../written.ts";
 
 /** A remark on the fields that only CockroachDB's protocol reads, if the scenario sets any. Spelled-out defaults do not count. */
-export function lapsedFields(
+export function ignoredFields(
   { cluster, network, host, workload = [], faults }: Declared,
   tree: WrittenMapping,
   preset: string,

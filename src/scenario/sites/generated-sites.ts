@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { defaults } from "../defaults.ts";
@@ -68,7 +68,7 @@ function bundlesOf(declared: DeclaredGenerated, random: Random, problems: Proble
     const members = regionsOf(count, regions.count);
     const inside = members.flatMap(({ first, size }) => shifted(fullMesh(size), first));
     const between = fullMesh(regions.count).map(
-      ([a, b]): Edge => [present(members[a]).first, present(members[b]).first],
+      ([a, b]): Edge => [assertDefined(members[a]).first, assertDefined(members[b]).first],
     );
     return [
       { pairs: inside, latency, rate },

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { type Coordinates, distance, middle, positionOf } from "../../kernel/sphere.ts";
 import { type Duration, microsecond, second } from "../../kernel/time.ts";
 import { formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
@@ -13,7 +13,7 @@ import {
 } from "./graph-attributes.ts";
 import { parseGraphFile } from "./graph-file.ts";
 import { latencyAlong, maxLinks, maxSites, partsOf } from "./graph-sites.ts";
-import { implausibleLatencies, latenciesInWords } from "./latency-value.ts";
+import { formatLatencies, implausibleLatencies } from "./latency-value.ts";
 import type { Link, Sites } from "./settings.ts";
 import { reservedNames } from "./site-names.ts";
 
@@ -99,7 +99,7 @@ export function graphFileSites(file: string, text: string, options: GraphFileOpt
     ...map,
     remarks: [...remarks, ...graph.remarks, ...warnings],
     warnings,
-    reading: `${file}: ${what.join(", ")}; ${latenciesInWords({ names, latency })}`,
+    reading: `${file}: ${what.join(", ")}; ${formatLatencies({ names, latency })}`,
   };
 }
 
@@ -229,7 +229,9 @@ function placeBetweenNeighbours(
   for (let left = without; left.length > 0; left = left.filter((node) => found[node] === undefined)) {
     const earlier = [...found];
     for (const node of left) {
-      const [first, ...rest] = [...present(neighbours.get(node))].flatMap((neighbour) => earlier[neighbour] ?? []);
+      const [first, ...rest] = [...assertDefined(neighbours.get(node))].flatMap(
+        (neighbour) => earlier[neighbour] ?? [],
+      );
       if (first !== undefined) found[node] = middle([first, ...rest]);
     }
   }

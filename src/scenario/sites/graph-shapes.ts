@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 
 /** Two different sites, counted from 0, with a link between them. */
@@ -82,7 +82,7 @@ export function barabasiAlbert(count: number, links: number, random: Random): Ed
   const ends = pairs.flat();
   for (let site = links + 1; site < count; site++) {
     const chosen = new Set<number>();
-    while (chosen.size < links) chosen.add(present(ends[random.below(ends.length)]));
+    while (chosen.size < links) chosen.add(assertDefined(ends[random.below(ends.length)]));
     for (const other of chosen) {
       pairs.push([other, site]);
       ends.push(other, site);
@@ -103,7 +103,7 @@ export function randomRegular(count: number, degree: number, random: Random): Ed
     const shuffled = random.sample(ends, ends.length);
     const left: number[] = [];
     for (let index = 0; index < shuffled.length; index += 2) {
-      const [from, to] = [present(shuffled[index]), present(shuffled[index + 1])];
+      const [from, to] = [assertDefined(shuffled[index]), assertDefined(shuffled[index + 1])];
       if (from === to || linked.has(from, to)) left.push(from, to);
       else linked.add(from, to);
     }

@@ -1,6 +1,6 @@
 import { DirectedGraph } from "graphology";
 import { stronglyConnectedComponents } from "graphology-components";
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { Link } from "./settings.ts";
 import { shortestPaths } from "./shortest-paths.ts";
@@ -34,7 +34,10 @@ export function withLinkLatencies(
   const changed = links.map((link) => ({ ...link, latency: latencyOf(link.from * count + link.to, link.latency) }));
   const along = latencyAlong(count, changed, 0);
   const isWithin = (pair: number) => pair % (count + 1) === 0;
-  return { latency: latency.map((within, pair) => (isWithin(pair) ? within : present(along[pair]))), links: changed };
+  return {
+    latency: latency.map((within, pair) => (isWithin(pair) ? within : assertDefined(along[pair]))),
+    links: changed,
+  };
 }
 
 /** The parts in which every site can reach every other: the largest first, equal ones by their first site; sites in ascending order. */
@@ -42,7 +45,7 @@ export function partsOf(siteCount: number, links: readonly LinkEnds[]): number[]
   const parts = stronglyConnectedComponents(graphOf(siteCount, links)).map((part) =>
     part.map(Number).sort((a, b) => a - b),
   );
-  return parts.sort((a, b) => b.length - a.length || present(a[0]) - present(b[0]));
+  return parts.sort((a, b) => b.length - a.length || assertDefined(a[0]) - assertDefined(b[0]));
 }
 
 /** The links by which reachability is determined. */

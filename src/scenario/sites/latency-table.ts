@@ -8,7 +8,7 @@ import { namesEnds, readGrid } from "./latencies/grid.ts";
 import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
-import { implausibleLatencies, latenciesInWords } from "./latency-value.ts";
+import { formatLatencies, implausibleLatencies } from "./latency-value.ts";
 import type { Sites } from "./settings.ts";
 
 /**
@@ -52,7 +52,7 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
     ...sites,
     remarks: [...cells.remarks(), ...sites.remarks, ...warnings],
     warnings,
-    reading: `${file}: ${written.layout} between ${separatorNames[separator]}, ${cells.inWords()}; ${latenciesInWords(sites)}`,
+    reading: `${file}: ${written.layout} between ${separatorNames[separator]}, ${cells.inWords()}; ${formatLatencies(sites)}`,
   };
 }
 

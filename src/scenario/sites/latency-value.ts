@@ -51,7 +51,7 @@ function extremesOf({ names, latency }: Latencies): Extreme[] {
 }
 
 /** `3 sites ("a", "b", "c"); round trips from 2 ms ("a" and "b") to 9 ms ("a" and "c")` */
-export function latenciesInWords(sites: Latencies): string {
+export function formatLatencies(sites: Latencies): string {
   const { length } = sites.names;
   const names = [...sites.names.slice(0, 5).map(show), ...(length > 5 ? ["…"] : [])].join(", ");
   const [least, most] = extremesOf(sites).map(({ roundTrip, between }) => `${formatDuration(roundTrip)} (${between})`);

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
@@ -42,11 +42,11 @@ export function readWithSweep(
 function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (path: string) => string): Study {
   const levelsAt = (point: number) =>
     sweep.axes.flatMap(({ paths, levels, written }, axis) => {
-      const level = present(sweep.points[point]?.[axis]);
+      const level = assertDefined(sweep.points[point]?.[axis]);
       return paths.map((path, column) => ({
         path,
-        text: present(levels[level]?.values[column]),
-        node: present(written[level]?.[column]),
+        text: assertDefined(levels[level]?.values[column]),
+        node: assertDefined(written[level]?.[column]),
       }));
     });
   const settingsAt = (point: number) => levelsAt(point).map(({ path, text }) => `${path}=${text}`);

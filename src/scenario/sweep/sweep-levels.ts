@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { logBetween } from "../../kernel/distributions.ts";
 import { parseDuration, parseFactor, parseFraction, parseRate, parseSize } from "../../kernel/units.ts";
 import type { Problems } from "../problems.ts";
@@ -70,7 +70,7 @@ interface Ends {
 
 function endsOf(tree: WrittenMapping, { scale }: DeclaredRange, { at, isWhole, problems }: RangeOptions): Ends | null {
   const endAt = (key: "from" | "to") => {
-    const node = present(writtenAt(tree, [...at, key]));
+    const node = assertDefined(writtenAt(tree, [...at, key]));
     const quantity = quantityOf(node);
     if (quantity !== null) return { node, quantity };
     problems.add([...at, key], `expected a number, or a quantity such as "10 ms", found ${shown(node)}`);
@@ -115,7 +115,7 @@ function steps(
   { from, to, unit }: Ends,
   { at, problems, isLog }: RangeOptions & { readonly isLog: boolean },
 ): number[] | null {
-  const node = present(writtenAt(tree, [...at, "step"]));
+  const node = assertDefined(writtenAt(tree, [...at, "step"]));
   const factor = factorOf(node);
   const add = (problem: string): null => {
     problems.add([...at, "step"], problem);

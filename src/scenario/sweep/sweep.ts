@@ -1,5 +1,5 @@
 import { stringify } from "yaml";
-import { notNull, present } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { defaults } from "../defaults.ts";
@@ -153,7 +153,7 @@ function singleAxis(
   );
   if (axis === null || range.values !== null) return axis;
   const places = new Map(axis.levels.map(({ values: [text] }, index) => [text, index]));
-  return { ...axis, draws: values.map(({ written }) => present(places.get(yamlOf(plainValue(written))))) };
+  return { ...axis, draws: values.map(({ written }) => assertDefined(places.get(yamlOf(plainValue(written))))) };
 }
 
 /** A value for each point of the sample. */
@@ -185,7 +185,7 @@ function togetherAxis(
     if (length !== first.length)
       return add([...at, key], `expected ${first.length} values, as ${paths[0]} has, found ${length}`);
   }
-  const rows = first.map((_, step) => columns.map((column) => present(column[step])));
+  const rows = first.map((_, step) => columns.map((column) => assertDefined(column[step])));
   return axisOf({ name: label ?? paths.join(", "), paths, rows, labels }, at, context);
 }
 
@@ -204,7 +204,7 @@ function axisOf(
   at: FieldPath,
   { add }: SweepContext,
 ): DrawnAxis | null {
-  const texts = rows.map((row) => row.map((value, column) => levelText(value, present(paths[column]))));
+  const texts = rows.map((row) => row.map((value, column) => levelText(value, assertDefined(paths[column]))));
   const seen = new Set<string>();
   for (const values of texts) {
     const key = values.join("\n");
@@ -216,7 +216,7 @@ function axisOf(
   const numbers = unit === null ? null : firsts.map((quantity) => notNull(quantity).number);
   const levels = rows.map((row, index) => ({
     label: labels?.[index] ?? row.map(labelOf).join(", "),
-    values: present(texts[index]),
+    values: assertDefined(texts[index]),
     number: numbers?.[index] ?? null,
   }));
   return {

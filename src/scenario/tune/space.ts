@@ -1,4 +1,4 @@
-import { notNull, present } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import type { Tunable } from "../../protocols/tunable.ts";
@@ -80,8 +80,8 @@ export function tuningSpace(tuned: TunedScenario, options: TunableOptions): Tuni
   const axes = fieldsOf(tuned, options).map((field) => axisOf(field, tuned, options));
   const changes = (point: readonly number[]) =>
     axes.flatMap((axis, index) => {
-      const level = present(point[index]);
-      return level === axis.present ? [] : [{ ...present(axis.levels[level]), path: axis.path }];
+      const level = assertDefined(point[index]);
+      return level === axis.present ? [] : [{ ...assertDefined(axis.levels[level]), path: axis.path }];
     });
   const scenarioAt = (point: readonly number[]) => {
     const change = (tree: WrittenMapping, { path, written }: { path: string; written: Written }) =>
@@ -182,7 +182,7 @@ const companions = 20;
 
 /** A value that is invalid only with certain others is skipped by the search. */
 function checkLevels(axes: readonly AxisInMaking[], axis: number, scenarioAt: TuningSpace["scenarioAt"]): void {
-  const { path, levels } = present(axes[axis]);
+  const { path, levels } = assertDefined(axes[axis]);
   const random = new Random("companions");
   const others = [
     axes.map(({ present }) => present),
@@ -192,7 +192,7 @@ function checkLevels(axes: readonly AxisInMaking[], axis: number, scenarioAt: Tu
   ];
   for (const [level, { text, written }] of levels.entries()) {
     if (others.some((point) => mistakeAt(point.with(axis, level), scenarioAt) === null)) continue;
-    const problem = mistakeAt(present(others[0]).with(axis, level), scenarioAt);
+    const problem = mistakeAt(assertDefined(others[0]).with(axis, level), scenarioAt);
     throw new ScenarioError(written.place, `tune.${path}: ${text} cannot be used: ${problem}`);
   }
 }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { expectedMetric } from "../expect/schema.ts";
 import { distributions, type Metric, type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
@@ -44,7 +44,7 @@ export function resolveTuning(declared: DeclaredTuning | undefined, tree: Writte
   const fields = columns
     .filter((column) => checkVariedField(column, columns, add))
     .map(({ path }): TunedField => {
-      const values = present((varied as Record<string, "auto" | unknown[] | DeclaredRange>)[path]);
+      const values = assertDefined((varied as Record<string, "auto" | unknown[] | DeclaredRange>)[path]);
       const at = ["tune", path];
       const levels =
         values === "auto" ? null : (isWhole: boolean) => tunedLevels(tree, values, { at, isWhole, problems });
@@ -70,7 +70,7 @@ export function objectivesOf(
     const metric = expectedMetric(name) as Metric<MetricName> | undefined;
     const problem = metric === undefined ? unknownMetric(name) : problemOf({ metric, direction }, objectives);
     if (problem !== null) add(direction, problem);
-    else objectives.push({ metric: present(metric), direction });
+    else objectives.push({ metric: assertDefined(metric), direction });
   }
   return objectives;
 }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { across, between, incidentTo, type LinkSelector } from "../../network/rules/link-selector.ts";
@@ -261,7 +261,7 @@ class Schedule {
       const live = this.#world.live();
       const candidates = live.filter((id) => fault.nodes.includes(id));
       if (candidates.length <= keep || live.length === 1) return;
-      const nodes = [present(candidates[draws.below(candidates.length)])];
+      const nodes = [assertDefined(candidates[draws.below(candidates.length)])];
       const effect: FaultEffect = by === "powerOff" ? { kind: by, nodes } : { kind: by, nodes, memory: "lost" };
       this.#hold(this.#machines(nodes), { state: "down", lasts: down, effect });
     };

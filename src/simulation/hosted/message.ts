@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { TracedInfo, TracedMessage } from "../traced.ts";
 import { HeldItem } from "./items.ts";
 import type { CheckedSize } from "./size.ts";
@@ -53,10 +53,10 @@ export class HostedMessage implements TracedMessage {
   }
 
   keyIndexAt(place: number): number {
-    return present(this.size.records[place]).key.index;
+    return assertDefined(this.size.records[place]).key.index;
   }
 
   entryLengthAt(place: number): number {
-    return present(this.size.records[place]).item.bytes;
+    return assertDefined(this.size.records[place]).item.bytes;
   }
 }

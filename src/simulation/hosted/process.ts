@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
@@ -238,7 +238,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     const run = this.#run;
     checkListener("connect", listener);
     run.isObserved = true;
-    const stream = HostedStream.dialled(this, present(run.endpoints[to - 1]), listener);
+    const stream = HostedStream.dialled(this, assertDefined(run.endpoints[to - 1]), listener);
     run.isObserved = false;
     return stream;
   }

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Item, Size } from "../../protocols/protocol.ts";
 import type { TracedMessage } from "../traced.ts";
 import { type ItemRecord, PublishedItem } from "./items.ts";
@@ -44,7 +44,13 @@ export class SizeReader {
     return true;
   }
 
-  #checked({ kind = present(this.#kinds[0]), bytes, compressed = bytes, items = noItems, parts }: Size): CheckedSize {
+  #checked({
+    kind = assertDefined(this.#kinds[0]),
+    bytes,
+    compressed = bytes,
+    items = noItems,
+    parts,
+  }: Size): CheckedSize {
     if (!this.#kinds.includes(kind)) throw undeclared("kinds", kind, this.#kinds);
     wholeBytes("a size", bytes);
     wholeBytes("a compressed size", compressed);

@@ -1,7 +1,7 @@
 import type { Picture } from "../../report/charts/picture.ts";
 import { colours } from "../../report/charts/style.ts";
 import type { ExplorationResult } from "./found.ts";
-import { goalInWords } from "./text.ts";
+import { formatGoal } from "./text.ts";
 
 /** The chart of a search: the worst value so far, and the number of different situations seen. */
 export function explorationPicture({ name, goal, runs }: ExplorationResult): Picture {
@@ -16,7 +16,7 @@ export function explorationPicture({ name, goal, runs }: ExplorationResult): Pic
   return {
     file: "search",
     title: `the search for the worst run of ${name}`,
-    heading: `${name}: ${goalInWords(goal)}`,
+    heading: `${name}: ${formatGoal(goal)}`,
     notes: [],
     panels: [
       {

@@ -1,5 +1,5 @@
 import { isCensored } from "../../measure/metric-values.ts";
-import { shortfallInWords } from "../../report/delivery.ts";
+import { formatShortfall } from "../../report/delivery.ts";
 import type { Failure, Trial } from "../../runner/trial.ts";
 import type { Goal } from "./goal.ts";
 import type { Shrunk } from "./shrink.ts";
@@ -39,7 +39,7 @@ export function caveatsOf(goal: Goal, trial: Trial): Pick<ExploredRun, "atLeast"
   const { metrics } = trial;
   if (metrics === null) return {};
   const atLeast = goal.kind === "metric" && isCensored(trial, goal.metric.name) ? metrics[goal.metric.name] : null;
-  const shortfall = shortfallInWords([{ metrics }]);
+  const shortfall = formatShortfall([{ metrics }]);
   return { ...(atLeast == null ? {} : { atLeast }), ...(shortfall === null ? {} : { shortfall }) };
 }
 

@@ -1,4 +1,4 @@
-import { present } from "../../kernel/assert.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { exactDuration, exactPercent, exactSize } from "../../kernel/units.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { Trial } from "../../runner/trial.ts";
@@ -11,9 +11,9 @@ import type { Space } from "./space.ts";
 export type Goal = { readonly kind: "violation" } | { readonly kind: "metric"; readonly metric: Metric };
 
 export function goalOf({ metric, scenario }: Pick<Space, "metric" | "scenario">): Goal {
-  if (metric !== null) return { kind: "metric", metric: present(metricByName.get(metric)) };
+  if (metric !== null) return { kind: "metric", metric: assertDefined(metricByName.get(metric)) };
   if (scenario.expect.length > 0 || scenario.invariants !== null) return { kind: "violation" };
-  return { kind: "metric", metric: present(metricByName.get(usualMetric(scenario))) };
+  return { kind: "metric", metric: assertDefined(metricByName.get(usualMetric(scenario))) };
 }
 
 function usualMetric({ cluster, faults }: Scenario): string {

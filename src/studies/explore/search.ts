@@ -1,7 +1,7 @@
 import type { Random } from "../../kernel/random.ts";
 
 /** One run of an exploration. */
-export interface Candidate {
+export interface Variation {
   readonly seed: number;
   /** For each field that varies, in [0, 1); null: the scenario as it is written. */
   readonly shares: readonly number[] | null;
@@ -14,7 +14,7 @@ export interface Found {
   readonly situations: readonly string[];
 }
 
-interface Known extends Candidate, Found {
+interface Known extends Variation, Found {
   /** How many situations it was the first to show. */
   readonly news: number;
 }
@@ -42,18 +42,18 @@ export class Search {
   }
 
   /** The candidates of the next round, to be run in any order. */
-  next(count: number): Candidate[] {
+  next(count: number): Variation[] {
     return Array.from({ length: count }, (_, index) => this.#candidate(kinds[index % kinds.length] ?? "random"));
   }
 
   /** In the order in which `next` gave them. */
-  learn(candidate: Candidate, found: Found): void {
+  learn(candidate: Variation, found: Found): void {
     const before = this.#situations.size;
     for (const situation of found.situations) this.#situations.add(situation);
     this.#known.push({ ...candidate, ...found, news: this.#situations.size - before });
   }
 
-  #candidate(kind: Kind): Candidate {
+  #candidate(kind: Kind): Variation {
     const random = this.#random;
     const seed = 1 + random.below(maxSeed);
     if (kind === "as written" || this.#fields === 0) return { seed, shares: null };

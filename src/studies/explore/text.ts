@@ -13,7 +13,7 @@ export function explorationText(
   const usual = worstOf(asWritten);
   const rows: [string, string][] = [];
   if (usual !== null) {
-    rows.push(["as written", `${goalValueInWords(goal, usual)}, the worst of ${countOf(asWritten.length, "seed")}`]);
+    rows.push(["as written", `${formatGoalValue(goal, usual)}, the worst of ${countOf(asWritten.length, "seed")}`]);
     if (usual.shortfall !== undefined) rows.push(["", usual.shortfall]);
   }
   if (worst === null) {
@@ -21,7 +21,7 @@ export function explorationText(
   } else {
     rows.push([
       "found",
-      `${goalValueInWords(goal, worst)}${timesAsBad(usual, worst)}, in run ${runs.indexOf(worst) + 1}`,
+      `${formatGoalValue(goal, worst)}${timesAsBad(usual, worst)}, in run ${runs.indexOf(worst) + 1}`,
     ]);
     if (worst.shortfall !== undefined && worst !== usual) rows.push(["", worst.shortfall]);
     rows.push(["with", [`seed ${worst.seed}`, ...worst.settings].join(", ")]);
@@ -35,14 +35,14 @@ export function explorationText(
   const last = runs.findLastIndex((run, index) => run.situations > (runs[index - 1]?.situations ?? 0));
   rows.push(["coverage", `${countOf(runs.at(-1)?.situations ?? 0, "situation")}, the last new one in run ${last + 1}`]);
   rows.push(["report", folder]);
-  return [`${name}: ${goalInWords(goal)} (${countOf(runs.length, "run")})`, ...aligned(rows), ""].join("\n");
+  return [`${name}: ${formatGoal(goal)} (${countOf(runs.length, "run")})`, ...aligned(rows), ""].join("\n");
 }
 
-export function goalInWords(goal: Goal): string {
+export function formatGoal(goal: Goal): string {
   return goal.kind === "violation" ? "can an expectation be violated?" : `how bad can ${goal.metric.name} get?`;
 }
 
-export function goalValueInWords(goal: Goal, { badness, atLeast, failures }: ExploredRun): string {
+export function formatGoalValue(goal: Goal, { badness, atLeast, failures }: ExploredRun): string {
   if (goal.kind === "violation") return failures.length === 0 ? "every expectation met" : "an expectation violated";
   if (atLeast !== undefined) return formatMetric(atLeast, goal.metric.unit, true);
   if (!Number.isFinite(badness)) return badness > 0 ? "never" : "no value";

@@ -71,10 +71,10 @@ test("smaller clusters are tried first, and each point is estimated from the mos
   };
   const study = joining("[40, 20, 10, 80, 160]");
   const points = [...study.sweep.points.keys()];
-  const { perRun, isLeast } = await estimateRuns(study, points, { seed: 1, simulator, width: 1, io });
+  const { perRun, isLowerBound } = await estimateRuns(study, points, { seed: 1, simulator, width: 1, io });
   expect(tried).toEqual([...tried].sort((a, b) => a - b));
   expect(tried).toHaveLength(8);
-  expect(isLeast).toBe(false);
+  expect(isLowerBound).toBe(false);
   // Points 0 to 9: full and delta of each size; those of 10 nodes are tried both.
   expect([perRun(4), perRun(5)]).toEqual([100, 1000]);
 });
@@ -85,8 +85,8 @@ test("without a finished trial, everything is a lower bound", async () => {
     estimate: async () => ({ milliseconds: 70, found: "least" }),
   };
   const study = joining("[40]");
-  const { perRun, isLeast } = await estimateRuns(study, [0, 1], { seed: 1, simulator, width: 2, io });
-  expect([perRun(0), perRun(1), isLeast]).toEqual([70, 70, true]);
+  const { perRun, isLowerBound } = await estimateRuns(study, [0, 1], { seed: 1, simulator, width: 2, io });
+  expect([perRun(0), perRun(1), isLowerBound]).toEqual([70, 70, true]);
 });
 
 const scenarioOf = (text: string) => parseScenario({ file: "x.yaml", text, read: (path) => expect.fail(path) });

@@ -8,12 +8,12 @@ function handClock() {
 }
 
 describe("runs with a trial", () => {
-  const estimate = { perRun: (point: number) => [10, 100, 1000][point]!, isLeast: true };
+  const estimate = { perRun: (point: number) => [10, 100, 1000][point]!, isLowerBound: true };
 
   test("are estimated from trials first, then from finished runs", () => {
     const { clock, pass } = handClock();
     const left = expectedTimeLeft([0, 1, 2, 0], estimate, { width: 1, clock });
-    expect(left.now()).toEqual({ milliseconds: 1120, isLeast: true });
+    expect(left.now()).toEqual({ milliseconds: 1120, isLowerBound: true });
     const first = left.begin(0);
     pass(15);
     // It was to take 10: nobody knows what it still takes.
@@ -21,19 +21,19 @@ describe("runs with a trial", () => {
     pass(15);
     first.end(30);
     // All take three times as long as was expected, as far as anybody knows.
-    expect(left.now()).toEqual({ milliseconds: 300 + 3000 + 30, isLeast: true });
+    expect(left.now()).toEqual({ milliseconds: 300 + 3000 + 30, isLowerBound: true });
     left.begin(1).end(300);
     left.begin(2).end(1000);
     // Of that point all is known.
-    expect(left.now()).toEqual({ milliseconds: 30, isLeast: false });
+    expect(left.now()).toEqual({ milliseconds: 30, isLowerBound: false });
     left.begin(0).end(30);
     expect(left.now()!.milliseconds).toBe(0);
   });
 
   test("share the threads, and take no less than the longest run", () => {
     const { clock, pass } = handClock();
-    const left = expectedTimeLeft([0, 1, 2], { ...estimate, isLeast: false }, { width: 2, clock });
-    expect(left.now()).toEqual({ milliseconds: 555, isLeast: false });
+    const left = expectedTimeLeft([0, 1, 2], { ...estimate, isLowerBound: false }, { width: 2, clock });
+    expect(left.now()).toEqual({ milliseconds: 555, isLowerBound: false });
     left.begin(2);
     pass(100);
     expect(left.now()!.milliseconds).toBe(900);
@@ -42,7 +42,7 @@ describe("runs with a trial", () => {
   test("that failed do not count as remaining, and do not affect the estimate", () => {
     const left = expectedTimeLeft([0, 1], estimate, { width: 1, clock: () => 0 });
     left.begin(0).end(null);
-    expect(left.now()).toEqual({ milliseconds: 100, isLeast: true });
+    expect(left.now()).toEqual({ milliseconds: 100, isLowerBound: true });
   });
 });
 
@@ -57,5 +57,5 @@ test("runs on other machines are assumed to continue at their current rate", () 
   }
   pass(1000);
   left.begin(3).end(5);
-  expect(left.now()).toEqual({ milliseconds: 97_000, isLeast: false });
+  expect(left.now()).toEqual({ milliseconds: 97_000, isLowerBound: false });
 });

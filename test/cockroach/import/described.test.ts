@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { valueInWords } from "../../../src/cockroach/import/decoded-value.ts";
+import { formatValue } from "../../../src/cockroach/import/decoded-value.ts";
 import { ClusterObserver } from "../../../src/cockroach/import/observer.ts";
 import { measuredPlacesOf } from "../../../src/cockroach/import/places.ts";
 import { scenarioText } from "../../../src/cockroach/import/scenario.ts";
@@ -212,5 +212,5 @@ test("the short form of a liveness record is read", () => {
     status(["v23.1.1"]),
     '"liveness:1": liveness(nid:1 epo:7 exp:1700000000.5,0 drain:true membership:active)',
   ).observed;
-  expect(infos.map(valueInWords)).toEqual(["epoch 7, draining"]);
+  expect(infos.map(formatValue)).toEqual(["epoch 7, draining"]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ObservationError } from "../../../src/cockroach/import/cluster.ts";
-import { decodedValue, valueInWords } from "../../../src/cockroach/import/decoded-value.ts";
+import { decodedValue, formatValue } from "../../../src/cockroach/import/decoded-value.ts";
 import { ClusterObserver } from "../../../src/cockroach/import/observer.ts";
 import { observeText } from "../../../src/cockroach/import/sources.ts";
 import { descriptorOf, heard, infosOfNode, statusJson } from "./cluster-of.ts";
@@ -219,7 +219,7 @@ test("the output of `debug gossip-values` is decoded", () => {
     buildTag: "v20.1.3",
     locality: [{ key: "region" }, { value: "y" }],
   });
-  expect(cluster.infos.map((info) => `${info.key} = ${valueInWords(info)}`)).toEqual([
+  expect(cluster.infos.map((info) => `${info.key} = ${formatValue(info)}`)).toEqual([
     "cluster-id = 00112233-4455-6677-8899-aabbccddeeff",
     "distsql-version:1 = { version: 30, min_accepted_version: 30 }",
     "first-range = r1 on n2, n1",

@@ -123,7 +123,7 @@ describe("a hostile peer", () => {
     ["opens a stream and says nothing", Buffer.alloc(0)],
     ["stops in the middle of a message", withHead(new Uint8Array(1000), false).subarray(0, 500)],
   ])("that %s loses the stream", async (_, begin) => {
-    const { node, lines } = await victim({ limits: { patience: 200 } });
+    const { node, lines } = await victim({ limits: { timeoutMs: 200 } });
     const stream = rawStream(node);
     if (begin.length > 0) stream.write(begin);
     expect(await warningOf(lines)).toMatchObject({ event: "stream ended", reason: expect.stringContaining("0.2 s") });
@@ -151,7 +151,7 @@ describe("a hostile peer", () => {
   });
 
   test("that does not read uses at most one message beyond the quota, and is cut off", async () => {
-    const { node, lines } = await victim({ limits: { patience: 300 } });
+    const { node, lines } = await victim({ limits: { timeoutMs: 300 } });
     node.gossip.start([]);
     const stream = rawStream(node);
     stream.write(withHead(codec.encodeRequest(requestOf({})), false));

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
-import { type Candidate, Search } from "../../../src/studies/explore/search.ts";
+import { Search, type Variation } from "../../../src/studies/explore/search.ts";
 
 /** A narrow peak in a corner of four dimensions. */
-function badness({ shares }: Candidate): number {
+function badness({ shares }: Variation): number {
   const [a = 0.5, b = 0.5, c = 0.5, d = 0.5] = shares ?? [];
   return 1 / (0.01 + Math.abs(a - 0.9) + Math.abs(b - 0.1) + Math.abs(c - 0.8) + Math.abs(d - 0.3));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pointInWords } from "../../../src/studies/sweep/report/words.ts";
+import { formatPoint } from "../../../src/studies/sweep/report/words.ts";
 import { names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [27]);
@@ -7,11 +7,11 @@ const stamps = names("stamps", ["full", "delta"]);
 const delay = numbers("delay", [0, 5]);
 
 it("names a point by the axes that distinguish it", () => {
-  expect(pointInWords({ axes: [nodes, stamps, delay] }, [0, 1, 0])).toBe("stamps delta · delay 0");
-  expect(pointInWords({ axes: [nodes, stamps, delay] }, [0, 1, 1], 2)).toBe("stamps delta");
-  expect(pointInWords({ axes: [nodes, stamps] }, [0, 1], 1)).toBe("");
+  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, 0])).toBe("stamps delta · delay 0");
+  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, 1], 2)).toBe("stamps delta");
+  expect(formatPoint({ axes: [nodes, stamps] }, [0, 1], 1)).toBe("");
 });
 
 it("names a single point by all axes", () => {
-  expect(pointInWords({ axes: [nodes, names("stamps", ["full"])] }, [0, 0])).toBe("cluster.nodes 27 · stamps full");
+  expect(formatPoint({ axes: [nodes, names("stamps", ["full"])] }, [0, 0])).toBe("cluster.nodes 27 · stamps full");
 });

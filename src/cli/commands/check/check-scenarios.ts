@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { notNull, present } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { BaselineError } from "../../../report/check/baseline.ts";
 import { type CheckedScenario, outcomeOf } from "../../../report/check/checked.ts";
@@ -68,7 +68,7 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
       yes: request.yes,
       reproduction: ({ file }, seed) => runCommand(file, seed, overrides, ...codeOption(io)),
       async onDone({ loaded: { file, scenario }, index, runs, failed }) {
-        const check = present(inOrder[index]);
+        const check = assertDefined(inOrder[index]);
         const report = runs.length === 0 ? null : buildReport(scenario, runs, failed);
         const record = report === null || folder === null ? null : folder.heldOf(recordOf(report));
         if (record !== null) baselines.push({ record, recordedBy: recordingOf(file, io) });

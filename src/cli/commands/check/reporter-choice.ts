@@ -1,4 +1,4 @@
-import { notNull, present } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 
@@ -33,7 +33,9 @@ function parseReporter(given: string): Reporter {
   const [, name, file] = notNull(/^([^=]*)(?:=(.*))?$/s.exec(given));
   const known = names.find((known) => known === name);
   if (known === undefined) {
-    throw new UserError(`--reporter: unknown reporter ${JSON.stringify(name)}${suggestion(present(name), names)}`);
+    throw new UserError(
+      `--reporter: unknown reporter ${JSON.stringify(name)}${suggestion(assertDefined(name), names)}`,
+    );
   }
   if (file === "") throw new UserError(`--reporter ${name}= needs a file, as in ${name}=report.${extensions[known]}`);
   return { name: known, file: file ?? null };

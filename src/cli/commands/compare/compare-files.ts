@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { compareRecords } from "../../../report/compare/comparison.ts";
 import { type ComparedPair, comparisonJson, comparisonText } from "../../../report/compare/comparison-report.ts";
 import { settingsDifferences } from "../../../report/compare/settings-difference.ts";
@@ -42,10 +42,10 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   // Failed runs, which have been reported, may have taken the last common seed.
   if (table.seeds.length === 0) return code;
   const [first, ...later] = table.sides;
-  const pairs = later.map((side) => pairOf(present(first), side));
+  const pairs = later.map((side) => pairOf(assertDefined(first), side));
   // In real time no run is like another.
   const isLocated = pairs.length === 1 && !request.isReal;
-  const compared = { table, pairs: isLocated ? [await located(present(pairs[0]), sides, simulator)] : pairs };
+  const compared = { table, pairs: isLocated ? [await located(assertDefined(pairs[0]), sides, simulator)] : pairs };
   if (folder !== null) await writeComparison(compared, { folder, recordings }, request, io);
   if (json) io.out(comparisonJson(compared));
   else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth())));
@@ -88,7 +88,7 @@ async function reportsOf(
   );
   const toRun = sides.flatMap((side, place) => (side.kind === "scenario" ? [{ ...side, place }] : []));
   if (toRun.length === 0) return { code: 0, reports, recordings };
-  const sideOf = (loaded: unknown) => present(toRun.find((side) => side.loaded === loaded));
+  const sideOf = (loaded: unknown) => assertDefined(toRun.find((side) => side.loaded === loaded));
   const code = await runBatch(
     {
       scenarios: toRun.map(({ loaded }) => loaded),

@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { maxLines } from "../../../report/charts/style.ts";
 import { commonSeeds } from "../../../report/compare/sides.ts";
@@ -39,7 +39,7 @@ export type ComparedSide = { readonly file: string; readonly name: string } & (
 export function readSides(request: SidesRequest, source: Source): ComparedSide[] {
   const { files, overrides, isReal } = request;
   const isAlone = files.length === 1 && overrides.length === 0 && !isReal;
-  const sides = isAlone ? variantsOf(present(files[0]), request, source) : listedSides(request, source);
+  const sides = isAlone ? variantsOf(assertDefined(files[0]), request, source) : listedSides(request, source);
   const report = sides.slice(1).find(({ kind }) => kind === "report");
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
@@ -109,7 +109,7 @@ function readSide(
   }
   const { loaded, problems } = loadScenarios([file], overrides, source);
   if (problems.length > 0) throw new UserError(...problems);
-  const first = present(loaded[0]);
+  const first = assertDefined(loaded[0]);
   const scenario = { ...first.scenario, seeds: seeds ?? first.scenario.seeds };
   return { kind: "scenario", file, name: scenario.name, loaded: { ...first, scenario }, overrides };
 }

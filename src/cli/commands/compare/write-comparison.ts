@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { comparisonPicture } from "../../../report/compare/chart-comparison.ts";
 import { sidesPicture } from "../../../report/compare/charts.ts";
 import {
@@ -33,7 +33,7 @@ export function comparisonFolder(sides: readonly ComparedSide[], out: string, re
   const changes = [...overrides, ...(isReal ? ["real"] : [])];
   if (files.length === 1 && changes.length === 0) return `${parent}/${first}-compared`;
   const values = changes.length === 0 ? "" : fileNameOf(changes.join("+"));
-  const others = later.length === 1 ? present(later[0]) : fileNameOf(later.join("-vs-"));
+  const others = later.length === 1 ? assertDefined(later[0]) : fileNameOf(later.join("-vs-"));
   const other = first === others && values !== "" ? values : `${others}${values === "" ? "" : `+${values}`}`;
   return `${parent}/${first}-vs-${other}`;
 }

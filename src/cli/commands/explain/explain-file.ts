@@ -18,7 +18,7 @@ import type { Io } from "../../../runner/io.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
-import { whyNotMeant } from "../../../scenario/metrics/meaning.ts";
+import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -114,7 +114,7 @@ function wordsOf({ cluster, network }: Scenario) {
 function checkMetric(metric: string, { cluster, protocol }: Scenario, isDrawn: boolean): void {
   const hasViews = !hasOverlay(protocol);
   // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
-  const lack = whyNotMeant(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
+  const lack = whyNotApplicable(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
   if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);
   if (isDrawn && hasViews && !metric.startsWith("dissemination."))
     throw new UserError("--picture shows how an info spread: it does not go with views");

@@ -65,7 +65,7 @@ function readRequest(given: Arguments): Omit<ExploreRequest, "jobs"> & { readonl
   return {
     overrides: [...given.list("set"), ...(metric === undefined ? [] : [`explore.metric=${metric}`])],
     runs: readCount(given, "runs", "runs", 1) ?? 200,
-    patience: minutes === undefined ? null : readMinutes(minutes),
+    timeoutMs: minutes === undefined ? null : readMinutes(minutes),
     shrinkRuns: readCount(given, "shrink", "runs", 0) ?? 100,
     seed: readSeeds(given.text("seed"), undefined)?.[0] ?? 1,
     jobs: readJobs(given.text("jobs")),

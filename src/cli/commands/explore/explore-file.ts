@@ -10,7 +10,7 @@ import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
 import { caveatsOf, type ExploredRun, isAsWritten, worstOf } from "../../../studies/explore/found.ts";
 import { badnessOf, type Goal, goalOf } from "../../../studies/explore/goal.ts";
-import { type Candidate, Search } from "../../../studies/explore/search.ts";
+import { Search, type Variation } from "../../../studies/explore/search.ts";
 import { readSpace, type Space } from "../../../studies/explore/space.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
 import type { Trials } from "./run-trials.ts";
@@ -66,10 +66,10 @@ async function search(
   space: Space,
   goal: Goal,
   trials: Trials,
-  { runs: total, patience, seed }: ExploreRequest,
+  { runs: total, timeoutMs, seed }: ExploreRequest,
   io: Io,
 ): Promise<ExploredRun[]> {
-  const until = patience === null ? Number.POSITIVE_INFINITY : io.now() + patience;
+  const until = timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + timeoutMs;
   const search = new Search(space.fields.length, new Random(`explore ${seed}`));
   const runs: ExploredRun[] = [];
   while (runs.length < total && io.now() < until) {
@@ -96,7 +96,7 @@ async function search(
 }
 
 /** Values that do not go together leave the scenario as it is written. */
-function jobOf(space: Space, { seed, shares }: Candidate) {
+function jobOf(space: Space, { seed, shares }: Variation) {
   const varied = shares === null ? null : space.scenarioAt(shares);
   return {
     scenario: varied ?? space.scenarioAt(null) ?? space.scenario,

@@ -20,7 +20,7 @@ const roundSize = 64;
 export async function exploreWorlds(request: ExploreRequest, simulator: Simulator, io: Io): Promise<number> {
   const goal = { kind: "violation" } as const;
   const folder = folderFor(request, "worlds");
-  const until = request.patience === null ? Number.POSITIVE_INFINITY : io.now() + request.patience;
+  const until = request.timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + request.timeoutMs;
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
     const runs: ExploredRun[] = [];
     const seen = new Set<string>();

@@ -5,7 +5,7 @@ export interface ExploreRequest {
   readonly overrides: readonly string[];
   readonly runs: number;
   /** Milliseconds after which no more runs begin; null for no limit. */
-  readonly patience: number | null;
+  readonly timeoutMs: number | null;
   /** Of the search; another one searches elsewhere. */
   readonly seed: number;
   /** Runs to make the worst scenario smaller; 0 leaves it as it is. */

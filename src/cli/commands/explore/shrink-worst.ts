@@ -11,7 +11,7 @@ import { without } from "../../../studies/explore/edits.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
 import { badnessOf, expectationOf, type Goal } from "../../../studies/explore/goal.ts";
 import { type Shrunk, shrink } from "../../../studies/explore/shrink.ts";
-import { goalValueInWords } from "../../../studies/explore/text.ts";
+import { formatGoalValue } from "../../../studies/explore/text.ts";
 import { explainMetric } from "../explain/explain-metric.ts";
 import type { Trials } from "./run-trials.ts";
 
@@ -59,17 +59,17 @@ export async function shrinkWorst(
       )
     : null;
   const comment = [
-    `${failure?.text ?? goalValueInWords(goal, worst)}.`,
-    `Found by \`gossipsim explore\` in ${source.file}${found.asWritten === null ? "" : `; with other seeds alone: ${goalValueInWords(goal, found.asWritten)}`}.`,
+    `${failure?.text ?? formatGoalValue(goal, worst)}.`,
+    `Found by \`gossipsim explore\` in ${source.file}${found.asWritten === null ? "" : `; with other seeds alone: ${formatGoalValue(goal, found.asWritten)}`}.`,
     ...(found.wire === "encoded" ? ["Run it with `--wire encoded`."] : []),
-    ...neededInWords(shrunk),
+    ...formatNeeded(shrunk),
     ...(explained === null ? [] : ["", ...explained.text.trimEnd().split("\n")]),
   ];
   const pathOf = (path: string, file: string) => relative(folder, resolve(cwd, file, "..", path));
   return { shrunk, text: writeScenario(shrunk.tree, { comment, pathOf }) };
 }
 
-function neededInWords({ needed, isMinimal }: Shrunk): string[] {
+function formatNeeded({ needed, isMinimal }: Shrunk): string[] {
   if (!isMinimal) return ["Parts of it may not be needed: there were too few runs to try them all."];
   return needed.length === 0 ? [] : [`It does not happen without any one of these: ${needed.join(", ")}.`];
 }

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { type Duration, second } from "../../../kernel/time.ts";
 import { exactDuration, formatCount, formatDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
@@ -90,7 +90,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         if (runs.length === 0) return;
         const { reportScenario } = await import("./report-scenario.ts");
         const folder = folders[index];
-        const command = reproduction(file, present(runs[0]).seed, request, io);
+        const command = reproduction(file, assertDefined(runs[0]).seed, request, io);
         const options = {
           folder,
           cwd: io.cwd,
@@ -121,7 +121,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
     throw error;
   });
   const printed = reports.filter((text) => text !== undefined);
-  if (printed.length > 0) io.out(scenarios.length === 1 ? present(printed[0]) : `[\n${printed.join(",\n")}]\n`);
+  if (printed.length > 0) io.out(scenarios.length === 1 ? assertDefined(printed[0]) : `[\n${printed.join(",\n")}]\n`);
   return violated ? Math.max(code, exitCode.violated) : code;
 }
 

@@ -3,8 +3,8 @@ import { visibleText } from "../../../report/safe-text.ts";
 import type { SweepEstimate } from "../../../studies/sweep/plan/estimate.ts";
 import type { Executor } from "../../../studies/sweep/plan/executor.ts";
 import type { Plan, SeededStudy } from "../../../studies/sweep/plan/plan.ts";
-import { timeInWords } from "../../../studies/sweep/plan/time-words.ts";
-import { levelsInWords } from "../../../studies/sweep/report/words.ts";
+import { formatTime } from "../../../studies/sweep/plan/time-words.ts";
+import { formatLevels } from "../../../studies/sweep/report/words.ts";
 
 /** The size of a sweep, a row for each axis, then `rows`: each a name and a text. */
 export function announce(
@@ -13,7 +13,7 @@ export function announce(
 ): string {
   const { axes, points } = study.sweep;
   const size = `${countOf(points.length, "point")} × ${countOf(seeds.length, "seed")} = ${countOf(points.length * seeds.length, "run")}`;
-  const all = [...axes.map((axis) => [axis.name, levelsInWords(axis)] as const), ...rows];
+  const all = [...axes.map((axis) => [axis.name, formatLevels(axis)] as const), ...rows];
   const width = Math.max(...all.map(([name]) => name.length)) + 2;
   return visibleText(
     [`${study.scenario.name}: ${size}`, ...all.map(([name, text]) => name.padEnd(width) + text), ""].join("\n"),
@@ -29,15 +29,15 @@ export function hopelessRows({ study, hopeless }: Plan, points: readonly number[
 }
 
 /** `12 runs, about 18 s on 1 thread`: `seeds` runs of each point. The time is left out when there is no estimate. */
-export function runsInWords(
+export function formatRuns(
   points: readonly number[],
   { seeds, estimate }: { readonly seeds: number; readonly estimate: SweepEstimate | null },
   { where, runner }: Executor,
 ): string {
   const runs = countOf(points.length * seeds, "run");
   if (estimate === null) return `${runs} ${where}`;
-  const { perRun, isLeast } = estimate;
+  const { perRun, isLowerBound } = estimate;
   const work = points.reduce((sum, point) => sum + perRun(point), 0) * seeds;
-  const time = timeInWords({ milliseconds: work / runner.width, isLeast });
-  return `${runs}, ${time} ${where}${isLeast ? " (lower bound: no trial finished)" : ""}`;
+  const time = formatTime({ milliseconds: work / runner.width, isLowerBound });
+  return `${runs}, ${time} ${where}${isLowerBound ? " (lower bound: no trial finished)" : ""}`;
 }

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { renderPage } from "../../../report/html/page.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
@@ -89,7 +89,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
   // Points may differ in their protocols, but the runs of one point do not.
   const measured = points.flatMap((_, point) => {
     for (const index of seeds.keys()) {
-      const run = finished(present(runs[index * points.length + point]));
+      const run = finished(assertDefined(runs[index * points.length + point]));
       if (run !== null) return dueMetrics(run.metrics);
     }
     return [];
@@ -103,7 +103,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
     metrics: sweep.metrics ?? usualMetrics(scenario),
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
-        const run = finished(present(runs[index * points.length + point]));
+        const run = finished(assertDefined(runs[index * points.length + point]));
         return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded(run), ...run.metrics } }];
       }),
     measured: [...new Set(measured)],

@@ -43,7 +43,7 @@ export async function mergeSweep(
     if (old.dropped > 0) warn([`${countOf(old.dropped, "line")} of the older journals could not be read`]);
     if (found.size > 0) {
       const foreign = [...found.values()].filter(({ engine }) => engine !== engineVersion());
-      if (foreign.length > 0) warn(foreignInWords(foreign, found.size));
+      if (foreign.length > 0) warn(formatForeign(foreign, found.size));
       const finished = (run: PlannedRun) => found.get(run)?.read() ?? null;
       // A page shows a run of this version, which would not be the run in the tables.
       await finishSweep(plan, { finished, failed: [] }, foreign.length > 0 ? { ...output, pages: 0 } : output, io);
@@ -101,7 +101,7 @@ function foreignRun(engine: string, { metrics: values }: FinishedRun, read: Foun
   return { engine, unrecorded: dueMetrics(values).filter((name) => !(name in values)), read };
 }
 
-function foreignInWords(foreign: readonly FoundRun[], all: number): string[] {
+function formatForeign(foreign: readonly FoundRun[], all: number): string[] {
   const engines = [...new Set(foreign.map(({ engine }) => engine))].sort().join(", ");
   const unrecorded = [...new Set(foreign.flatMap(({ unrecorded }) => unrecorded))];
   return [

@@ -10,7 +10,7 @@ import { withSimulator } from "../../../runner/with-simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { expectingScenarioOf, type Plan } from "../../../studies/sweep/plan/plan.ts";
 import type { SweepAnalysis } from "../../../studies/sweep/report/analysis.ts";
-import { pointInWords } from "../../../studies/sweep/report/words.ts";
+import { formatPoint } from "../../../studies/sweep/report/words.ts";
 
 /** The page of a point's run: its file in the folder of the report. */
 export interface PointPage {
@@ -92,7 +92,7 @@ function pageOf(
     command: commandFor(point, run.seed),
     sweep: {
       name: sweep.name,
-      point: pointInWords(sweep, sweep.points[point] ?? []),
+      point: formatPoint(sweep, sweep.points[point] ?? []),
       address: `report.html#point=${point + 1}`,
     },
   });

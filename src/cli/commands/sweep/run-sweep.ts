@@ -13,7 +13,7 @@ import { type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/e
 import { isOlderJournal } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
-import { announce, hopelessRows, runsInWords } from "./announce.ts";
+import { announce, formatRuns, hopelessRows } from "./announce.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 import { isInShard, type Shard } from "./shard.ts";
 
@@ -46,7 +46,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     if (total > maxRuns && !options.yes) {
       const points = [...study.sweep.points.keys()];
       const estimate = await executor.estimate(points);
-      const size = runsInWords(points, { seeds: seeds.length, estimate }, executor);
+      const size = formatRuns(points, { seeds: seeds.length, estimate }, executor);
       if (!dryRun)
         throw new UserError(`${study.scenario.name}: ${size}; --yes runs that many, --dry-run shows details`);
       io.out(announce(sweep, [["to do", size]]));
@@ -61,11 +61,11 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     const finished = part.length - missing.length;
     const announcement = announce(sweep, [
       ...(shard === null ? [] : [["this shard", countOf(part.length, "run")] as const]),
-      ...(older === null ? [] : [["older", olderInWords(older, journal)] as const]),
+      ...(older === null ? [] : [["older", formatOlder(older, journal)] as const]),
       ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
       ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
       ...(options.executor.kind === "threads" ? hopelessRows(plan, points) : []),
-      ["to do", missing.length === 0 ? "nothing" : runsInWords(points, { seeds: 1, estimate }, executor)],
+      ["to do", missing.length === 0 ? "nothing" : formatRuns(points, { seeds: 1, estimate }, executor)],
     ]);
     if (dryRun) {
       io.out(announcement);
@@ -107,7 +107,7 @@ function journalOf(folder: string, shard: Shard | null, cwd: string): { journal:
   return { journal: isMoved ? beside : usual, older: null };
 }
 
-function olderInWords(older: string, journal: string): string {
+function formatOlder(older: string, journal: string): string {
   return `${older} is from an older gossipsim and stays as it is ("sweep merge" reads it); new runs go to ${journal}`;
 }
 

@@ -60,7 +60,7 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
   if (recorder.count === 0) throw new UserError(`${address}: heard nothing (${problem ?? "the node has no infos"})`);
 
   const cluster = recorder.observer.cluster();
-  if (!json) io.out(clusterSummary(cluster) + recorder.delayInWords());
+  if (!json) io.out(clusterSummary(cluster) + recorder.delayText());
   if (pauses.warning !== "") io.err(`${pauses.warning}\n`);
   if (out !== null) writeTapped({ out, address, cluster, trace: recorder.trace, warning: pauses.warning }, io);
   return exitCode.ok;

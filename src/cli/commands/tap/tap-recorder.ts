@@ -33,7 +33,7 @@ export class TapRecorder {
   }
 
   /** How long new versions took to get here, as a line; empty where there was none. */
-  delayInWords(): string {
+  delayText(): string {
     const delays = Float64Array.from(this.#delays).sort();
     if (delays.length === 0) return "";
     const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));

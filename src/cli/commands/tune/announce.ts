@@ -5,8 +5,8 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import type { Executor } from "../../../studies/sweep/plan/executor.ts";
 import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
-import { aimInWords } from "../../../studies/tune/report/words.ts";
-import { runsInWords } from "../sweep/announce.ts";
+import { formatAim } from "../../../studies/tune/report/words.ts";
+import { formatRuns } from "../sweep/announce.ts";
 
 /** A sweep of one point, by which the time of all candidates is estimated. */
 export function presentStudy(scenario: Scenario): Study {
@@ -27,10 +27,10 @@ export async function announceTuning(
         [path, `${listed(values)}${presentValue === null ? "" : ` (now ${presentValue})`}`] as const,
     ),
     ["seeds", `${countOf(seeds.search.length, "seed")} to search, and ${seeds.confirmation.length} others to confirm`],
-    ["to do", `at most ${runsInWords([0], { seeds: budget, estimate }, executor)}`],
+    ["to do", `at most ${formatRuns([0], { seeds: budget, estimate }, executor)}`],
   ] as const;
   const column = Math.max(...rows.map(([name]) => name.length)) + 2;
-  const aim = aimInWords(objectives.map(({ metric, direction }) => ({ metric: metric.name, direction })));
+  const aim = formatAim(objectives.map(({ metric, direction }) => ({ metric: metric.name, direction })));
   const lines = rows.flatMap(([name, text]) => hanging(name.padEnd(column), text, width));
   return visibleText([`${scenario.name}: searching for the ${aim}`, ...lines, ""].join("\n"));
 }

@@ -14,7 +14,9 @@ export function tuningProgress(budget: number, quiet: boolean, io: Io) {
     begin: () => ({ end: () => {} }),
     now() {
       const ran = counts.done - counts.reused;
-      return ran < 3 ? null : { milliseconds: ((io.now() - startedAt) * (budget - counts.done)) / ran, isLeast: false };
+      return ran < 3
+        ? null
+        : { milliseconds: ((io.now() - startedAt) * (budget - counts.done)) / ran, isLowerBound: false };
     },
   };
   const inWords = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
@@ -43,7 +43,7 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
   checkReportFolder(resolve(io.cwd, folder), folder);
   const skipsHopeless = !options.yes && options.executor.kind === "threads";
   if (skipsHopeless) refuseHopeless([scenario]);
-  const work = { study: presentStudy(scenario), seed: present(seeds.search[0]), runs: budget, quiet };
+  const work = { study: presentStudy(scenario), seed: assertDefined(seeds.search[0]), runs: budget, quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
     if (dryRun) return exitCode.ok;

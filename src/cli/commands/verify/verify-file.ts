@@ -207,7 +207,7 @@ const linesBefore = 5;
 async function difference(a: Variant, b: Variant, { from, to }: EventWindow): Promise<string> {
   const found = await differenceNear({ after: from - 1, by: to }, a.replay, b.replay, linesBefore);
   if (found === null) {
-    return `different between events ${spanInWords({ from, to })}, but not when run again: it depends on more than the seed`;
+    return `different between events ${formatSpan({ from, to })}, but not when run again: it depends on more than the seed`;
   }
   const last = { from: found.event, to: found.event };
   const [knownToA, knownToB] = await Promise.all([a, b].map(async ({ replay }) => (await replay(last)).known));
@@ -233,12 +233,12 @@ async function differenceFrom(span: EventWindow, { replay }: Variant, args: read
     `${span.from}-${span.to}`,
   ]);
   return [
-    `different from one of the events ${spanInWords(span)} on, which here are`,
+    `different from one of the events ${formatSpan(span)} on, which here are`,
     ...lines.map((line) => `    ${line}`),
     `  and there: ${command}`,
   ].join("\n");
 }
 
-function spanInWords({ from, to }: EventWindow): string {
+function formatSpan({ from, to }: EventWindow): string {
   return `${formatCount(from)} to ${formatCount(to)}`;
 }

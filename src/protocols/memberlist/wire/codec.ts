@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { MemberlistOptions } from "../options.ts";
 import { fillerText } from "./filler.ts";
 import type { MemberNews, ProbeMessage, PushPullMessage } from "./messages.ts";
@@ -134,7 +134,7 @@ export class MemberlistCodec {
   #identity(id: number): MemberIdentity {
     const identities = this.#identities;
     while (identities.length < id) identities.push(identityOf(identities.length + 1, this.#sizes));
-    return present(identities[id - 1]);
+    return assertDefined(identities[id - 1]);
   }
 }
 

@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { RunEstimate, Simulator } from "../../../runner/simulator.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
@@ -10,14 +10,14 @@ export interface SweepEstimate {
   /** Milliseconds of one thread for a run of a point. */
   readonly perRun: (point: number) => number;
   /** Whether it is a lower bound: no trial of some large clusters finished, so they may take many times as long. */
-  readonly isLeast: boolean;
+  readonly isLowerBound: boolean;
 }
 
 /** Points to try, spread evenly. */
 const maxTrials = 8;
 
 /** Milliseconds for all trials together, for the first one of each thread (which is slow), and for any. */
-const patience = { all: 5000, first: 2000, least: 100 };
+const timeoutMs = { all: 5000, first: 2000, least: 100 };
 
 /**
  * Tries a few of these points for a moment, the smallest clusters first: a finished run of a small cluster predicts a large one better than the first
@@ -37,25 +37,25 @@ export async function estimateRuns(
   const { seed, simulator, width, io } = options;
   const count = Math.min(points.length, maxTrials);
   const jobs = Array.from({ length: count }, (_, trial) =>
-    present(points[Math.floor(((trial + 0.5) * points.length) / count)]),
+    assertDefined(points[Math.floor(((trial + 0.5) * points.length) / count)]),
   )
     .map((point) => ({ point, scenario: scenarioOf(study, point) }))
     .sort((a, b) => a.scenario.cluster.nodes.length - b.scenario.cluster.nodes.length);
   const trials: TrialRun[] = [];
-  const deadline = io.now() + patience.all;
+  const deadline = io.now() + timeoutMs.all;
   /** Clusters of one size share the time that smaller ones left. */
   const shareOf = (nodes: number): number => {
     const all = jobs.filter(({ scenario }) => scenario.cluster.nodes.length === nodes).length;
     const done = trials.filter((trial) => trial.nodes === nodes).length;
     const rest = deadline - io.now();
-    return Math.max(patience.least, Math.min(rest, (rest * width) / (all - done)));
+    return Math.max(timeoutMs.least, Math.min(rest, (rest * width) / (all - done)));
   };
   const waiting = jobs.values();
   const lane = async (): Promise<void> => {
     let isFirst = true;
     for (const { point, scenario } of waiting) {
       const nodes = scenario.cluster.nodes.length;
-      const share = Math.max(shareOf(nodes), isFirst ? patience.first : 0);
+      const share = Math.max(shareOf(nodes), isFirst ? timeoutMs.first : 0);
       isFirst = false;
       trials.push({ point, nodes, ...(await simulator.estimate({ scenario, seed, wire: "counted" }, share)) });
     }
@@ -69,8 +69,8 @@ export async function estimateRuns(
   }
   const growth = growthOf(trials, study.scenario.stop === null ? 0 : coldStartExponent);
   const times = trials.map((trial) => expectedMilliseconds(trial, growth));
-  const isLeast = trials.some((trial) => trial.found === "least" && !isKnown(trial, growth));
-  return { perRun: likeNearestTrial(study, trials, times, growth?.exponent ?? unseenExponent), isLeast };
+  const isLowerBound = trials.some((trial) => trial.found === "least" && !isKnown(trial, growth));
+  return { perRun: likeNearestTrial(study, trials, times, growth?.exponent ?? unseenExponent), isLowerBound };
 }
 
 export interface TrialRun extends RunEstimate {
@@ -140,16 +140,17 @@ function likeNearestTrial(
 ): (point: number) => number {
   const size = sizeAxisOf(axes);
   const nodesAt = (point: number) =>
-    size === null ? 1 : present(size.nodes[present(present(points[point])[size.axis])]);
+    size === null ? 1 : assertDefined(size.nodes[assertDefined(assertDefined(points[point])[size.axis])]);
   return (point) => {
     const [nearest] = trials
       .map((trial, index) => ({
-        milliseconds: present(times[index]),
+        milliseconds: assertDefined(times[index]),
         ratio: nodesAt(point) / nodesAt(trial.point),
-        others: present(points[point]).filter((level, axis) => level !== present(points[trial.point])[axis]).length,
+        others: assertDefined(points[point]).filter((level, axis) => level !== assertDefined(points[trial.point])[axis])
+          .length,
       }))
       .sort((a, b) => Math.abs(Math.log(a.ratio)) - Math.abs(Math.log(b.ratio)) || a.others - b.others);
-    const { milliseconds, ratio } = present(nearest);
+    const { milliseconds, ratio } = assertDefined(nearest);
     return milliseconds * ratio ** exponent;
   };
 }

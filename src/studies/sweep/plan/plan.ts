@@ -3,7 +3,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { codeOption, runCommand, sweepCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
-import { whyHopeless } from "../../../runner/hopeless.ts";
+import { memoryShortfall } from "../../../runner/hopeless.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
@@ -67,7 +67,7 @@ export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Pr
   for (const point of sweep.study.sweep.points.keys()) {
     const scenario = expectingScenarioOf(sweep.study, point);
     keys.push(runKeys(scenario));
-    const why = whyHopeless(scenario);
+    const why = memoryShortfall(scenario);
     if (why !== null) hopeless.set(point, why);
     if (point % pointsPerTurn !== 0) continue;
     await setImmediate();

@@ -2,7 +2,7 @@ import { countOf } from "../../../report/format.ts";
 import type { Io } from "../../../runner/io.ts";
 import { logInterval } from "../../../runner/progress.ts";
 import type { TimeLeft, UnderWay } from "./time-left.ts";
-import { timeInWords } from "./time-words.ts";
+import { formatTime } from "./time-words.ts";
 
 /** Shows how far a sweep is: a line at the bottom of the terminal, or without a terminal a new line every 30 seconds. */
 export interface SweepProgress {
@@ -36,7 +36,7 @@ export function createSweepProgress(io: Io, { total, timeLeft, quiet, inWords }:
     const now = io.now();
     if (now - drawnAt < interval) return;
     drawnAt = now;
-    const line = (inWords?.() ?? `${done} of ${countOf(total, "run")} done`) + leftInWords(timeLeft.now());
+    const line = (inWords?.() ?? `${done} of ${countOf(total, "run")} done`) + formatLeft(timeLeft.now());
     const width = io.terminalWidth();
     if (width === null) {
       io.err(`${line}\n`);
@@ -67,6 +67,6 @@ export function createSweepProgress(io: Io, { total, timeLeft, quiet, inWords }:
 }
 
 /** Empty while runs take longer than expected. */
-function leftInWords(left: ReturnType<TimeLeft["now"]>): string {
-  return left === null || left.milliseconds === 0 ? "" : `, ${timeInWords(left)} left`;
+function formatLeft(left: ReturnType<TimeLeft["now"]>): string {
+  return left === null || left.milliseconds === 0 ? "" : `, ${formatTime(left)} left`;
 }

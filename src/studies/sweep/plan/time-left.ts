@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { SweepEstimate } from "./estimate.ts";
 
 /** Estimates the remaining time of a sweep. */
@@ -6,7 +6,7 @@ export interface TimeLeft {
   /** Call when a run of this point starts. */
   begin(point: number): UnderWay;
   /** Null while there is no estimate. */
-  now(): { readonly milliseconds: number; readonly isLeast: boolean } | null;
+  now(): { readonly milliseconds: number; readonly isLowerBound: boolean } | null;
 }
 
 export interface UnderWay {
@@ -20,7 +20,7 @@ export interface UnderWay {
  */
 export function expectedTimeLeft(
   points: readonly number[],
-  { perRun, isLeast }: SweepEstimate,
+  { perRun, isLowerBound }: SweepEstimate,
   { width, clock }: { readonly width: number; readonly clock: () => number },
 ): TimeLeft {
   const waiting = new Map<number, number>();
@@ -38,7 +38,7 @@ export function expectedTimeLeft(
   return {
     begin(point) {
       const run = { point, startedAt: clock() };
-      const count = present(waiting.get(point)) - 1;
+      const count = assertDefined(waiting.get(point)) - 1;
       if (count === 0) waiting.delete(point);
       else waiting.set(point, count);
       underWay.add(run);
@@ -60,7 +60,7 @@ export function expectedTimeLeft(
       const unknown = [...waiting.keys(), ...[...underWay].map(({ point }) => point)].some(
         (point) => !finished.has(point),
       );
-      return { milliseconds: Math.max(work / width, ...lefts), isLeast: isLeast && unknown };
+      return { milliseconds: Math.max(work / width, ...lefts), isLowerBound: isLowerBound && unknown };
     },
   };
 }
@@ -77,7 +77,7 @@ export function timeLeftByPace(total: number, clock: () => number): TimeLeft {
     }),
     now() {
       if (done <= total * minShare) return null;
-      return { milliseconds: ((clock() - startedAt) * (total - done)) / done, isLeast: false };
+      return { milliseconds: ((clock() - startedAt) * (total - done)) / done, isLowerBound: false };
     },
   };
 }

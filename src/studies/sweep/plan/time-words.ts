@@ -1,13 +1,13 @@
 import { formatMetric } from "../../../report/format.ts";
 
 /** "about 5 s", "at least 2 min 10 s". */
-export function timeInWords({
+export function formatTime({
   milliseconds,
-  isLeast,
+  isLowerBound,
 }: {
   readonly milliseconds: number;
-  readonly isLeast: boolean;
+  readonly isLowerBound: boolean;
 }): string {
   const time = formatMetric(Math.max(1, Math.ceil(milliseconds / 1000)) * 1e9, "ns");
-  return `${isLeast ? "at least" : "about"} ${time}`;
+  return `${isLowerBound ? "at least" : "about"} ${time}`;
 }

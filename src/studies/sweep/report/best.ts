@@ -1,10 +1,10 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, type SweepResult } from "./sweep.ts";
-import { meanInWords, pointInWords, someLevelsInWords } from "./words.ts";
+import { describeMean, formatPoint, formatSomeLevels } from "./words.ts";
 
 /** What a sweep says about the scenario's `expect`. */
 export interface Best {
@@ -63,7 +63,7 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
   ];
   const ranked = points.map((point) => ({ point, costs: costsOf(point) }));
   ranked.sort((a, b) => a.costs.reduce((order, cost, index) => order || cost - (b.costs[index] ?? 0), 0));
-  return present(ranked[0]).point;
+  return assertDefined(ranked[0]).point;
 }
 
 function settingsOf({ axes }: SweepResult, { levels }: PointStatistics): string[] {
@@ -82,15 +82,15 @@ export interface BestLine {
 export type SetLine = (settings: readonly string[]) => string;
 
 /** How many points meet `expect`, then the best of each group. */
-export function bestInWords({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
+export function formatBest({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
   const lines = groups.slice(0, maxGroups).map(({ levels, point: number, meets, settings }): BestLine => {
-    const point = present(points[number]);
-    const environment = someLevelsInWords(sweep, levels);
+    const point = assertDefined(points[number]);
+    const environment = formatSomeLevels(sweep, levels);
     const where = environment === "" ? "" : ` with ${environment}`;
-    const name = pointInWords(sweep, point.levels);
+    const name = formatPoint(sweep, point.levels);
     const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
-    if (!meets) return { words: `closest${where}: ${name}, but ${violationsInWords(point)}${less}`, settings: null };
-    const value = objective === null ? "" : ` (${objective} ${meanInWords(metricAt(point, objective))})`;
+    if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
+    const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
     return { words: `best${where}: ${name}${value}${less}`, settings };
   });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
@@ -101,7 +101,7 @@ export function bestInWords({ sweep, points }: SweepStatistics, { meeting, objec
 const maxGroups = 6;
 
 /** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty for a point that meets `expect`. */
-export function violationsInWords({ verdicts }: PointStatistics): string {
+export function formatViolations({ verdicts }: PointStatistics): string {
   const violated = verdicts.filter(({ met }) => !met);
   return violated.map(({ subject, finding }) => `${subject}: ${finding}`).join("; ");
 }

@@ -18,7 +18,7 @@ export function meanAt({ metrics }: PointStatistics, name: string): number | nul
 }
 
 /** "fewest possible bytes: 11.8 MiB", or a range where the points have different ones; null for a metric without a bound. */
-export function boundInWords(points: readonly PointStatistics[], name: MetricName): string | null {
+export function formatBound(points: readonly PointStatistics[], name: MetricName): string | null {
   const bound = boundOf(name);
   const all = points.flatMap((point) => (bound === null ? [] : meanAt(point, bound.name) || []));
   if (bound === null || all.length === 0) return null;

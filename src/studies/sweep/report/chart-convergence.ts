@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Picture } from "../../../report/charts/picture.ts";
 import { maxLines } from "../../../report/charts/style.ts";
 import { convergencePicture } from "../../../report/compare/chart-convergence.ts";
@@ -7,7 +7,7 @@ import { metricNamed } from "../../../report/run/record.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { shortened, sweepHeading } from "./chart-words.ts";
 import { evenlyPicked, variedAxes } from "./grid.ts";
-import { incompleteInWords, levelsLabel, sizeInWords } from "./words.ts";
+import { formatIncomplete, formatSize, levelsLabel } from "./words.ts";
 
 /** The curves of every point or, of too many, those of the best points and of others across the sweep. Null where no run has any. */
 export function pointsPicture(analysis: SweepAnalysis): Picture | null {
@@ -24,7 +24,7 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
   );
   const shown = [...leading, ...others].slice(0, count).sort((a, b) => a - b);
   const series = shown.map((point) => {
-    const { levels, loss } = present(points[point]);
+    const { levels, loss } = assertDefined(points[point]);
     const runs = sweep.runsOf(point);
     return {
       label: shortened(levelsLabel(sweep, levels), 40),
@@ -37,7 +37,7 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
   const some = drawn.length < points.length ? `${drawn.length} points are drawn` : null;
   return convergencePicture(drawn, {
     heading: sweepHeading(analysis, "convergence"),
-    notes: [[sizeInWords(analysis), some, incompleteInWords(analysis)].filter((note) => note !== null).join(" · ")],
+    notes: [[formatSize(analysis), some, formatIncomplete(analysis)].filter((note) => note !== null).join(" · ")],
     legendTitle: shortened(
       variedAxes(sweep.axes)
         .map((axis) => sweep.axes[axis]?.name)

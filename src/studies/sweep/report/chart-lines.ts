@@ -2,10 +2,10 @@ import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/cha
 import { colours, looksOf, maxLines, paler } from "../../../report/charts/style.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
-import { boundInWords, boundOf, meanAt } from "./chart-bounds.ts";
+import { boundOf, formatBound, meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
-import { absentInWords, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
 import type { PointStatistics, SweepStatistics } from "./statistics.ts";
 
@@ -62,10 +62,10 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
       layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),
       missing === undefined
         ? null
-        : `× ${missing.label}: ${absentInWords(name)} in ${missing.label.replace("/", " of ")} runs, which are not in the mean`,
+        : `× ${missing.label}: ${formatAbsent(name)} in ${missing.label.replace("/", " of ")} runs, which are not in the mean`,
       lines > maxLines ? `${maxLines} of ${lines} levels of ${layout.lines?.axis.name} are drawn` : null,
       panels.length < allPanels.length ? `${panels.length} of ${allPanels.length} combinations are drawn` : null,
-      isNear ? null : boundInWords(shown, name),
+      isNear ? null : formatBound(shown, name),
     ]),
     panels: drawn,
     columns,

@@ -4,13 +4,13 @@ import { colours, looksOf } from "../../../report/charts/style.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { boundInWords } from "./chart-bounds.ts";
+import { formatBound } from "./chart-bounds.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { isEnvironment } from "./choices.ts";
 import type { Front } from "./pareto.ts";
 import { meanOfAll, meetsExpect, type PointStatistics } from "./statistics.ts";
-import { someLevelsInWords } from "./words.ts";
+import { formatSomeLevels } from "./words.ts";
 
 /**
  * All points by their time and their bytes, with the Pareto-optimal ones and the limits of `expect`. Null without a time or a size, or where no
@@ -32,7 +32,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
     (axis) => axis.scale !== "names" && axis.levels.length > 1 && !isEnvironment(axis),
   );
   const fronts = groups.map(({ levels, points }, index): Curve => {
-    const where = groups.length <= maxNamed ? someLevelsInWords(sweep, levels) : "";
+    const where = groups.length <= maxNamed ? formatSomeLevels(sweep, levels) : "";
     const look = looks[index % looks.length] ?? { colour: colours.first };
     const best = points.flatMap((point) => spots.filter((spot) => spot.point === point));
     return {
@@ -79,7 +79,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
       caveatsNote(points),
       `labels: ${varied.map(({ name }) => name).join(" · ")}`,
       missing === 0 ? null : `without ${missing} of ${countOf(points.length, "point")}: no value with some seed`,
-      ...[front.time, front.bytes].map((name) => boundInWords(points, name)),
+      ...[front.time, front.bytes].map((name) => formatBound(points, name)),
     ]),
     panels: [
       {

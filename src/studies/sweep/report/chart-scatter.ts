@@ -8,7 +8,7 @@ import { meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { columnsFor, maxPanels } from "./chart-lines.ts";
 import { caveatOf, caveatsNote } from "./chart-marks.ts";
-import { absentInWords, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { formatAbsent, sweepHeading, sweepNotes } from "./chart-words.ts";
 import type { SweepStatistics } from "./statistics.ts";
 
 /** A metric of random points against each of the axes, a panel each. Null where no run has a value. */
@@ -32,7 +32,7 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
       countOf(points.length, "point"),
       caveatsNote(points),
       doubtful.length === 0 ? null : "triangles: censored, or delivered less",
-      absent.length === 0 ? null : `×: ${absentInWords(name)} with some seed of ${countOf(absent.length, "point")}`,
+      absent.length === 0 ? null : `×: ${formatAbsent(name)} with some seed of ${countOf(absent.length, "point")}`,
       shown.length < varied.length ? `${shown.length} of ${varied.length} axes are drawn` : null,
     ]),
     panels: shown.map(({ axis, index }): Panel => {

@@ -2,7 +2,7 @@ import { absentMetric } from "../../../report/format.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { runCounts } from "./analysis.ts";
 import type { SweepStatistics } from "./statistics.ts";
-import { incompleteInWords } from "./words.ts";
+import { formatIncomplete } from "./words.ts";
 
 /** "regions: settled against cluster.nodes", cut where it would not fit on one line. */
 export function sweepHeading({ sweep }: SweepStatistics, shows: string): string {
@@ -15,7 +15,7 @@ export function sweepNotes(statistics: SweepStatistics, remarks: readonly (strin
   const { seeds } = statistics.sweep;
   const perPoint = seeds.length === 1 ? `seed ${seeds[0]}` : `mean of ${seeds.length} seeds`;
   const lines: string[] = [];
-  for (const remark of [perPoint, ...remarks, incompleteInWords({ runs: runCounts(statistics) })]) {
+  for (const remark of [perPoint, ...remarks, formatIncomplete({ runs: runCounts(statistics) })]) {
     if (remark === null) continue;
     const text = shortened(remark, maxChars);
     const joined = `${lines.at(-1) ?? ""}${lines.length === 0 ? "" : " · "}${text}`;
@@ -29,7 +29,7 @@ export function sweepNotes(statistics: SweepStatistics, remarks: readonly (strin
 const maxChars = 132;
 
 /** What a run without a value of the metric did: "never", "no value". */
-export function absentInWords(name: MetricName): string {
+export function formatAbsent(name: MetricName): string {
   return absentMetric(name) === "never" ? "never" : "no value";
 }
 

@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -43,14 +43,17 @@ export function levelDifferences({ sweep, points }: SweepStatistics): LevelDiffe
   return sweep.axes.flatMap((_, axis) =>
     linesAlong(sweep, axis).flatMap(([reference, ...others]) =>
       others
-        .filter((point) => commonSeeds(present(points[point]), present(points[present(reference)])).length > 0)
+        .filter(
+          (point) =>
+            commonSeeds(assertDefined(points[point]), assertDefined(points[assertDefined(reference)])).length > 0,
+        )
         .flatMap((point) =>
           sweep.metrics.map((metric) => ({
             metric,
             axis,
             point,
-            reference: present(reference),
-            ...pairedDifference(metric, present(points[present(reference)]), present(points[point])),
+            reference: assertDefined(reference),
+            ...pairedDifference(metric, assertDefined(points[assertDefined(reference)]), assertDefined(points[point])),
           })),
         ),
     ),
@@ -69,17 +72,17 @@ function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {
 
 /** Of `after` less `before`, over the seeds that finished at both. */
 export function pairedDifference(name: MetricName, before: PointStatistics, after: PointStatistics) {
-  const { worse } = present(metricByName.get(name));
+  const { worse } = assertDefined(metricByName.get(name));
   const [old, now] = [valuesBySeed(metricAt(before, name)), valuesBySeed(metricAt(after, name))];
   const seeds = commonSeeds(after, before);
   const pairs = seeds.filter((seed) => old.has(seed) && now.has(seed));
   const over = replicate(
     pairs.map((seed) => {
-      const [a, b] = [present(old.get(seed)), present(now.get(seed))];
+      const [a, b] = [assertDefined(old.get(seed)), assertDefined(now.get(seed))];
       return { seed, value: b.value - a.value, censored: a.censored || b.censored };
     }),
   );
-  const base = pairs.reduce((sum, seed) => sum + present(old.get(seed)).value, 0) / pairs.length;
+  const base = pairs.reduce((sum, seed) => sum + assertDefined(old.get(seed)).value, 0) / pairs.length;
   // What never happens, or had not yet, is worse than any value.
   const cost = (found: SeedValue | undefined) =>
     found === undefined || found.censored ? Number.POSITIVE_INFINITY : worse === "lower" ? -found.value : found.value;

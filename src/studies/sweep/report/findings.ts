@@ -1,7 +1,7 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
-import { relativeInWords, signed } from "../../../report/compare/change-words.ts";
-import { deliveredLessInWords, deliveryGapOf, lossInWords } from "../../../report/compare/delivery-gap.ts";
+import { formatRelative, signed } from "../../../report/compare/change-words.ts";
+import { deliveryGapOf, formatDeliveredLess, formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -11,7 +11,7 @@ import type { Growth } from "./growth.ts";
 import type { FrontGroup } from "./pareto.ts";
 import type { PowerLaw } from "./power-law.ts";
 import { exactMean, isCensoredAt, metricAt } from "./statistics.ts";
-import { pointInWords, someLevelsInWords } from "./words.ts";
+import { formatPoint, formatSomeLevels } from "./words.ts";
 
 /** Findings about the metrics that are drawn, the most important first. Plain text without a full stop. */
 export function findings(analysis: SweepAnalysis): string[] {
@@ -33,10 +33,10 @@ export function lossFindings({ sweep, points }: SweepAnalysis): string[] {
   const less = points.filter(({ loss }) => loss !== null);
   const [first] = less;
   if (first === undefined) {
-    const lost = lossInWords(points.flatMap(({ delivery }) => delivery));
+    const lost = formatLoss(points.flatMap(({ delivery }) => delivery));
     return lost === null ? [] : [`over all points, ${lost}`];
   }
-  const name = pointInWords(sweep, first.levels);
+  const name = formatPoint(sweep, first.levels);
   const who =
     less.length === 1
       ? `${name} delivered less`
@@ -58,7 +58,7 @@ function absence({ sweep, points, runs }: SweepAnalysis, name: MetricName): stri
   if (count === runs.finished) return [`${name} has no value in any run`];
   const most = absent.reduce((a, b) => (b.missing > a.missing ? b : a));
   const share = sweep.seeds.length === 1 ? "" : ` (${most.missing} of ${most.seeds.length})`;
-  const where = `${count === most.missing ? "at" : "the most at"} ${pointInWords(sweep, most.levels)}${share}`;
+  const where = `${count === most.missing ? "at" : "the most at"} ${formatPoint(sweep, most.levels)}${share}`;
   return [`${name} has no value in ${count} of ${countOf(runs.finished, "run")}, ${where}`];
 }
 
@@ -70,9 +70,10 @@ function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, name: Metr
     .sort((a, b) => a.law.exponent - b.law.exponent);
   const [least, most] = [laws[0], laws.at(-1)];
   if (least === undefined || most === undefined) return [];
-  const variable = present(sweep.axes[axis]).name;
-  const words = ({ law }: typeof least) => lawInWords(variable, law);
-  const where = ({ points }: typeof least) => pointInWords(sweep, present(sweep.points[present(points[0])]), axis);
+  const variable = assertDefined(sweep.axes[axis]).name;
+  const words = ({ law }: typeof least) => formatLaw(variable, law);
+  const where = ({ points }: typeof least) =>
+    formatPoint(sweep, assertDefined(sweep.points[assertDefined(points[0])]), axis);
   const place = where(least) === "" ? "" : ` at ${where(least)}`;
   if (laws.length === 1) return [`${name} ${words(least)}${place}`];
   if (laws.every(({ law }) => !isClear(law)))
@@ -87,7 +88,7 @@ function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, name: Metr
   return [`${name} ${words(least)}${place}; it ${words(most)} at ${where(most)}${between}`];
 }
 
-function lawInWords(variable: string, law: PowerLaw): string {
+function formatLaw(variable: string, law: PowerLaw): string {
   const { exponent, interval, r2, between } = law;
   const range = interval.map((end) => end.toFixed(2)).join(" to ");
   if (r2 === null) return `does not change with ${variable}`;
@@ -104,7 +105,7 @@ function effectsOf(
   axis: number,
 ): { clear: string[]; unclear: string[] } {
   if (sweep.seeds.length < 2) return { clear: [], unclear: [] };
-  const { name: variable, levels } = present(sweep.axes[axis]);
+  const { name: variable, levels } = assertDefined(sweep.axes[axis]);
   const label = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.label ?? "";
   /** Of the one of the two that looks better. */
   const caveat = ({ point, reference, seeds }: LevelDifference) => {
@@ -113,7 +114,7 @@ function effectsOf(
     // Nobody is misled where the finding says "worse", unless the reference is broken.
     return shortfall === null || (ahead === reference && !shortfall.isLoss)
       ? ""
-      : `, but ${label(ahead)} ${deliveredLessInWords(shortfall)}`;
+      : `, but ${label(ahead)} ${formatDeliveredLess(shortfall)}`;
   };
   const clear: string[] = [];
   const unclear: MetricName[] = [];
@@ -122,8 +123,8 @@ function effectsOf(
     const largest = largestOf(all.filter(isClear));
     if (largest !== null) {
       const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
-      const where = pointInWords(sweep, present(sweep.points[largest.point]), axis);
-      clear.push(`${change} by ${effectInWords(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
+      const where = formatPoint(sweep, assertDefined(sweep.points[largest.point]), axis);
+      clear.push(`${change} by ${formatEffect(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
     } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) unclear.push(name);
   }
   return {
@@ -137,18 +138,18 @@ function largestOf(differences: readonly LevelDifference[]): LevelDifference | n
   return differences.reduce<LevelDifference | null>((a, b) => (a === null || size(b) > size(a) ? b : a), null);
 }
 
-function effectInWords({ metric, count, mean, interval, relative, seeds }: LevelDifference): string {
-  const { unit } = present(metricByName.get(metric));
+function formatEffect({ metric, count, mean, interval, relative, seeds }: LevelDifference): string {
+  const { unit } = assertDefined(metricByName.get(metric));
   const [low, high] = interval ?? [0, 0];
   const range = low === high || count < minSeedsForInterval ? "" : `${signed(low, unit)} to ${signed(high, unit)}`;
-  const sides = seeds === null ? "" : sidesInWords(seeds);
+  const sides = seeds === null ? "" : formatSides(seeds);
   // Above 100 %, a multiple is easier to read than a percentage.
-  const size = relative !== null && relative >= 1 ? formatMetric(1 + relative, "ratio") : relativeInWords({ relative });
+  const size = relative !== null && relative >= 1 ? formatMetric(1 + relative, "ratio") : formatRelative({ relative });
   const rest = [range, size, sides].filter((part) => part !== "");
   return `${signed(mean ?? 0, unit)} (${rest.join("; ")})`;
 }
 
-function sidesInWords({ better, worse, equal }: NonNullable<LevelDifference["seeds"]>): string {
+function formatSides({ better, worse, equal }: NonNullable<LevelDifference["seeds"]>): string {
   const count = better + worse + equal;
   const most = Math.max(better, worse);
   return `${better >= worse ? "better" : "worse"} for ${most === count ? "each" : most} of ${count} seeds`;
@@ -167,7 +168,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
   const listOf = ({ levels, points: best, equals }: FrontGroup, max: number) => {
     const nameOf = (point: number) => {
       const chosen = (sweep.points[point] ?? []).map((level, axis) => (levels[axis] === null ? level : null));
-      if (choices.length < 2) return someLevelsInWords(sweep, chosen);
+      if (choices.length < 2) return formatSomeLevels(sweep, chosen);
       return choices.map((axis) => levelAt(sweep.axes, sweep.points[point] ?? [], axis).label).join(" · ");
     };
     const list = best.slice(0, max).map((point) => {
@@ -182,7 +183,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
   if (only !== undefined && front.groups.length === 1) return [`${optimal}: ${listOf(only, maxOnFront)}`];
   const lists = front.groups
     .slice(0, maxGroups)
-    .map((group) => `with ${someLevelsInWords(sweep, group.levels)}: ${listOf(group, maxOnFrontOfGroup)}`);
+    .map((group) => `with ${formatSomeLevels(sweep, group.levels)}: ${listOf(group, maxOnFrontOfGroup)}`);
   const more = front.groups.length > maxGroups ? ` | and ${front.groups.length - maxGroups} more` : "";
   return [`${optimal}, ${lists.join(" | ")}${more}`];
 }
@@ -194,17 +195,17 @@ const maxGroups = 6;
 /** Where its mean is least and where greatest; of a single axis the table shows that. */
 function range({ sweep, points }: SweepAnalysis, name: MetricName): string[] {
   const means = points.flatMap(({ levels, metrics, loss }) => {
-    const mean = exactMean(present(metrics.get(name)));
+    const mean = exactMean(assertDefined(metrics.get(name)));
     return mean === null ? [] : [{ levels, mean, less: loss === null ? "" : " (which delivered less)" }];
   });
   if (sweep.axes.length < 2 || means.length < 2) return [];
   const least = means.reduce((a, b) => (b.mean < a.mean ? b : a));
   const most = means.reduce((a, b) => (b.mean > a.mean ? b : a));
-  const words = (mean: number) => formatMetric(mean, present(metricByName.get(name)).unit);
+  const words = (mean: number) => formatMetric(mean, assertDefined(metricByName.get(name)).unit);
   if (least.mean === most.mean && means.length < points.length) return [];
   if (least.mean === most.mean) return [`${name} is ${words(least.mean)} at every point`];
   const [low, high] = [least, most].map(
-    ({ levels, mean, less }) => `${words(mean)} at ${pointInWords(sweep, levels)}${less}`,
+    ({ levels, mean, less }) => `${words(mean)} at ${formatPoint(sweep, levels)}${less}`,
   );
   return [`${name} goes from ${low} to ${high}${sweep.seeds.length > 1 ? " in the mean" : ""}`];
 }

@@ -1,10 +1,10 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepResult } from "./sweep.ts";
 
 /** The level of a point on one of the axes, by number. */
 export function levelAt(axes: readonly Axis[], levels: PointLevels, axis: number): Axis["levels"][number] {
-  return present(axes[axis]?.levels[levels[axis] ?? 0]);
+  return assertDefined(axes[axis]?.levels[levels[axis] ?? 0]);
 }
 
 type Grid = Pick<SweepResult, "axes" | "points">;
@@ -32,7 +32,7 @@ export function linesAlong({ axes, points }: Grid, axis: number): number[][] {
 /** By number, the axes on which points differ, or all where there is but one level on each. */
 export function variedAxes(axes: readonly Axis[]): number[] {
   const all = axes.map((_, index) => index);
-  const varied = all.filter((index) => present(axes[index]).levels.length > 1);
+  const varied = all.filter((index) => assertDefined(axes[index]).levels.length > 1);
   return varied.length === 0 ? all : varied;
 }
 

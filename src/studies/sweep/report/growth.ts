@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
 import { fitPowerLaw, type PowerLaw } from "./power-law.ts";
@@ -24,7 +24,7 @@ export function growths({ sweep, points }: SweepStatistics): Growth[] {
     if (levels.length < 3 || !levels.every(({ number }) => number !== null && number > 0)) return [];
     return linesAlong(sweep, axis).flatMap((line) =>
       sweep.metrics
-        .filter((metric) => present(metricByName.get(metric)).unit !== "share")
+        .filter((metric) => assertDefined(metricByName.get(metric)).unit !== "share")
         .map((metric) => {
           const x = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.number ?? 0;
           const at = line.map((point) => ({ x: x(point), over: metricAt(points[point], metric) }));

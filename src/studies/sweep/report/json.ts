@@ -1,16 +1,16 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { writeJson } from "../../../report/json.ts";
 import { withOldSweepNames } from "../../../report/migrations/old-sweeps.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { isGrid } from "./grid.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
-import { pointInWords } from "./words.ts";
+import { formatPoint } from "./words.ts";
 
 /** `sweep.json`: deterministic to the byte; docs/sweeps.md says what the fields are. */
 export function sweepJson(analysis: SweepAnalysis): string {
   const { sweep, metrics, points, differences, growths, front, best, runs, missing } = analysis;
-  const axisName = (axis: number) => present(sweep.axes[axis]).name;
+  const axisName = (axis: number) => assertDefined(sweep.axes[axis]).name;
   const fields = {
     format: "gossipsim-sweep/2",
     name: sweep.name,
@@ -36,7 +36,7 @@ function pointFields({ sweep }: SweepAnalysis, statistics: PointStatistics) {
   const { point, levels, seeds, metrics, loss, verdicts } = statistics;
   return {
     point,
-    label: pointInWords(sweep, levels),
+    label: formatPoint(sweep, levels),
     levels,
     finished: seeds.length,
     deliveredLess: loss,

@@ -1,7 +1,7 @@
 import type { RenderedPicture } from "../../../report/html/run-page.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { type SetLine, violationsInWords } from "./best.ts";
+import { formatViolations, type SetLine } from "./best.ts";
 import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
 import { planeOf } from "./pareto.ts";
 import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts";
@@ -48,7 +48,7 @@ export function sweepData(
         censored: all.flatMap((found, index) => (isCensoredAt(found) ? index : [])),
         meets,
         warnings: [
-          ...(meets === false ? [`violates ${violationsInWords(statistics)}`] : []),
+          ...(meets === false ? [`violates ${formatViolations(statistics)}`] : []),
           ...(loss === null ? [] : [`delivered less: ${loss}`]),
         ],
         mayBeOptimal: candidates.has(statistics),

@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { studentT975 } from "../../../measure/statistics.ts";
 
 /**
@@ -38,7 +38,7 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
   const freedom = logs.length - 2;
   const half = studentT975(freedom) * Math.sqrt(rest / freedom / sxx);
   const means = places.map((place) => mean(logs.filter(({ x }) => x === place).map(({ y }) => y)));
-  const isFlat = sample.every(({ cost }) => cost === present(sample[0]).cost);
+  const isFlat = sample.every(({ cost }) => cost === assertDefined(sample[0]).cost);
   return {
     count: logs.length,
     factor: Number(Math.exp(meanY - exponent * meanX).toPrecision(6)),
@@ -48,7 +48,9 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
     between: places
       .slice(1)
       .map((place, index) =>
-        rounded((present(means[index + 1]) - present(means[index])) / (place - present(places[index]))),
+        rounded(
+          (assertDefined(means[index + 1]) - assertDefined(means[index])) / (place - assertDefined(places[index])),
+        ),
       ),
   };
 }

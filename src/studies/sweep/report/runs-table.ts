@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { oldColumns } from "../../../report/migrations/old-sweeps.ts";
 import { type Cell, type Column, nameWithUnit, type Table } from "../../../report/tables/table.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
@@ -73,9 +73,9 @@ function fieldColumns(
   axes: readonly Axis[],
   { index, path, column }: { readonly index: number; readonly path: string; readonly column: number },
 ): SettingColumn[] {
-  const texts = present(axes[index]).levels.map(({ values }) => present(values[column]));
+  const texts = assertDefined(axes[index]).levels.map(({ values }) => assertDefined(values[column]));
   const quantities = texts.map(quantityIn);
-  const textAt = (levels: readonly number[]) => present(levelAt(axes, levels, index).values[column]);
+  const textAt = (levels: readonly number[]) => assertDefined(levelAt(axes, levels, index).values[column]);
   const words: SettingColumn = { name: path, type: "text", cellAt: textAt };
   const hasWords = quantities.includes(null);
   const unit = commonUnit(quantities.filter((quantity) => quantity !== null));

@@ -1,4 +1,4 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { quantile } from "../../../measure/statistics.ts";
 import { type Delivery, deliveryOf, lossesAmong } from "../../../report/compare/delivery-gap.ts";
@@ -50,7 +50,7 @@ export interface SeedValue {
 
 /** Of one of the metrics that were asked for. */
 export function metricAt(point: PointStatistics | undefined, name: MetricName): MetricStatistics {
-  return present(point?.metrics.get(name));
+  return assertDefined(point?.metrics.get(name));
 }
 
 /** Reads every point once. */

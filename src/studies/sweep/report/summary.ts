@@ -1,15 +1,15 @@
-import { present } from "../../../kernel/assert.ts";
-import { metricInWords } from "../../../report/format.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
+import { describeMetric } from "../../../report/format.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { bestInWords, type SetLine } from "./best.ts";
+import { formatBest, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
 import { shownMetrics } from "./sweep.ts";
 import { sweepTable } from "./sweep-table.ts";
-import { incompleteInWords, levelsInWords, pointInWords, sizeInWords } from "./words.ts";
+import { formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
 
 export interface SweepSummaryOptions {
   /** Charts that lie beside the summary; empty when they could not be drawn. */
@@ -29,14 +29,14 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
     ...bestBlocks(analysis, options.setLine),
-    `${sizeInWords(analysis)}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
+    `${formatSize(analysis)}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     "## Findings",
     list(findings(analysis).map((finding) => `${plain(finding)}.`)),
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...shownMetrics(sweep).flatMap((name) => [
-      `## ${present(metricByName.get(name)).label} (${code(name)})`,
+      `## ${assertDefined(metricByName.get(name)).label} (${code(name)})`,
       sweepTable(analysis, name),
     ]),
     "## Reproduce",
@@ -46,17 +46,17 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
 }
 
 function bestBlocks(analysis: SweepAnalysis, setLine: SetLine): string[] {
-  return (analysis.best === null ? [] : bestInWords(analysis, analysis.best)).flatMap(({ words, settings }) => [
+  return (analysis.best === null ? [] : formatBest(analysis, analysis.best)).flatMap(({ words, settings }) => [
     `**${plain(words)}.**`,
     ...(settings === null ? [] : [codeBlock([setLine(settings)], "sh")]),
   ]);
 }
 
 function incomplete(analysis: SweepAnalysis): string {
-  const words = incompleteInWords(analysis);
+  const words = formatIncomplete(analysis);
   if (words === null) return "";
   const { sweep, missing } = analysis;
-  const at = (point: number) => plain(pointInWords(sweep, present(sweep.points[point])));
+  const at = (point: number) => plain(formatPoint(sweep, assertDefined(sweep.points[point])));
   const failed = sweep.failed.map(({ point, seed, reason }) => `${at(point)}, seed ${seed}: failed: ${plain(reason)}`);
   const absent = missing.map(
     ({ point, seeds }) => `${at(point)}: not run: ${seeds.length === 1 ? "seed" : "seeds"} ${formatIds(seeds)}`,
@@ -75,10 +75,10 @@ function list(lines: readonly string[]): string {
 /** Of several fields that advance together also what each is at each level. */
 function axisLine(axis: Axis): string {
   const { name, paths, levels } = axis;
-  const head = `- **${plain(name)}:** ${plain(levelsInWords(axis))}.`;
+  const head = `- **${plain(name)}:** ${plain(formatLevels(axis))}.`;
   if (paths.length === 1) return head;
   const fields = paths.map(
-    (path, field) => `  - ${code(path)}: ${levels.map(({ values }) => code(present(values[field]))).join(", ")}`,
+    (path, field) => `  - ${code(path)}: ${levels.map(({ values }) => code(assertDefined(values[field]))).join(", ")}`,
   );
   return [head, ...fields].join("\n");
 }
@@ -106,8 +106,8 @@ function reproduce({ sweep, points }: SweepAnalysis, { command, commandOf }: Swe
     const run = worstRun(points, name);
     if (run === null) return [];
     const { point, seed, value, censored } = run;
-    const where = `${pointInWords(sweep, present(sweep.points[point]))}, seed ${seed}`;
-    const head = `# the worst ${name}: ${metricInWords(present(metricByName.get(name)), value, censored)} at ${where}`;
+    const where = `${formatPoint(sweep, assertDefined(sweep.points[point]))}, seed ${seed}`;
+    const head = `# the worst ${name}: ${describeMetric(assertDefined(metricByName.get(name)), value, censored)} at ${where}`;
     return ["", visibleLine(head), commandOf(point, seed)];
   });
   return codeBlock(["# the sweep; resumes an interrupted one", command, ...worst], "sh");
@@ -122,10 +122,10 @@ interface WorstRun {
 
 /** The first run without a value, as nothing is worse; null for what only describes, and where nothing was measured. */
 function worstRun(points: SweepAnalysis["points"], name: MetricName): WorstRun | null {
-  const { worse } = present(metricByName.get(name));
+  const { worse } = assertDefined(metricByName.get(name));
   const candidates = points.flatMap(({ point, metrics }): WorstRun[] => {
-    const { over, missing } = present(metrics.get(name));
-    if (missing.length > 0) return [{ point, seed: present(missing[0]), value: null }];
+    const { over, missing } = assertDefined(metrics.get(name));
+    if (missing.length > 0) return [{ point, seed: assertDefined(missing[0]), value: null }];
     return over === null ? [] : [{ point, ...over.worst, censored: over.censored?.includes("worst") ?? false }];
   });
   if (worse === "neither" || candidates.length === 0) return null;

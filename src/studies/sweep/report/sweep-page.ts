@@ -7,18 +7,18 @@ import { picturesOf } from "../../../report/html/run-page.ts";
 import { dataTable } from "../../../report/html/tables.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { bestInWords, type SetLine } from "./best.ts";
+import { formatBest, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { findings, lossFindings } from "./findings.ts";
 import { type SweepPageOptions, sweepData } from "./page-data.ts";
 import { meetsExpect, metricAt } from "./statistics.ts";
 import { shownMetrics } from "./sweep.ts";
-import { incompleteInWords, levelsInWords, marksInWords, meanInWords, pointInWords, sizeInWords } from "./words.ts";
+import { describeMean, formatIncomplete, formatLevels, formatMarks, formatPoint, formatSize } from "./words.ts";
 
 /** A sweep as a page: its findings, and the points in a plane of any two metrics. */
 export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
   const { sweep } = analysis;
-  const incomplete = incompleteInWords(analysis);
+  const incomplete = formatIncomplete(analysis);
   const curves = convergenceBlock(pointsPicture(analysis));
   return {
     title: `${sweep.name}: sweep`,
@@ -28,7 +28,7 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
 <header class="intro">
 <h1>${sweep.name}: sweep</h1>
 <p class="question">${sweep.description.trim()}</p>
-<p class="answer">${sizeInWords(analysis)}.</p>
+<p class="answer">${formatSize(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
 ${verdict(analysis, options.setLine)}
 ${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
@@ -42,7 +42,7 @@ ${picturesOf(options.pictures, true)}
 </section>
 ${pointTable(analysis)}
 <section><h2>Axes</h2>
-<dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${levelsInWords(axis)}</dd>`)}</dl></section>
+<dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${formatLevels(axis)}</dd>`)}</dl></section>
 <section><h2>Repeat this sweep</h2>${commandBlock(options.command)}</section>`,
   };
 }
@@ -50,7 +50,7 @@ ${pointTable(analysis)}
 function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
   const { best } = analysis;
   if (best === null) return null;
-  const lines = bestInWords(analysis, best).map(
+  const lines = formatBest(analysis, best).map(
     ({ words, settings }) =>
       html`<p>${withUnitsTied(words)}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
   );
@@ -65,8 +65,8 @@ function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
   const rows = points.slice(0, maxRows).map((point) => {
     const tone = meetsExpect(point) !== false && point.loss === null ? "better" : "worse";
     return [
-      html`<span class="${tone}">${marksInWords(point)}</span> ${pointInWords(sweep, point.levels)}`,
-      ...drawn.map(({ name }) => meanInWords(metricAt(point, name))),
+      html`<span class="${tone}">${formatMarks(point)}</span> ${formatPoint(sweep, point.levels)}`,
+      ...drawn.map(({ name }) => describeMean(metricAt(point, name))),
     ];
   });
   const more = points.length - rows.length;

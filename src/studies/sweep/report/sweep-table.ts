@@ -1,7 +1,7 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { formatMetric } from "../../../report/format.ts";
 import { markdownTable } from "../../../report/markdown-table.ts";
-import { replicationInWords } from "../../../report/run/terminal.ts";
+import { formatReplication } from "../../../report/run/terminal.ts";
 import { code, plain } from "../../../report/safe-text.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { isGrid, levelAt } from "./grid.ts";
@@ -12,12 +12,12 @@ import {
   type PointStatistics,
   type SweepStatistics,
 } from "./statistics.ts";
-import { marksInWords, meanInWords } from "./words.ts";
+import { describeMean, formatMarks } from "./words.ts";
 
 /** A metric at every point, in Markdown: two axes across each other where that fits, or else a row for each point. */
 export function sweepTable(statistics: SweepStatistics, name: MetricName): string {
   const [few, many] = statistics.sweep.axes.map(({ levels }) => levels.length).sort((a, b) => a - b);
-  const fits = statistics.sweep.axes.length === 2 && present(few) <= maxColumns && present(many) <= maxRows;
+  const fits = statistics.sweep.axes.length === 2 && assertDefined(few) <= maxColumns && assertDefined(many) <= maxRows;
   return fits && isGrid(statistics.sweep) ? crossTable(statistics, name) : pointTable(statistics, name);
 }
 
@@ -26,17 +26,19 @@ const maxRows = 60;
 
 /** The axis with fewer levels makes the columns. */
 function crossTable({ sweep: { axes, points: levels }, points }: SweepStatistics, name: MetricName): string {
-  const [down, across] = present(axes[0]).levels.length < present(axes[1]).levels.length ? [1, 0] : [0, 1];
-  const rows = present(axes[down]).levels.map(({ label }, row) => [
+  const [down, across] = assertDefined(axes[0]).levels.length < assertDefined(axes[1]).levels.length ? [1, 0] : [0, 1];
+  const rows = assertDefined(axes[down]).levels.map(({ label }, row) => [
     label,
-    ...present(axes[across]).levels.map((_, column) => {
+    ...assertDefined(axes[across]).levels.map((_, column) => {
       const point = levels.findIndex((at) => at[down] === row && at[across] === column);
-      return [meanInWords(metricAt(points[point], name)), marksInWords(present(points[point]))].join(" ").trimEnd();
+      return [describeMean(metricAt(points[point], name)), formatMarks(assertDefined(points[point]))]
+        .join(" ")
+        .trimEnd();
     }),
   ]);
   const head = [
-    `${present(axes[down]).name} ↓ ${present(axes[across]).name} →`,
-    ...present(axes[across]).levels.map(({ label }) => label),
+    `${assertDefined(axes[down]).name} ↓ ${assertDefined(axes[across]).name} →`,
+    ...assertDefined(axes[across]).levels.map(({ label }) => label),
   ];
   return markdownTable(
     `l${"r".repeat(head.length - 1)}`,
@@ -47,11 +49,11 @@ function crossTable({ sweep: { axes, points: levels }, points }: SweepStatistics
 
 function pointTable({ sweep, points }: SweepStatistics, name: MetricName): string {
   const shown = points.length <= maxRows ? points : bestAndWorst(points, name);
-  const hasMarks = shown.some((point) => marksInWords(point) !== "");
+  const hasMarks = shown.some((point) => formatMarks(point) !== "");
   const rows = shown.map((point) => [
     ...point.levels.map((_, axis) => plain(levelAt(sweep.axes, point.levels, axis).label)),
     ...statisticsCells(metricAt(point, name)).map(plain),
-    ...(hasMarks ? [marksInWords(point)] : []),
+    ...(hasMarks ? [formatMarks(point)] : []),
   ]);
   const head = [
     ...sweep.axes.map((axis) => plain(axis.name)),
@@ -69,9 +71,9 @@ function pointTable({ sweep, points }: SweepStatistics, name: MetricName): strin
 
 /** A point without a mean, or with a censored one, is the worst. */
 function bestAndWorst(points: readonly PointStatistics[], name: MetricName): PointStatistics[] {
-  const sign = present(metricByName.get(name)).worse === "lower" ? -1 : 1;
+  const sign = assertDefined(metricByName.get(name)).worse === "lower" ? -1 : 1;
   const cost = ({ metrics }: PointStatistics) => {
-    const statistics = present(metrics.get(name));
+    const statistics = assertDefined(metrics.get(name));
     const { over } = statistics;
     return over === null || isCensoredAt(statistics) ? Number.POSITIVE_INFINITY : sign * over.mean;
   };
@@ -82,6 +84,6 @@ function bestAndWorst(points: readonly PointStatistics[], name: MetricName): Poi
 function statisticsCells(statistics: MetricStatistics): string[] {
   const { over, missing, p95, unit } = statistics;
   if (over === null && missing.length === 0) return ["no run", "", "", "", ""];
-  const [median, mean, interval, worst] = replicationInWords(statistics);
+  const [median, mean, interval, worst] = formatReplication(statistics);
   return [mean, interval, median, p95 === null ? "" : formatMetric(p95, unit, isCensoredAt(statistics)), worst];
 }

@@ -1,27 +1,27 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { bestInWords, type SetLine } from "./best.ts";
+import { formatBest, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
 import { levelAt } from "./grid.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
 import { limitedMetrics, notRecorded, shownMetrics } from "./sweep.ts";
-import { incompleteInWords, levelsInWords, meanInWords, pointInWords, sizeInWords } from "./words.ts";
+import { describeMean, formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
 
 /** Plain text of at most `width` columns and about 30 lines: the axes and the results. Ends with a newline. */
 export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: SetLine): string {
   const { sweep, best } = analysis;
   const lines = [
-    ...wrap(`${sweep.name}: ${sizeInWords(analysis)}`, width),
+    ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
-    ...sweep.axes.flatMap((axis) => indented(`${axis.name}: ${levelsInWords(axis)}`, width)),
+    ...sweep.axes.flatMap((axis) => indented(`${axis.name}: ${formatLevels(axis)}`, width)),
     ...table(analysis, width),
     ...conclusions(analysis, width),
     // Last, where the eye rests; the line to copy is never wrapped.
-    ...(best === null ? [] : bestInWords(analysis, best)).flatMap(({ words, settings }) => [
+    ...(best === null ? [] : formatBest(analysis, best)).flatMap(({ words, settings }) => [
       ...indented(words, width),
       ...(settings === null ? [] : [`    ${setLine(settings)}`]),
     ]),
@@ -30,14 +30,14 @@ export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: S
 }
 
 function incomplete(analysis: SweepAnalysis): string[] {
-  const words = incompleteInWords(analysis);
+  const words = formatIncomplete(analysis);
   if (words === null) return [];
   const { sweep } = analysis;
   const failed = sweep.failed
     .slice(0, maxFailed)
     .map(
       ({ point, seed, reason }) =>
-        `failed: ${pointInWords(sweep, present(sweep.points[point]))}, seed ${seed}: ${reason}`,
+        `failed: ${formatPoint(sweep, assertDefined(sweep.points[point]))}, seed ${seed}: ${reason}`,
     );
   const more = sweep.failed.length > maxFailed ? [`and ${sweep.failed.length - maxFailed} more failed`] : [];
   return [`INCOMPLETE: ${words}`, ...failed, ...more];
@@ -63,13 +63,13 @@ function table(analysis: SweepAnalysis, width: number): string[] {
   }
   const more = shownMetrics(sweep).length - names.length;
   return [
-    `  ${which}${keyInWords(analysis)}${more > 0 ? ` (${countOf(more, "more metric")} in summary.md)` : ""}`,
+    `  ${which}${formatKey(analysis)}${more > 0 ? ` (${countOf(more, "more metric")} in summary.md)` : ""}`,
     ...linesOf(),
   ];
 }
 
 /** A mean within its limit can stand beside a ✗. */
-function keyInWords({ sweep, best }: SweepAnalysis): string {
+function formatKey({ sweep, best }: SweepAnalysis): string {
   const isByWorst = sweep.seeds.length > 1 && sweep.expect?.limits.every(({ over }) => over === "worst");
   return best === null ? "" : `; ✓ meets expect${isByWorst ? " with every seed" : ""}`;
 }
@@ -96,7 +96,7 @@ function tableLines(
   const rows = points.map((point) => [
     meetsExpect(point) === null ? "" : meetsExpect(point) ? "✓" : "✗",
     ...point.levels.map((_, axis) => levelAt(sweep.axes, point.levels, axis).label),
-    ...names.map((name) => meanInWords(metricAt(point, name))),
+    ...names.map((name) => describeMean(metricAt(point, name))),
     noteOf(point, names),
   ]);
   const head = Array.from({ length: height }, (_, line) =>
@@ -121,7 +121,7 @@ function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
   const means = sweep.seeds.length > 1 ? "means ± 95 %" : "values";
   if (points.length <= maxPoints) return { which: means, points };
   const at = (numbers: readonly number[]) =>
-    [...new Set(numbers)].slice(0, maxPoints).map((point) => present(points[point]));
+    [...new Set(numbers)].slice(0, maxPoints).map((point) => assertDefined(points[point]));
   if (best !== null) {
     const shown = at([...best.groups.map(({ point }) => point), ...(front?.points ?? []), ...best.meeting]);
     return {

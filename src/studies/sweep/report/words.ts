@@ -1,5 +1,5 @@
-import { present } from "../../../kernel/assert.ts";
-import { shareInWords } from "../../../report/compare/delivery-gap.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
+import { formatShare } from "../../../report/compare/delivery-gap.ts";
 import { absentMetric, countOf, formatMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
@@ -11,10 +11,10 @@ import type { RunCounts, SweepResult } from "./sweep.ts";
  * `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Without the axis `except`, where another place
  * names its level.
  */
-export function pointInWords({ axes }: Pick<SweepResult, "axes">, levels: PointLevels, except?: number): string {
+export function formatPoint({ axes }: Pick<SweepResult, "axes">, levels: PointLevels, except?: number): string {
   return variedAxes(axes)
     .filter((axis) => axis !== except)
-    .map((axis) => `${present(axes[axis]).name} ${levelAt(axes, levels, axis).label}`)
+    .map((axis) => `${assertDefined(axes[axis]).name} ${levelAt(axes, levels, axis).label}`)
     .join(" · ");
 }
 
@@ -25,8 +25,8 @@ export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLe
     .join(" · ");
 }
 
-/** `pointInWords` of the axes for which there is a level. */
-export function someLevelsInWords({ axes }: Pick<SweepResult, "axes">, levels: readonly (number | null)[]): string {
+/** `formatPoint` of the axes for which there is a level. */
+export function formatSomeLevels({ axes }: Pick<SweepResult, "axes">, levels: readonly (number | null)[]): string {
   const known = levels.flatMap((level, axis) => {
     const { name = "", levels = [] } = axes[axis] ?? {};
     return level === null || levels.length < 2 ? [] : [`${name} ${levels[level]?.label ?? ""}`];
@@ -35,14 +35,14 @@ export function someLevelsInWords({ axes }: Pick<SweepResult, "axes">, levels: r
 }
 
 /** `65, 130, 195`; of very many the ends and their number. */
-export function levelsInWords({ levels, scale }: Axis): string {
+export function formatLevels({ levels, scale }: Axis): string {
   const labels = levels.map(({ label }) => label);
   if (labels.length <= 12) return labels.join(scale === "names" ? "; " : ", ");
   return `${labels.slice(0, 3).join(", ")} … ${labels.at(-1)} (${labels.length} levels)`;
 }
 
 /** "9 points × 20 seeds (1–20): 180 runs". */
-export function sizeInWords({ sweep, runs }: { readonly sweep: SweepResult; readonly runs: RunCounts }): string {
+export function formatSize({ sweep, runs }: { readonly sweep: SweepResult; readonly runs: RunCounts }): string {
   const points = `${countOf(sweep.points.length, isGrid(sweep) ? "point" : "random point")}`;
   const seeds =
     sweep.seeds.length === 1 ? `seed ${sweep.seeds[0]}` : `${sweep.seeds.length} seeds (${formatIds(sweep.seeds)})`;
@@ -50,7 +50,7 @@ export function sizeInWords({ sweep, runs }: { readonly sweep: SweepResult; read
 }
 
 /** "177 of 180 runs finished, 1 failed, 2 were not run"; null when all finished. */
-export function incompleteInWords({
+export function formatIncomplete({
   runs: { total, finished, failed, missing },
 }: {
   readonly runs: RunCounts;
@@ -65,17 +65,17 @@ export function incompleteInWords({
 }
 
 /** `3.21 MiB ± 120 KiB`: the mean with half its interval, and how many seeds have no value. */
-export function meanInWords(statistics: MetricStatistics): string {
+export function describeMean(statistics: MetricStatistics): string {
   const { name, unit, over, missing, isMeasured } = statistics;
   if (over === null) return missing.length === 0 ? "no run" : isMeasured ? absentMetric(name) : "not measured";
   const half = over.interval === null ? 0 : over.interval[1] - over.mean;
-  const mean = unit === "share" ? shareInWords(over.mean) : formatMetric(over.mean, unit, isCensoredAt(statistics));
+  const mean = unit === "share" ? formatShare(over.mean) : formatMetric(over.mean, unit, isCensoredAt(statistics));
   const absent = missing.length === 0 ? "" : ` (${missing.length} × ${absentMetric(name)})`;
   return `${half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`}${absent}`;
 }
 
 /** `✓` or `✗` for `expect`, and whether it delivered less than others; empty where there is nothing to say. */
-export function marksInWords(point: PointStatistics): string {
+export function formatMarks(point: PointStatistics): string {
   const meets = meetsExpect(point);
   return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : ["delivered less"])].join(" ");
 }

@@ -6,7 +6,7 @@ import type { Source } from "../../../runner/files/piped.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
-import { whyNotMeant } from "../../../scenario/metrics/meaning.ts";
+import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { readTuned, type TuningSpace, tuningSpace } from "../../../scenario/tune/space.ts";
 import { type Objective, objectivesOf, type Tuning } from "../../../scenario/tune/tuning.ts";
@@ -110,7 +110,7 @@ function objectivesFor(
     );
   }
   for (const { metric } of objectives) {
-    const why = whyNotMeant(metric.name, scenario);
+    const why = whyNotApplicable(metric.name, scenario);
     if (why !== null) throw new UserError(`${scenario.name}: ${metric.name} ${why}`);
   }
   return objectives;

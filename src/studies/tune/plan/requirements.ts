@@ -1,4 +1,4 @@
-import { notNull, present } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
 import { exactPercent, formatCount } from "../../../kernel/units.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
@@ -52,11 +52,11 @@ function judge(expectation: Expectation, runs: readonly MeasuredRun[], { missing
   const judged = { subject, met, finding, excess, isRefuted };
   const { share, over } = expectation;
   if (share === undefined || !met || !needsConfidence || (over !== "mean" && over !== "worst")) return judged;
-  return { ...judged, finding: `${finding}; ${confidenceInWords(share, runs)}` };
+  return { ...judged, finding: `${finding}; ${formatConfidence(share, runs)}` };
 }
 
 function verdictOf(expectation: Expectation, runs: readonly MeasuredRun[]): Verdict {
-  return present(verdictsOn([expectation], runs)[0]);
+  return assertDefined(verdictsOn([expectation], runs)[0]);
 }
 
 /** The best that the missing seeds can bring. */
@@ -75,7 +75,7 @@ function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
  * 999 of 1,000 meets `expect`, but is no evidence of 99.9 %. The verdict stays that of `run`: the best settings lie so near their limit that
  * demanding confidence would leave the answer to luck.
  */
-function confidenceInWords(share: number, runs: readonly MeasuredRun[]): string {
+function formatConfidence(share: number, runs: readonly MeasuredRun[]): string {
   const tally = tallyOf(valuesOf(runs));
   const least = leastShare(tally);
   const shown = `with 99 % confidence at least ${percentDown(least)}`;

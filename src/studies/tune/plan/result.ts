@@ -1,11 +1,11 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
-import { lossInWords } from "../../../report/compare/delivery-gap.ts";
+import { formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
-import { underWayInWords } from "../report/under-way.ts";
+import { formatUnderWay } from "../report/under-way.ts";
 import type { Levels, SearchStage } from "../search/problem.ts";
-import type { Entrant } from "../search/race.ts";
+import type { Candidate } from "../search/race.ts";
 import type { Searched } from "../search/search.ts";
 import { meanCosts } from "../search/standings.ts";
 import { finishedAmong } from "./candidate-runs.ts";
@@ -27,7 +27,7 @@ export function tuningResult(
 ): TuningResult {
   const { scenario, space, objectives, seeds, budget } = plan;
   const { race, finalists, nearest } = searched;
-  const describe = (one: Entrant) =>
+  const describe = (one: Candidate) =>
     described(plan, runsOf, one, one.confirmation === null ? "search" : "confirmation");
   const usual = describe(race.present);
   const passed = finalists.filter((one) => race.isConfirmed(one)).map(describe);
@@ -66,7 +66,7 @@ export function tuningResult(
   };
 }
 
-function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: SearchStage): TunedSettings {
+function described(plan: TuningPlan, runsOf: RunsOf, entrant: Candidate, stage: SearchStage): TunedSettings {
   const { space, objectives } = plan;
   const { levels } = entrant;
   const settings = space.settingsAt(levels);
@@ -78,7 +78,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
   const seeds = runsOf(stage, levels).map(({ seed }) => seed);
   return {
     settings,
-    values: space.axes.map(({ values, presentValue }, axis) => values[present(levels[axis])] ?? presentValue),
+    values: space.axes.map(({ values, presentValue }, axis) => values[assertDefined(levels[axis])] ?? presentValue),
     set: plan.setLine(settings),
     command: plan.commandFor(settings, seeds),
     configuration: configurationFor(
@@ -88,7 +88,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
     seeds,
     meets,
     requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
-    loss: lossInWords(runs) ?? underWayInWords(runs, usual),
+    loss: formatLoss(runs) ?? formatUnderWay(runs, usual),
     metrics: comparedMetrics(
       objectives.map(({ metric }) => metric.name),
       runs,
@@ -97,7 +97,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, entrant: Entrant, stage: Se
   };
 }
 
-function safeguardsAgainst({ levels, search }: Entrant, plan: TuningPlan, runsOf: RunsOf): string[] {
+function safeguardsAgainst({ levels, search }: Candidate, plan: TuningPlan, runsOf: RunsOf): string[] {
   if (search.meets) return [];
   const unmet = judgeCandidate(plan, runsOf, "search", levels).requirements.filter(({ met }) => !met);
   return unmet.every(({ isImplied }) => isImplied) ? unmet.map(({ subject }) => subject) : [];

@@ -1,9 +1,9 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { ChartAxis, Curve, Picture, Point } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { countOf } from "../../../report/format.ts";
 import type { TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
-import { aimInWords } from "./words.ts";
+import { formatAim } from "./words.ts";
 
 /** The Pareto front of two objectives, or the course of the search for one. None if no candidate has a value. */
 export function tuningPictures(result: TuningResult): Picture[] {
@@ -45,7 +45,7 @@ function coursePicture(result: TuningResult): Picture {
 
 function picture(result: TuningResult, file: string, note: string | null, panel: Picture["panels"][number]): Picture {
   const { name, objectives, seeds, nearest } = result;
-  const title = aimInWords(objectives);
+  const title = formatAim(objectives);
   const large =
     nearest === null
       ? `large marks: means of ${countOf(seeds.confirmation.length, "new seed")}`
@@ -86,7 +86,7 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
 
 /** Logarithmic where poor candidates would squeeze the good ones. */
 function axisOf({ objectives }: TuningResult, objective: number, curves: readonly Curve[], on: "x" | "y"): ChartAxis {
-  const { metric: title, unit: quantity } = present(objectives[objective]);
+  const { metric: title, unit: quantity } = assertDefined(objectives[objective]);
   const values = curves.flatMap(({ points }) => points.map((point) => point[on]));
   const [min, max] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
   if (min > 0 && max > 8 * min) return { title, quantity, logarithmic: true, from: min / 1.15, to: max * 1.15 };

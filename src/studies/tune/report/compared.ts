@@ -1,4 +1,4 @@
-import { notNull, present } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -28,7 +28,7 @@ export function comparedMetrics(
     const isExact = ![...runs, ...before].some((run) => isCensored(run, name));
     return {
       name,
-      unit: present(metricByName.get(name)).unit,
+      unit: assertDefined(metricByName.get(name)).unit,
       mean: now === null ? null : over(now).mean,
       missing: runs.filter(({ metrics }) => (metrics[name] ?? null) === null).length,
       censored: runs.some((run) => isCensored(run, name)),
@@ -49,13 +49,13 @@ function over(values: readonly number[]) {
 
 /** The relative interval is of the ratio of the means, by the delta method. */
 function changeOf(old: readonly number[], now: readonly number[]): MetricChange {
-  const differences = now.map((value, index) => value - present(old[index]));
+  const differences = now.map((value, index) => value - assertDefined(old[index]));
   const { mean, interval } = over(differences);
   const base = over(old).mean;
   if (base <= 0) return { mean, interval, relative: null, relativeInterval: null };
   const relative = mean / base;
   const errors = differences.map(
-    (difference, index) => relative + (difference - relative * present(old[index])) / base,
+    (difference, index) => relative + (difference - relative * assertDefined(old[index])) / base,
   );
   return { mean, interval, relative, relativeInterval: over(errors).interval };
 }

@@ -1,10 +1,10 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
 import { absentMetric, countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
-import { aimInWords, changesInWords, comparedMeanInWords, intervalInWords, shortPath } from "./words.ts";
+import { formatAim, formatChanges, formatComparedMean, formatInterval, shortPath } from "./words.ts";
 
 /** Plain text of `width` columns, but for tables and the lines to copy. Ends with a newline. */
 export function tuningTerminal(result: TuningResult, width: number): string {
@@ -19,12 +19,12 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   );
   skipped(result, text);
   guarded(result, text);
-  if (objectives.length === 1) for (const one of result.rejected) text.say(rejectedInWords(one));
-  else if (result.rejected.length > 0) text.say(droppedInWords(result));
+  if (objectives.length === 1) for (const one of result.rejected) text.say(formatRejected(one));
+  else if (result.rejected.length > 0) text.say(formatDropped(result));
   if (result.outcome !== "infeasible" && !result.present.meets)
     text.say(`the present settings fail: ${violationsOf(result.present)}`);
   conclusions[result.outcome](result, text);
-  return `${[...wrap(`${name}: ${aimInWords(objectives)}`, width), ...text.lines].join("\n")}\n`;
+  return `${[...wrap(`${name}: ${formatAim(objectives)}`, width), ...text.lines].join("\n")}\n`;
 }
 
 class Text {
@@ -56,7 +56,7 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
     (result.objectives.length > 1 ? front : winner)(result, text);
   },
   unchanged({ present: usual, objectives }, text) {
-    const values = objectives.map(({ metric }, index) => `${metric} ${comparedMeanInWords(usual.metrics[index])}`);
+    const values = objectives.map(({ metric }, index) => `${metric} ${formatComparedMean(usual.metrics[index])}`);
     text.say(`keep the present settings (${values.join(", ")}): nothing better was confirmed on ${newSeeds(usual)}`);
     standing(usual, text);
   },
@@ -66,10 +66,10 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
     );
   },
   infeasible(result, text) {
-    const nearest = present(result.nearest ?? undefined);
+    const nearest = assertDefined(result.nearest ?? undefined);
     const verdict = `NO SETTINGS tried ${whatNoneDoes(nearest)}`;
     text.say(
-      `${verdict}. The nearest, on ${countOf(nearest.seeds.length, "seed")}: ${changesInWords(nearest.settings)}`,
+      `${verdict}. The nearest, on ${countOf(nearest.seeds.length, "seed")}: ${formatChanges(nearest.settings)}`,
     );
     text.verdicts(nearest.requirements);
     if (nearest.loss !== null) text.say(nearest.loss);
@@ -107,10 +107,10 @@ function guarded({ objectives, recommended, present: usual, candidates, nearest 
 }
 
 function winner({ recommended, present: usual, axes }: TuningResult, text: Text): void {
-  const best = present(recommended[0]);
+  const best = assertDefined(recommended[0]);
   const before = (name: string) => {
     const metric = usual.metrics.find((one) => one.name === name);
-    return metric === undefined ? absentMetric(name) : comparedMeanInWords(metric);
+    return metric === undefined ? absentMetric(name) : formatComparedMean(metric);
   };
   text.say(`confirmed on ${newSeeds(best)}; means, and their change with its 95 % interval:`);
   text.show(
@@ -120,8 +120,8 @@ function winner({ recommended, present: usual, axes }: TuningResult, text: Text)
       ...best.metrics.map((metric) => [
         metric.name,
         before(metric.name),
-        comparedMeanInWords(metric),
-        intervalInWords(metric),
+        formatComparedMean(metric),
+        formatInterval(metric),
       ]),
     ]),
   );
@@ -137,10 +137,10 @@ function front({ recommended, present: usual, objectives }: TuningResult, text: 
   const cells = (one: TunedSettings) =>
     one.metrics
       .slice(0, 2)
-      .flatMap((metric) => [comparedMeanInWords(metric), one === usual ? "" : intervalInWords(metric)]);
+      .flatMap((metric) => [formatComparedMean(metric), one === usual ? "" : formatInterval(metric)]);
   const row = (label: string, one: TunedSettings) => [label, ...cells(one), one.loss === null ? "" : "*"];
   text.say(
-    `the Pareto front, confirmed on ${newSeeds(present(recommended[0]))}; means, and their change with its 95 % interval:`,
+    `the Pareto front, confirmed on ${newSeeds(assertDefined(recommended[0]))}; means, and their change with its 95 % interval:`,
   );
   text.show(
     alignedTable("lrlrll", [
@@ -151,7 +151,7 @@ function front({ recommended, present: usual, objectives }: TuningResult, text: 
   );
   if ([usual, ...recommended].some(({ loss }) => loss !== null))
     text.say("* not everything reached every node; tuning.json says how much");
-  impliedOnly(present(recommended[0]), text);
+  impliedOnly(assertDefined(recommended[0]), text);
   text.say("to use one:");
   text.show(
     alignedTable(
@@ -183,16 +183,16 @@ function violationsOf({ requirements }: TunedSettings): string {
   return requirements.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
 }
 
-function rejectedInWords(one: TunedSettings): string {
+function formatRejected(one: TunedSettings): string {
   const [first] = one.metrics;
   const why =
     one.meets && first !== undefined
-      ? `${first.name} is not clearly better: ${intervalInWords(first)}`
+      ? `${first.name} is not clearly better: ${formatInterval(first)}`
       : violationsOf(one);
-  return `rejected on new seeds: ${changesInWords(one.settings)} (${comparedMeanInWords(first)}): ${why}`;
+  return `rejected on new seeds: ${formatChanges(one.settings)} (${formatComparedMean(first)}): ${why}`;
 }
 
-function droppedInWords({ rejected }: TuningResult): string {
+function formatDropped({ rejected }: TuningResult): string {
   const dominated = rejected.filter(({ meets }) => meets).length;
   return `rejected on new seeds: ${rejected.length - dominated} that failed a requirement, ${dominated} dominated`;
 }

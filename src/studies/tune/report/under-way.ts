@@ -16,7 +16,7 @@ export function underWayIn(runs: readonly SweepRun[]): number | null {
 }
 
 /** Null unless `runs` leave clearly more under way than the `usual` ones. */
-export function underWayInWords(runs: readonly SweepRun[], usual: readonly SweepRun[]): string | null {
+export function formatUnderWay(runs: readonly SweepRun[], usual: readonly SweepRun[]): string | null {
   const [share, before] = [underWayIn(runs), underWayIn(usual)];
   if (share === null || before === null || share <= before + underWayTolerance) return null;
   return `${percentDown(share)} of the versions were under way at the end (now ${percentDown(before)}), which flatters times and bytes; try a longer duration, or an earlier measure.to`;

@@ -1,9 +1,9 @@
 import { formatPercent } from "../../../kernel/units.ts";
-import { countOf, formatMetric, metricInWords } from "../../../report/format.ts";
+import { countOf, describeMetric, formatMetric } from "../../../report/format.ts";
 import type { ComparedMetric, TuningResult } from "./result.ts";
 
 /** `least membership.time against least bytes.wire`. */
-export function aimInWords(
+export function formatAim(
   objectives: readonly Pick<TuningResult["objectives"][number], "metric" | "direction">[],
 ): string {
   const aims = objectives.map(
@@ -12,14 +12,14 @@ export function aimInWords(
   return aims.join(" against ");
 }
 
-export function comparedMeanInWords(metric: ComparedMetric | undefined): string {
+export function formatComparedMean(metric: ComparedMetric | undefined): string {
   if (metric === undefined) return "–";
-  const words = metricInWords(metric, metric.mean, metric.censored);
+  const words = describeMetric(metric, metric.mean, metric.censored);
   return metric.missing === 0 ? words : `${words === "–" ? "no value" : words} in ${countOf(metric.missing, "seed")}`;
 }
 
 /** `−31.2 % (−33 % to −29.4 %)`; empty without a change. */
-export function intervalInWords({ change, unit }: ComparedMetric): string {
+export function formatInterval({ change, unit }: ComparedMetric): string {
   if (change === null) return "";
   const { mean, interval, relative, relativeInterval } = change;
   const write = (value: number) => {
@@ -38,6 +38,6 @@ export function shortPath(path: string): string {
 }
 
 /** `gossipNodes=2, retransmitMult=5`. */
-export function changesInWords(settings: readonly string[]): string {
+export function formatChanges(settings: readonly string[]): string {
   return settings.length === 0 ? "the present settings" : settings.map(shortPath).join(", ");
 }

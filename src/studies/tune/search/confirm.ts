@@ -1,7 +1,7 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { type Levels, offGrid, type Problem } from "./problem.ts";
 import type { Proposer } from "./proposer.ts";
-import type { Entrant, Race } from "./race.ts";
+import type { Candidate, Race } from "./race.ts";
 import { leaders, meanCosts, Standings } from "./standings.ts";
 
 // The best of many candidates is partly the luckiest, and lies at a limit. So it must meet the requirements again, on seeds that did not choose it.
@@ -24,10 +24,10 @@ export function finalistCount({ budget, seeds }: Problem): number {
 }
 
 /** Confirms `best`, or else a safer one. Returns those that were tried; only the last can have passed. */
-export async function confirmBest(race: Race, best: Entrant, proposer: Proposer): Promise<Entrant[]> {
+export async function confirmBest(race: Race, best: Candidate, proposer: Proposer): Promise<Candidate[]> {
   await race.advance("confirmation", [race.present.levels], { isAll: true });
-  const failed: Entrant[] = [];
-  for (let next: Entrant | null = best; next !== null; next = await runnerUp(race, failed, proposer)) {
+  const failed: Candidate[] = [];
+  for (let next: Candidate | null = best; next !== null; next = await runnerUp(race, failed, proposer)) {
     if (race.left < race.problem.seeds.confirmation && next !== race.present) break;
     await race.finish("confirmation", [next.levels]);
     if (race.isConfirmed(next)) return [...failed, next].filter((one) => one !== race.present);
@@ -48,16 +48,16 @@ const retreats = [
 ];
 
 /** A candidate that holds, and is further within the limits than the last that failed. */
-async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Proposer): Promise<Entrant | null> {
+async function runnerUp(race: Race, failed: readonly Candidate[], proposer: Proposer): Promise<Candidate | null> {
   const { search, confirmation } = race.problem.seeds;
   if (failed.length > retreats.length) return null;
-  const last = present(failed.at(-1));
+  const last = assertDefined(failed.at(-1));
   // The search had little reason to try what is a little safer, and so a little worse.
   await race.advance("search", neighboursOf(last, race), { room: race.left - confirmation - search });
   const isLastTry = race.left < 2 * (confirmation + search);
-  const retreat = present(retreats[Math.max(failed.length - 1, isLastTry ? 2 : 0)]);
+  const retreat = assertDefined(retreats[Math.max(failed.length - 1, isLastTry ? 2 : 0)]);
   const risks = proposer.risks();
-  const riskOf = ({ levels }: Entrant) => (levels.includes(offGrid) ? 1 : risks(levels).mean);
+  const riskOf = ({ levels }: Candidate) => (levels.includes(offGrid) ? 1 : risks(levels).mean);
   while (race.left >= confirmation) {
     const open = unlikeFailures(failed, openByScore(race));
     const roomy = withRoomFor(last, open);
@@ -71,7 +71,7 @@ async function runnerUp(race: Race, failed: readonly Entrant[], proposer: Propos
 }
 
 /** The levels that two failures have in common are their likely cause. Leaves out the candidates that have them too, unless no others are left. */
-function unlikeFailures(failed: readonly Entrant[], open: Entrant[]): Entrant[] {
+function unlikeFailures(failed: readonly Candidate[], open: Candidate[]): Candidate[] {
   const causes = failed
     .flatMap((a, index) => failed.slice(0, index).map((b) => commonLevels(a, b)))
     .filter((cause) => cause.length > 0);
@@ -81,37 +81,37 @@ function unlikeFailures(failed: readonly Entrant[], open: Entrant[]): Entrant[] 
   return unlike.length > 0 ? unlike : open;
 }
 
-function commonLevels(a: Entrant, b: Entrant): [axis: number, level: number][] {
+function commonLevels(a: Candidate, b: Candidate): [axis: number, level: number][] {
   return [...a.levels.entries()].filter(([axis, level]) => b.levels[axis] === level);
 }
 
 /** One that was near a limit and then a little beyond it has shown how much room other seeds need. None if it has not. */
-function withRoomFor({ search, confirmation }: Entrant, open: readonly Entrant[]): Entrant[] {
+function withRoomFor({ search, confirmation }: Candidate, open: readonly Candidate[]): Candidate[] {
   const excess = confirmation?.excess ?? 0;
   if (excess <= 0 || excess > 0.3 || search.excess < -0.5) return [];
   return open.filter((one) => one.search.excess < search.excess - excess);
 }
 
 function retreated(
-  open: readonly Entrant[],
-  failed: readonly Entrant[],
-  riskOf: (one: Entrant) => number,
+  open: readonly Candidate[],
+  failed: readonly Candidate[],
+  riskOf: (one: Candidate) => number,
   { share, cost }: (typeof retreats)[number],
-): Entrant | undefined {
-  const costOf = (one: Entrant) => present(meanCosts(one)[0]);
-  const [first, risk] = [costOf(present(failed[0])), riskOf(present(failed.at(-1)))];
+): Candidate | undefined {
+  const costOf = (one: Candidate) => assertDefined(meanCosts(one)[0]);
+  const [first, risk] = [costOf(assertDefined(failed[0])), riskOf(assertDefined(failed.at(-1)))];
   const safer = open.filter((one) => riskOf(one) < risk).sort((a, b) => riskOf(a) - riskOf(b));
   const safest = open.filter((one) => safer.slice(0, Math.ceil(share * safer.length)).includes(one));
-  const isFarEnough = (one: Entrant) => costOf(one) >= first + cost * Math.abs(first);
+  const isFarEnough = (one: Candidate) => costOf(one) >= first + cost * Math.abs(first);
   return safest.find(isFarEnough) ?? open.find(isFarEnough) ?? safest.at(-1) ?? open[0];
 }
 
 /** The untried points one level away. */
-function neighboursOf({ levels }: Entrant, race: Race): Levels[] {
+function neighboursOf({ levels }: Candidate, race: Race): Levels[] {
   if (levels.includes(offGrid)) return [];
   return race.problem.axes.flatMap(({ size }, axis) =>
     [1, -1]
-      .map((step) => present(levels[axis]) + step)
+      .map((step) => assertDefined(levels[axis]) + step)
       .filter((level) => level >= 0 && level < size)
       .map((level) => levels.with(axis, level))
       .filter((point) => race.admits(point)),
@@ -119,22 +119,22 @@ function neighboursOf({ levels }: Entrant, race: Race): Levels[] {
 }
 
 /** Those that could still be confirmed and beat the present settings, the best first. */
-function openByScore(race: Race): Entrant[] {
+function openByScore(race: Race): Candidate[] {
   const { search, confirmation } = race.problem.seeds;
   const standings = new Standings(race);
   const open = race.candidates
     .filter((one) => one.search.meets && one.confirmation?.isRefuted !== true)
     .filter((one) => race.left >= confirmation + search - one.search.seeds)
-    .map((one) => ({ one, score: present(standings.scores(one)[0]) }))
+    .map((one) => ({ one, score: assertDefined(standings.scores(one)[0]) }))
     .sort((a, b) => a.score - b.score)
     .map(({ one }) => one);
   return open.includes(race.present) ? open.slice(0, open.indexOf(race.present)) : open;
 }
 
 /** Confirms up to `count` leaders, spread along the front, and replaces those that fail while runs are left. Returns all that were tried. */
-export async function confirmFront(race: Race, count: number): Promise<Entrant[]> {
+export async function confirmFront(race: Race, count: number): Promise<Candidate[]> {
   await race.advance("confirmation", [race.present.levels], { isAll: true });
-  const tried: Entrant[] = [];
+  const tried: Candidate[] = [];
   for (;;) {
     const passed = tried.filter((one) => race.isConfirmed(one));
     const room = Math.min(count - passed.length, Math.floor(race.left / race.problem.seeds.confirmation));
@@ -151,17 +151,19 @@ export async function confirmFront(race: Race, count: number): Promise<Entrant[]
 
 /** Up to `count` of `open`, each as far as possible from those before it and from `taken`; from one end of the front, that gives the other. */
 function farthestApart(
-  open: readonly Entrant[],
-  taken: readonly Entrant[],
+  open: readonly Candidate[],
+  taken: readonly Candidate[],
   count: number,
   standings: Standings,
-): Entrant[] {
-  const distance = (a: Entrant, b: Entrant) => {
+): Candidate[] {
+  const distance = (a: Candidate, b: Candidate) => {
     const other = standings.scores(b);
-    return standings.scores(a).reduce((sum, score, objective) => sum + Math.abs(score - present(other[objective])), 0);
+    return standings
+      .scores(a)
+      .reduce((sum, score, objective) => sum + Math.abs(score - assertDefined(other[objective])), 0);
   };
-  const chosen: Entrant[] = [];
-  const gapOf = (one: Entrant) => Math.min(...[...taken, ...chosen].map((other) => distance(one, other)));
+  const chosen: Candidate[] = [];
+  const gapOf = (one: Candidate) => Math.min(...[...taken, ...chosen].map((other) => distance(one, other)));
   while (chosen.length < Math.min(count, open.length)) {
     chosen.push(open.filter((one) => !chosen.includes(one)).reduce((a, b) => (gapOf(b) > gapOf(a) ? b : a)));
   }

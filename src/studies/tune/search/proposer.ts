@@ -1,8 +1,8 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Random } from "../../../kernel/random.ts";
 import { decay, GaussianProcess, type Prediction } from "./gaussian-process.ts";
 import { type Levels, offGrid } from "./problem.ts";
-import type { Entrant, Race } from "./race.ts";
+import type { Candidate, Race } from "./race.ts";
 import { leadOver, Standings } from "./standings.ts";
 
 /** Candidates that a model learns from: fitting it takes the cube of their number. */
@@ -33,7 +33,7 @@ export class Proposer {
     const columns = this.#race.problem.axes.map(({ size }) =>
       random.sample(strata, count).map((stratum) => Math.floor(((stratum + random.uniform()) * size) / count)),
     );
-    const points = strata.map((row) => columns.map((column) => present(column[row])));
+    const points = strata.map((row) => columns.map((column) => assertDefined(column[row])));
     return distinct(points).filter((levels) => this.#race.admits(levels));
   }
 
@@ -48,7 +48,7 @@ export class Proposer {
     const chosen: Levels[] = [];
     while (chosen.length < count && pool.length > 0) {
       const rates = pool.map(rate);
-      const best = present(pool.splice(rates.indexOf(Math.max(...rates)), 1)[0]);
+      const best = assertDefined(pool.splice(rates.indexOf(Math.max(...rates)), 1)[0]);
       if (!this.#race.admits(best.levels)) continue;
       chosen.push(best.levels);
       if (isPareto && best.chance > 0.5) front.push(best.costs.map(({ mean }) => mean));
@@ -82,7 +82,7 @@ export class Proposer {
     const ranked = observed.filter(({ search }) => search.costs !== null);
     const costs = this.#costs.map((model, objective) =>
       model.fit(
-        ranked.map((one) => ({ levels: one.levels, value: present(standings.scores(one)[objective]) })),
+        ranked.map((one) => ({ levels: one.levels, value: assertDefined(standings.scores(one)[objective]) })),
         known,
       ),
     );
@@ -101,13 +101,13 @@ export class Proposer {
   }
 
   /** All untried points of a small grid; of a large one, some near the parents and some from anywhere. */
-  #pool(parents: readonly Entrant[]): Levels[] {
+  #pool(parents: readonly Candidate[]): Levels[] {
     const { axes } = this.#race.problem;
     const random = this.#random;
     const anywhere = () => axes.map(({ size }) => random.below(size));
-    const near = ({ levels }: Entrant) =>
+    const near = ({ levels }: Candidate) =>
       axes.map(({ size, isOrdered }, axis) => {
-        const level = present(levels[axis]);
+        const level = assertDefined(levels[axis]);
         if (random.uniform() * axes.length > 2) return level;
         if (!isOrdered) return random.below(size);
         const step = (1 + random.below(Math.ceil(size / 6))) * (random.uniform() < 0.5 ? -1 : 1);
@@ -135,7 +135,7 @@ function squashed(excess: number): number {
 }
 
 /** The latest, and those that ran all seeds. */
-function observedIn(race: Race): Entrant[] {
+function observedIn(race: Race): Candidate[] {
   const onGrid = race.candidates.filter(({ levels }) => !levels.includes(offGrid));
   const where = (isComplete: boolean) => onGrid.filter((one) => race.isComplete(one) === isComplete);
   return [...where(false), ...where(true)].slice(-maxObserved);
@@ -151,7 +151,7 @@ interface Guess {
 }
 
 /** The best that meet the requirements, then the nearest to that. */
-function parentsAmong(candidates: readonly Entrant[], standings: Standings): Entrant[] {
+function parentsAmong(candidates: readonly Candidate[], standings: Standings): Candidate[] {
   const meeting = candidates
     .filter(({ search }) => search.meets)
     .map((one) => ({ one, lead: standings.front.length === 0 ? 0 : leadOver(standings.front, standings.scores(one)) }))
@@ -181,7 +181,7 @@ function normalBelow(z: number): number {
 
 /** 1/2 for neighbours on the grid, near 1 for distant points. */
 function apartness(a: Levels, b: Levels): number {
-  const steps = a.reduce((sum, level, axis) => sum + Math.abs(level - present(b[axis])), 0);
+  const steps = a.reduce((sum, level, axis) => sum + Math.abs(level - assertDefined(b[axis])), 0);
   return steps / (steps + 1);
 }
 

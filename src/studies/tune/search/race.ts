@@ -1,8 +1,8 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Assessment, Levels, Problem, SearchStage } from "./problem.ts";
 
 /** Settings that were tried, and how they stand. */
-export interface Entrant {
+export interface Candidate {
   readonly levels: Levels;
   /** How many runs the search had done after its first. */
   readonly foundAt: number;
@@ -19,10 +19,10 @@ export interface Assessed extends Assessment {
 export class Race {
   readonly problem: Problem;
   /** In the order in which they were first run; the present settings first. */
-  readonly candidates: Entrant[] = [];
+  readonly candidates: Candidate[] = [];
   /** Also those that a journal held. */
   spent = 0;
-  readonly #byLevels = new Map<string, Entrant | "invalid">();
+  readonly #byLevels = new Map<string, Candidate | "invalid">();
 
   constructor(problem: Problem) {
     this.problem = problem;
@@ -32,15 +32,15 @@ export class Race {
     return this.problem.budget - this.spent;
   }
 
-  get present(): Entrant {
-    return present(this.candidates[0]);
+  get present(): Candidate {
+    return assertDefined(this.candidates[0]);
   }
 
   isKnown(levels: Levels): boolean {
     return this.#byLevels.has(levels.join());
   }
 
-  find(levels: Levels): Entrant | null {
+  find(levels: Levels): Candidate | null {
     const found = this.#byLevels.get(levels.join());
     return typeof found === "object" ? found : null;
   }
@@ -53,16 +53,16 @@ export class Race {
     return false;
   }
 
-  isComplete({ search }: Entrant): boolean {
+  isComplete({ search }: Candidate): boolean {
     return search.seeds === this.problem.seeds.search;
   }
 
   /** Whether it meets the requirements on all seeds of the search, and has not failed on others. */
-  holds(candidate: Entrant): boolean {
+  holds(candidate: Candidate): boolean {
     return this.isComplete(candidate) && candidate.search.meets && candidate.confirmation?.isRefuted !== true;
   }
 
-  isConfirmed(candidate: Entrant): boolean {
+  isConfirmed(candidate: Candidate): boolean {
     const { confirmation } = candidate;
     return this.holds(candidate) && confirmation?.seeds === this.problem.seeds.confirmation;
   }
@@ -86,7 +86,7 @@ export class Race {
     const assessments = await this.problem.assess(stage, requests);
     this.spent += runs;
     for (const [index, { levels, seeds }] of requests.entries()) {
-      const assessment = present(assessments[index]);
+      const assessment = assertDefined(assessments[index]);
       this.#note(stage, levels, {
         ...assessment,
         seeds,

@@ -1,19 +1,19 @@
-import { present } from "../../../kernel/assert.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
 import { Random } from "../../../kernel/random.ts";
 import { confirmBest, confirmFront, finalistCount, reserveOf } from "./confirm.ts";
 import { type Levels, offGrid, type Problem } from "./problem.ts";
 import { Proposer } from "./proposer.ts";
-import { type Entrant, Race } from "./race.ts";
+import { type Candidate, Race } from "./race.ts";
 import { leaders, leadOver, meanCosts, Standings } from "./standings.ts";
 
 export interface Searched {
   readonly race: Race;
   /** The leaders when the search ended; none if nothing meets the requirements. */
-  readonly leaders: readonly Entrant[];
+  readonly leaders: readonly Candidate[];
   /** Those that were run on the seeds of the confirmation, in that order, without the present settings. */
-  readonly finalists: readonly Entrant[];
+  readonly finalists: readonly Candidate[];
   /** Without leaders, the one that misses the requirements least. */
-  readonly nearest: Entrant | null;
+  readonly nearest: Candidate | null;
 }
 
 /** Where new candidates come from. */
@@ -85,17 +85,17 @@ const worthReserve = 0.05;
 async function settleContenders(race: Race, proposer: Proposer): Promise<void> {
   for (;;) {
     const [leader] = leaders(race);
-    const gainOf = (one: Entrant) => {
+    const gainOf = (one: Candidate) => {
       if (leader === undefined) return 1;
-      const cost = present(meanCosts(leader, one.search.seeds)[0]);
-      return (cost - present(meanCosts(one)[0])) / Math.abs(cost);
+      const cost = assertDefined(meanCosts(leader, one.search.seeds)[0]);
+      return (cost - assertDefined(meanCosts(one)[0])) / Math.abs(cost);
     };
     const open = race.candidates.filter(
       (one) => !race.isComplete(one) && one.search.meets && gainOf(one) > worthReserve,
     );
     if (open.length === 0) return;
     const chanceOf = proposer.chances();
-    const rate = (one: Entrant) => gainOf(one) * chanceOf(one.levels);
+    const rate = (one: Candidate) => gainOf(one) * chanceOf(one.levels);
     const next = open.reduce((a, b) => (rate(b) > rate(a) ? b : a));
     // The present settings and one finalist are confirmed in any case; with a gain in hand, a second try is worth more than a larger gain.
     const confirmed = leader === undefined || leader === race.present ? 2 : 3;
@@ -111,8 +111,8 @@ const hope = 2;
 function contenders(race: Race): Levels[] {
   const standings = new Standings(race);
   const { front } = standings;
-  const isOpen = (one: Entrant) => !race.isComplete(one) && isHopeful(one);
-  const lead = (one: Entrant) => (front.length === 0 ? -one.search.excess : leadOver(front, standings.scores(one)));
+  const isOpen = (one: Candidate) => !race.isComplete(one) && isHopeful(one);
+  const lead = (one: Candidate) => (front.length === 0 ? -one.search.excess : leadOver(front, standings.scores(one)));
   return race.candidates
     .filter((one) => isOpen(one) && leadOver(front, standings.scores(one, hope)) > 0)
     .map((one) => ({ levels: one.levels, lead: lead(one) }))
@@ -121,7 +121,7 @@ function contenders(race: Race): Levels[] {
 }
 
 /** A mean that is a little beyond its limit may come back with more seeds. */
-function isHopeful({ search: { costs, meets, isRefuted, excess, seeds } }: Entrant): boolean {
+function isHopeful({ search: { costs, meets, isRefuted, excess, seeds } }: Candidate): boolean {
   return costs !== null && (meets || (!isRefuted && excess < 0.2 / Math.sqrt(seeds)));
 }
 
@@ -136,7 +136,7 @@ async function settleNearest(race: Race): Promise<void> {
   }
 }
 
-function nearestIn(race: Race): Entrant {
+function nearestIn(race: Race): Candidate {
   return race.candidates
     .filter((one) => race.isComplete(one))
     .reduce((a, b) => (b.search.excess < a.search.excess ? b : a));
@@ -151,9 +151,9 @@ function simplifyingRuns({ objectives, axes, seeds, budget }: Problem): number {
 }
 
 /** The best candidate with those settings put back that hardly matter. */
-async function simplified(race: Race, best: Entrant): Promise<Entrant> {
-  const costOf = (one: Entrant, seeds: number) => present(meanCosts(one, seeds)[0]);
-  const isAsGood = (one: Entrant | null): one is Entrant => {
+async function simplified(race: Race, best: Candidate): Promise<Candidate> {
+  const costOf = (one: Candidate, seeds: number) => assertDefined(meanCosts(one, seeds)[0]);
+  const isAsGood = (one: Candidate | null): one is Candidate => {
     if (one === null || !isHopeful(one)) return false;
     const cost = costOf(best, one.search.seeds);
     return costOf(one, one.search.seeds) <= cost + Math.abs(cost) * worthChanging;

@@ -1,10 +1,10 @@
-import { notNull, present } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
-import type { Entrant, Race } from "./race.ts";
+import type { Candidate, Race } from "./race.ts";
 
 /** The mean of each objective over the first seeds of the search; by default over all that it has run. */
-export function meanCosts({ search }: Entrant, seeds = search.seeds): number[] {
+export function meanCosts({ search }: Candidate, seeds = search.seeds): number[] {
   return notNull(search.costs).map((costs) => average(costs.slice(0, seeds)));
 }
 
@@ -13,8 +13,8 @@ export function average(values: readonly number[]): number {
 }
 
 /** The candidates that hold and are Pareto-optimal, by their first objective: with one objective, the best. Of equal ones the earliest. */
-export function leaders(race: Race): Entrant[] {
-  const costsOf = (candidate: Entrant) => {
+export function leaders(race: Race): Candidate[] {
+  const costsOf = (candidate: Candidate) => {
     const [first = 0, second = 0] = meanCosts(candidate);
     return [first, second] as const;
   };
@@ -22,7 +22,7 @@ export function leaders(race: Race): Entrant[] {
     race.candidates.filter((candidate) => race.holds(candidate)),
     costsOf,
   );
-  return front.filter((one, index) => index === 0 || costsOf(one)[0] !== costsOf(present(front[index - 1]))[0]);
+  return front.filter((one, index) => index === 0 || costsOf(one)[0] !== costsOf(assertDefined(front[index - 1]))[0]);
 }
 
 /** The candidates of a race at one moment, on scales on which objectives and different numbers of seeds can be compared. */
@@ -41,16 +41,16 @@ export class Standings {
   }
 
   /** What its objectives will come to on all seeds, `hope` standard errors better. Less is better. */
-  scores(candidate: Entrant, hope = 0): number[] {
+  scores(candidate: Candidate, hope = 0): number[] {
     const errors = this.#errorsAt(candidate.search.seeds);
     return this.#scaled(meanCosts(candidate)).map((score, objective) => {
-      const { bias, deviation } = present(errors[objective]);
+      const { bias, deviation } = assertDefined(errors[objective]);
       return score - bias - hope * deviation;
     });
   }
 
   #scaled(costs: readonly number[]): number[] {
-    return this.#scales.map((scale, objective) => scale(present(costs[objective])));
+    return this.#scales.map((scale, objective) => scale(assertDefined(costs[objective])));
   }
 
   /** All candidates have the same seeds, so those that ran them all show how the first few mislead. */
@@ -61,7 +61,7 @@ export class Standings {
     const complete = race.candidates.filter((one) => race.isComplete(one) && one.search.costs !== null);
     const errors = this.#scales.map((scale, objective) =>
       seedError(
-        complete.map(({ search }) => present(search.costs?.[objective])),
+        complete.map(({ search }) => assertDefined(search.costs?.[objective])),
         seeds,
         scale,
       ),
@@ -76,7 +76,7 @@ export function leadOver(front: Standings["front"], scores: readonly number[]): 
   let least = Number.POSITIVE_INFINITY;
   for (const point of front) {
     let most = Number.NEGATIVE_INFINITY;
-    for (const [objective, score] of scores.entries()) most = Math.max(most, present(point[objective]) - score);
+    for (const [objective, score] of scores.entries()) most = Math.max(most, assertDefined(point[objective]) - score);
     least = Math.min(least, most);
   }
   return least;
@@ -104,8 +104,8 @@ function varianceOf(values: readonly number[]): number {
 }
 
 /** Logarithmic where the costs allow it, and in standard deviations among the candidates. */
-function scaleOf(ranked: readonly Entrant[], objective: number): (cost: number) => number {
-  const costs = ranked.map(({ search }) => present(search.costs?.[objective]));
+function scaleOf(ranked: readonly Candidate[], objective: number): (cost: number) => number {
+  const costs = ranked.map(({ search }) => assertDefined(search.costs?.[objective]));
   const sign = [1, -1].find((sign) => costs.every((some) => some.every((cost) => sign * cost > 0)));
   const bend = (cost: number) => (sign === undefined ? cost : sign * logarithm(sign * cost));
   const deviation = Math.sqrt(varianceOf(costs.map((some) => bend(average(some))))) || 1;
