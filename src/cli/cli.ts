@@ -4,7 +4,6 @@ import { readPiped } from "../runner/files/piped.ts";
 import type { Io } from "../runner/io.ts";
 import { reportFailure } from "../runner/report-failure.ts";
 import { shellCommand } from "../runner/shell-command.ts";
-import { withAllowCode } from "./allow-code.ts";
 import type { Command } from "./command.ts";
 import { check } from "./commands/check/command.ts";
 import { compare } from "./commands/compare/command.ts";
@@ -66,4 +65,19 @@ function failed(error: unknown, argv: readonly string[], io: Io): number {
     return code;
   }
   return reportFailure(error, { what: null, command: shellCommand(["npx", "gossipsim", ...argv]) }, io);
+}
+
+/** Gives a command that runs scenarios the option `--allow-code`, without which it refuses those that have a module. */
+function withAllowCode(command: Command): Command {
+  return {
+    ...command,
+    options: {
+      ...command.options,
+      "allow-code": { type: "boolean", describe: "Run the module that a scenario names, with all your rights" },
+    },
+    prepare(given) {
+      const action = command.prepare(given);
+      return (io) => action({ ...io, code: given.flag("allow-code") ? "allowed" : "refused" });
+    },
+  };
 }

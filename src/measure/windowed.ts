@@ -6,7 +6,6 @@ import { callbackQueuesProbe } from "./callback-queues.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { countsProbe } from "./counts.ts";
 import { everything, type Part, within } from "./part.ts";
-import { stampsProbe } from "./stamps.ts";
 
 /** The probes of what `measure.from` and `measure.to` restrict. */
 export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
@@ -30,4 +29,26 @@ export type WindowedProbes = ReturnType<typeof windowedProbes>;
 export function restricted(window: Part, { age, ...others }: WindowedProbes): Probe[] {
   // The age depends on events before the window too.
   return window === everything ? [] : [age, ...Object.values(others).map((probe) => within(window, probe))];
+}
+
+/** So many nodes are followed, spread over the ids: their messages stand for all. */
+const sampled = 8;
+
+/**
+ * Which share of the high-water stamps in messages the receiver did not have from that sender already: what `highWaterStamps: delta` sends of
+ * them. Null without any.
+ */
+function stampsProbe(options: { nodes: number }): Probe & { changedShare(): number | null } {
+  const step = Math.max(1, Math.floor(options.nodes / sampled));
+  let all = 0;
+  let changed = 0;
+  return {
+    borrowsMessages: true,
+    messageSent(_, node, message) {
+      if (node % step !== 0) return;
+      all += message.stampCount;
+      changed += message.changeCount;
+    },
+    changedShare: () => (all === 0 ? null : changed / all),
+  };
 }

@@ -1,7 +1,10 @@
-import type { FormatterOptions } from "../report/exports/export.ts";
+import { captureFormatter } from "../cockroach/capture/capture-formatter.ts";
+import { contentFormatter } from "../report/exports/content-notes.ts";
+import { eventLinesFormatter } from "../report/exports/events-jsonl.ts";
+import { eventTableFormatter } from "../report/exports/events-parquet.ts";
+import type { Formatter, FormatterOptions } from "../report/exports/export.ts";
 import type { ExportFormat } from "../report/exports/export-format.ts";
 import { type NotePage, NoteReader } from "../report/exports/notes.ts";
-import { createFormatter } from "./create-formatter.ts";
 import { append, type OpenFile } from "./files/growing-file.ts";
 
 /** An open file that is made of notes. Plain data, so that another thread can make it. */
@@ -46,4 +49,17 @@ export class FormattedFiles implements FileMaker {
   }
 
   abandon(): void {}
+}
+
+function createFormatter(format: ExportFormat, options: FormatterOptions): Formatter {
+  switch (format) {
+    case "jsonl":
+      return eventLinesFormatter(options);
+    case "parquet":
+      return eventTableFormatter(options);
+    case "pcapng":
+      return captureFormatter(options);
+    default:
+      return contentFormatter(options);
+  }
 }

@@ -1,4 +1,4 @@
-import { type Duration, millisecond } from "../kernel/time.ts";
+import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
 import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
@@ -21,13 +21,26 @@ import { Problems } from "./problems.ts";
 import { chooseProtocol, rulesOf } from "./protocol/choice.ts";
 import type { Scenario } from "./scenario.ts";
 import type { Declared } from "./schema.ts";
-import { defaultBinWidth, maxBins } from "./series-bins.ts";
 import type { Sites } from "./sites/settings.ts";
 import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
 import { resolveTuning, type Tuning } from "./tune/tuning.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
+
+/** More bins than this cannot be drawn, and cost memory for nothing. */
+const maxBins = 100_000;
+
+/** Three hours of seconds. */
+const maxDefaultBins = 10_800;
+
+const widthsInSeconds = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21_600, 43_200, 86_400];
+
+/** The default width of the bins of series: 1 s, and in long runs wider, so that series take bounded memory. */
+function defaultBinWidth(duration: Duration): Duration {
+  const widths = widthsInSeconds.map((width) => width * second);
+  return widths.find((width) => duration <= maxDefaultBins * width) ?? duration;
+}
 
 /** All that a scenario file says. */
 export interface Resolved {

@@ -5,7 +5,7 @@ import type { Endpoint } from "../network/endpoint.ts";
 import { type Network, plainSockets } from "../network/network.ts";
 import { kindsOf } from "../protocols/declarations.ts";
 import { filledIn } from "../scenario/cluster/placeholders.ts";
-import type { NodePlace } from "../scenario/cluster/settings.ts";
+import type { Join, NodePlace } from "../scenario/cluster/settings.ts";
 import type { GroupHost, HostSettings } from "../scenario/host/settings.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -15,12 +15,12 @@ import { ItemMaker } from "./hosted/items.ts";
 import { HostedProcess, type HostedRun } from "./hosted/process.ts";
 import { SizeReader } from "./hosted/size.ts";
 import { TimerPool } from "./hosted/timers.ts";
-import { joinList } from "./join.ts";
 import { Rerouting } from "./links.ts";
 import { Machine, type MachineOwner } from "./machine.ts";
 import { createNetwork } from "./network.ts";
 import { type Processor, SingleCore } from "./processor.ts";
 import { ArrivalOrder, GoOrder } from "./run-queue.ts";
+import { sampleOthers } from "./sample-others.ts";
 import { SeveralCores } from "./several-cores.ts";
 import type { SystemProtocol } from "./system.ts";
 import type { Trace } from "./trace.ts";
@@ -183,5 +183,23 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     const { order, cores = 1 } = this.scenario.host;
     const queue = order === "go" ? new GoOrder() : new ArrivalOrder();
     return cores === 1 ? new SingleCore(this.scheduler, queue) : new SeveralCores(this.scheduler, queue, cores);
+  }
+}
+
+/** The ids of the nodes whose addresses node `id` is given at its start. */
+function joinList(join: Join, id: number, count: number, random: Random): readonly number[] {
+  switch (join.kind) {
+    case "nodes":
+      return join.nodes;
+    case "ring":
+      return [id === 1 ? count : id - 1];
+    case "line":
+      return id === 1 ? [] : [id - 1];
+    case "random":
+      return sampleOthers(random, { id, count, wanted: join.count });
+    case "lists":
+      return assertDefined(join.lists[id - 1]);
+    default:
+      return join satisfies never;
   }
 }

@@ -1,12 +1,13 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
+import type { Time } from "../../kernel/time.ts";
 import type { PacketLink } from "../../network/observer.ts";
 import type { Formatter, FormatterOptions } from "../../report/exports/export.ts";
 import type { NoteReader } from "../../report/exports/notes.ts";
 import { captureNote, purposes } from "./capture-notes.ts";
 import { NotedMessages } from "./message-notes.ts";
 import { MessageRoom } from "./message-room.ts";
-import { OrderedPackets } from "./ordered-packets.ts";
 import { type PacketBlock, PacketBuffer } from "./packet-buffer.ts";
+import { fileHead } from "./pcapng.ts";
 import { type CarriedMessage, SimulatedConnection } from "./simulated-connection.ts";
 
 type Side = PacketLink["side"];
@@ -94,4 +95,48 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     },
     finish: () => packets.flush(Number.POSITIVE_INFINITY),
   };
+}
+
+/** Writes packets in the order of time, though some come late. */
+class OrderedPackets {
+  readonly #write: (content: Uint8Array) => void;
+  readonly #buffer: PacketBuffer;
+  #pending: PacketBlock[] = [];
+  /** Room for what is written together. */
+  #room = Buffer.alloc(0);
+
+  /** `buffer`: from which the packets are. */
+  constructor(buffer: PacketBuffer, write: (content: Uint8Array) => void) {
+    this.#buffer = buffer;
+    this.#write = write;
+    write(fileHead());
+  }
+
+  add(packet: PacketBlock): void {
+    this.#pending.push(packet);
+  }
+
+  /** Writes all before that time, of which none may come later. */
+  flush(before: Time): void {
+    this.#pending.sort((a, b) => a.time - b.time);
+    const end = this.#pending.findIndex(({ time }) => time >= before);
+    const due = this.#pending.splice(0, end < 0 ? this.#pending.length : end);
+    if (due.length > 0) this.#write(this.#joined(due));
+  }
+
+  /** Most blocks follow each other in memory already, and are copied together. */
+  #joined(blocks: readonly PacketBlock[]): Buffer {
+    const length = blocks.reduce((sum, { length }) => sum + length, 0);
+    if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
+    let at = 0;
+    for (let first = 0; first < blocks.length; ) {
+      const { chunk, offset } = assertDefined(blocks[first]);
+      let end = offset;
+      for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])
+        end += next.length;
+      at += chunk.bytes.copy(this.#room, at, offset, end);
+      this.#buffer.release(chunk, end - offset);
+    }
+    return this.#room.subarray(0, at);
+  }
 }

@@ -1,9 +1,8 @@
-import type { Time } from "../../kernel/time.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
 import { recoveryOf } from "../../scenario/cockroach/recovery.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { BrokenInvariant } from "../../simulation/traced.ts";
 import type { CockroachProbe } from "../probe.ts";
-import { clockError } from "./clock-error.ts";
 import { convergence } from "./convergence.ts";
 import { Ledger } from "./ledger.ts";
 import { OverlayChecks } from "./overlay-checks.ts";
@@ -44,4 +43,13 @@ export function invariantsProbe(scenario: Scenario): {
     ...(invariants === "converge" ? [convergence(ledger, recoveryOf(scenario))] : []),
   ];
   return { probes: probes.map(guarded), broken: () => broken };
+}
+
+/** How far the clocks of a scenario may be from the true time, either way. */
+function clockError({ faults, duration }: Scenario): Duration {
+  return faults.reduce((sum, fault) => {
+    if (fault.kind !== "clock") return sum;
+    // Skews add up, and so does each time that a fault comes again before it is over.
+    return sum + fault.times * (Math.abs(fault.offset) + Math.ceil(Math.abs(fault.drift) * duration));
+  }, 0);
 }

@@ -1,10 +1,10 @@
-import type { Time } from "../../kernel/time.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import type { End } from "../open-connections.ts";
 import { type OverlayEdge, openConnections } from "../open-connections.ts";
 import { CutOffWatch } from "./cut-off.ts";
-import type { FaultImpact } from "./fault-impact.ts";
-import { Noticing } from "./noticing.ts";
+import type { FaultDetection, FaultImpact } from "./fault-impact.ts";
 import type { ActiveFault } from "./strike.ts";
 
 /** What faults do to the overlay: when they are noticed, and whom they cut off. */
@@ -112,5 +112,41 @@ export class OverlayWatch {
       event(noticing);
       if (noticing.isOver) this.#unnoticed.delete(noticing);
     }
+  }
+}
+
+/** Follows the connections that one fault has hit, until the running nodes have noticed. */
+class Noticing {
+  readonly #strike: ActiveFault;
+  readonly #connections: number;
+  /** The connections that a running node still holds. */
+  readonly #held: Readonly<Record<End, Set<OverlayEdge>>>;
+  #time: Duration | null = null;
+
+  constructor(strike: ActiveFault, open: Iterable<OverlayEdge>, runs: (node: number) => boolean) {
+    const hit = [...open].filter(({ client, server }) => strike.hits(client, server));
+    const heldBy = (end: End) => new Set(hit.filter((one) => one.heldBy[end] && runs(one[end])));
+    this.#strike = strike;
+    this.#held = { client: heldBy("client"), server: heldBy("server") };
+    this.#connections = new Set([...this.#held.client, ...this.#held.server]).size;
+  }
+
+  get isOver(): boolean {
+    return this.#time !== null || this.#connections === 0 || this.#strike.to !== null;
+  }
+
+  released(time: Time, connection: OverlayEdge, end: End): void {
+    if (this.isOver || this.#strike.action === "slows" || !this.#held[end].delete(connection)) return;
+    if (this.#held.client.size + this.#held.server.size === 0) this.#time = time - this.#strike.from;
+  }
+
+  /** A client's connection ended with an error of the transport. */
+  broke(time: Time, client: number, server: number): void {
+    if (this.isOver || this.#strike.action !== "slows") return;
+    if (this.#strike.hits(client, server)) this.#time = time - this.#strike.from;
+  }
+
+  measurement(): FaultDetection {
+    return { severs: this.#strike.action !== "slows", connections: this.#connections, time: this.#time };
   }
 }

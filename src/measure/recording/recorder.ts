@@ -1,4 +1,5 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../../simulation/membership.ts";
@@ -14,7 +15,6 @@ import { cutsOf } from "./cuts.ts";
 import { KnowledgeLog } from "./knowledge-log.ts";
 import { LinkLog } from "./link-log.ts";
 import { nodeStates, type RecordingColumns, type RecordingHeader } from "./recording.ts";
-import { ReleaseLog } from "./release-log.ts";
 import { siteLayout } from "./site-layout.ts";
 import { TrafficLog } from "./traffic-log.ts";
 
@@ -148,4 +148,35 @@ export function recorder(
       return packColumns(header, columns);
     },
   };
+}
+
+/** Which release each node runs, from the start of the run on. */
+class ReleaseLog {
+  readonly names: string[] = [];
+  readonly #time = new NumberLog();
+  readonly #node = new NumberLog();
+  readonly #index = new NumberLog();
+
+  constructor({ cluster, protocol, groupReleases }: Scenario) {
+    const presets = new Map(groupReleases.map(({ group, protocol: { preset } }) => [group, preset]));
+    for (const [index, { group }] of cluster.nodes.entries())
+      this.upgraded(0, [index + 1], presets.get(group) ?? protocol.preset);
+  }
+
+  upgraded(time: Time, nodes: readonly number[], release: string): void {
+    if (!this.names.includes(release)) this.names.push(release);
+    for (const node of nodes) {
+      this.#time.push(time);
+      this.#node.push(node);
+      this.#index.push(this.names.indexOf(release));
+    }
+  }
+
+  columns() {
+    return {
+      releaseTime: this.#time.values(),
+      releaseNode: this.#node.values(),
+      releaseIndex: this.#index.values(),
+    };
+  }
 }

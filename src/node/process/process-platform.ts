@@ -6,11 +6,12 @@ import { parseNode } from "../../gossip/peers/address-book.ts";
 import { nanosecondsSince1970, type Stamp } from "../../gossip/stamp.ts";
 import { hasData, valueData } from "../../gossip/wire/checksum.ts";
 import type { NodeDescriptor } from "../../gossip/wire/descriptors.ts";
+import type { Duration } from "../../kernel/time.ts";
+import type { Cancel } from "../app/interface.ts";
 import type { Platform, Timing } from "../app/platform.ts";
 import type { NetworkNode } from "../grpc/network-node.ts";
 import type { AddressFile } from "./address-file.ts";
 import { isForeignNode, ownDescriptor } from "./own-descriptor.ts";
-import { processTimer } from "./process-timer.ts";
 import { hashedId, type RealNodeSettings } from "./settings.ts";
 
 export interface ProcessParts {
@@ -153,3 +154,19 @@ export class ProcessPlatform implements Platform {
 
 /** Milliseconds. */
 const flushTime = 15;
+
+/** The longest timeout of Node.js, in milliseconds. */
+const longest = 2 ** 31 - 1;
+
+/** A timeout of any length. */
+function processTimer(delay: Duration, action: () => void): Cancel {
+  let timer: NodeJS.Timeout;
+  const wait = (milliseconds: number): void => {
+    timer = setTimeout(
+      milliseconds > longest ? () => wait(milliseconds - longest) : action,
+      Math.min(milliseconds, longest),
+    );
+  };
+  wait(Math.ceil(delay / 1e6));
+  return () => clearTimeout(timer);
+}

@@ -2,8 +2,8 @@ import "./results.css";
 import type { CurvesData } from "../html/convergence-block.ts";
 import type { SweepData } from "../html/sweep-data.ts";
 import { startConvergence } from "./convergence.ts";
+import { button, make } from "./dom.ts";
 import { readBlock } from "./page-data.ts";
-import { filterScenarios } from "./scenario-filters.ts";
 import { startPlane } from "./sweep-plane.ts";
 
 /** Starts what the pages of compare, check and sweep have beside the viewer of runs. */
@@ -15,4 +15,34 @@ export function startResults(): void {
   if (scenarios) filterScenarios(scenarios);
   if (convergence && curves !== null) startConvergence(convergence, curves.header);
   if (plane && sweep !== null) startPlane(plane, sweep.header);
+}
+
+/** Lets the list of a check be narrowed by result and by name. */
+function filterScenarios(list: HTMLElement): void {
+  const entries = [...list.querySelectorAll<HTMLElement>(".checked")];
+  const tagsOf = (entry: HTMLElement) => ["all", ...(entry.dataset.tags ?? "").split(",")];
+  const field = make("input", { type: "search", placeholder: "name or file", "aria-label": "search the scenarios" });
+  const nothing = make("p", { class: "note", role: "status" });
+  let chosen = "all";
+  const buttons = [...new Set(entries.flatMap(tagsOf))].map((tag) => {
+    const count = entries.filter((entry) => tagsOf(entry).includes(tag)).length;
+    const element = button(`${tag} ${count}`, `show: ${tag}`, () => {
+      chosen = tag;
+      show();
+    });
+    return { tag, element };
+  });
+  const show = () => {
+    const text = field.value.trim().toLowerCase();
+    for (const entry of entries) {
+      entry.hidden = !tagsOf(entry).includes(chosen) || !entry.dataset.name?.toLowerCase().includes(text);
+    }
+    for (const { tag, element } of buttons) element.setAttribute("aria-pressed", String(tag === chosen));
+    nothing.textContent = entries.every(({ hidden }) => hidden) ? "No scenario matches." : "";
+  };
+  field.addEventListener("input", show);
+  const elements = buttons.map(({ element }) => element);
+  list.before(make("div", { class: "controls filters", role: "group", "aria-label": "filters" }, ...elements, field));
+  list.after(nothing);
+  show();
 }

@@ -1,7 +1,6 @@
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Waker } from "../waker.ts";
-import { Lateness } from "./lateness.ts";
 
 /**
  * Drives a scheduler by the machine's clock: events run at their time, or as soon after it as the process can. External events, such as data
@@ -85,3 +84,22 @@ export class RealClock {
 /** Milliseconds. */
 const nap = 0.2;
 const timerPrecision: Duration = 2_000_000;
+
+/** Measures how late a process handles due events because it or the machine is busy. */
+class Lateness {
+  #waits = 0;
+  #total: Duration = 0;
+  max: Duration = 0;
+
+  /** Records a turn of the event loop, `late` of which was unplanned: events that became due in that part waited until its end. */
+  add(turn: Duration, late: Duration): void {
+    this.#waits += (late * late) / 2;
+    this.#total += turn;
+    this.max = Math.max(this.max, late);
+  }
+
+  /** The expected delay of an event at a random moment. */
+  get mean(): Duration {
+    return this.#total === 0 ? 0 : this.#waits / this.#total;
+  }
+}

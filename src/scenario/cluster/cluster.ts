@@ -8,7 +8,6 @@ import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { maxNodes } from "./node-fields.ts";
 import { zonesOf } from "./regions.ts";
-import { grown } from "./scale.ts";
 import type { DeclaredCluster } from "./schema.ts";
 import type { Cluster, Join, Localities, NodePlace } from "./settings.ts";
 
@@ -126,4 +125,19 @@ function placeNodes(
     cluster: 0,
     startDelay: 0,
   }));
+}
+
+/**
+ * The cluster grown to `count` nodes in the same proportions. The written nodes keep their ids, so that what refers to them keeps its meaning; their
+ * copies follow, round after round, and a last round that is not full is spread evenly over them.
+ */
+function grown(nodes: readonly NodePlace[], count: number): NodePlace[] {
+  const { length } = nodes;
+  const rest = count % length;
+  return Array.from({ length: count }, (_, index) => {
+    if (index < length) return assertDefined(nodes[index]);
+    const step = index % length;
+    const original = index < count - rest ? step : Math.floor(((step + 0.5) * length) / rest);
+    return { ...assertDefined(nodes[original]), copyOf: original + 1 };
+  });
 }

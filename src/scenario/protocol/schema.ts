@@ -1,9 +1,62 @@
 import type * as z from "zod";
+import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import { releaseSchema } from "../cockroach/schema.ts";
-import { hasKey, oneOf } from "../fields.ts";
+import { boolean, enumOf, filePath, hasKey, mapping, oneOf, real, share, size, whole } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
-import { moduleSchema, shippedSchema } from "./hosted-schema.ts";
+import { durationWithin, moduleOptions } from "./option-fields.ts";
 import { shippedProtocols, shippedWith } from "./registry.ts";
+import type { RegisteredProtocol } from "./rules.ts";
+
+type Shipped = { readonly preset: string } & Readonly<Record<string, OptionValue>>;
+
+/** `protocol` with a preset of this protocol. */
+function shippedSchema({ protocol, presets }: RegisteredProtocol) {
+  const options = Object.entries(protocol.options ?? {}).map(([name, spec]) => [
+    name,
+    optionField(spec)
+      .exactOptional()
+      .describe(spec.description ?? ""),
+  ]);
+  const described = Object.entries(presets).map(([name, { description }]) => `\`${name}\`: ${description}`);
+  const fields = mapping({
+    preset: enumOf(...(Object.keys(presets) as [string])).describe(described.join(" ")),
+    ...Object.fromEntries(options),
+  }) as z.ZodType as z.ZodType<Shipped, Shipped>;
+  return fields.transform(({ preset, ...options }) => ({ shipped: preset, options }));
+}
+
+function optionField(spec: OptionSpec): z.ZodType {
+  if (spec.type === "choice") return enumOf(...(spec.of as [string]));
+  const { min = 0, max = Number.MAX_SAFE_INTEGER } = spec as { readonly min?: number; readonly max?: number };
+  switch (spec.type) {
+    case "boolean":
+      return boolean();
+    case "share":
+      return share();
+    case "integer":
+      return whole(min, max);
+    case "number":
+      return real(min, max);
+    case "size":
+      return size(min, max);
+    case "duration":
+      return durationWithin(min, max);
+  }
+}
+
+/** `protocol` with a user's module. */
+const moduleSchema = mapping(
+  {
+    module: filePath("a JavaScript or TypeScript file").describe(
+      "File, relative to this one, whose default export is a protocol (protocols.md). It runs only with `--allow-code`.",
+    ),
+    options: moduleOptions().exactOptional().describe("The module's options."),
+    membership: boolean()
+      .exactOptional()
+      .describe("Measures membership and failure detection, which the module must report. By default false."),
+  },
+  new Map([["preset", 'expected either "preset" or "module", found both; an empty "preset:" removes that of a base']]),
+);
 
 /** By the protocol's name, which the type does not know. */
 const shippedSchemas = Object.fromEntries(

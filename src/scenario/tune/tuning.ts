@@ -1,4 +1,5 @@
-import { assertDefined } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
+import { exactDuration } from "../../kernel/units.ts";
 import { expectedMetric } from "../expect/schema.ts";
 import { distributions, type Metric, type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
@@ -6,9 +7,9 @@ import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";
 import type { DeclaredRange } from "../sweep/schema.ts";
 import type { LevelValue } from "../sweep/sweep-levels.ts";
+import { type LevelRange, levelRangeOf, listedValues, quantityIn, type RangeOptions } from "../sweep/sweep-levels.ts";
 import { checkVariedField } from "../sweep/varied-field.ts";
 import { type FieldPath, placeOf, show, type WrittenMapping } from "../written.ts";
-import { tunedLevels } from "./levels.ts";
 import type { DeclaredTuning } from "./schema.ts";
 
 /** What a scenario's `tune` says. */
@@ -86,4 +87,43 @@ function problemOf({ metric: { name, worse }, direction }: Objective, earlier: r
   if (name.startsWith("protocol.") || worse !== (direction === "minimize" ? "lower" : "higher")) return null;
   const [better, other] = direction === "minimize" ? ["more", "maximize"] : ["less", "minimize"];
   return `${better} of ${name} is better, so use "${other}"; "gossipsim explore" searches for the worst case`;
+}
+
+/** Of a range without `values` or `step`. */
+const usualLevels = 13;
+
+/** The values that a search may give a field; none if something is wrong with them. */
+function tunedLevels(
+  tree: WrittenMapping,
+  declared: readonly unknown[] | DeclaredRange,
+  options: RangeOptions,
+): readonly LevelValue[] {
+  if (Array.isArray(declared)) return listedValues(tree, options.at);
+  const range = levelRangeOf(tree, declared as DeclaredRange, options);
+  return range === null ? [] : (range.values ?? roundLevels(range));
+}
+
+/** The ends as they are, and between them numbers that people would write into a configuration. */
+function roundLevels({ at }: LevelRange): LevelValue[] {
+  const levels = Array.from({ length: usualLevels }, (_, index) => at(index / (usualLevels - 1)));
+  const distinct = (some: readonly LevelValue[]) => new Set(some.map(({ quantity }) => quantity?.number)).size;
+  const isEnd = (index: number) => index === 0 || index === usualLevels - 1;
+  for (const digits of [2, 3]) {
+    const rounded = levels.map((level, index) => roundedTo(level, isEnd(index) ? 15 : digits));
+    if (distinct(rounded) === distinct(levels)) return rounded;
+  }
+  return levels;
+}
+
+function roundedTo({ written, quantity }: LevelValue, digits: number): LevelValue {
+  const round = (number: number) => Number(number.toPrecision(digits));
+  const { number, unit } = notNull(quantity);
+  const old = written.kind === "scalar" ? written.value : null;
+  const value =
+    typeof old !== "string"
+      ? round(number)
+      : unit === "ns"
+        ? exactDuration(round(number))
+        : old.replace(/[\d.]+/, (figures) => String(round(Number(figures))));
+  return { written: { kind: "scalar", place: written.place, value }, quantity: quantityIn(String(value)) };
 }

@@ -3,11 +3,11 @@ import type { Tier } from "../../../gossip/wire/descriptors.ts";
 import { parseLocality } from "../../../gossip/wire/locality.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback } from "../../../node/grpc/address.ts";
+import { isWholeOption, type TunedOptions, tuningOf } from "../../../node/process/protocol-options.ts";
 import { nearestName } from "../../../scenario/nearest-name.ts";
 import { readAddress } from "../../addresses.ts";
 import type { Arguments, Command } from "../../command.ts";
 import type { NodeRequest } from "./node-request.ts";
-import { readTuning } from "./read-tuning.ts";
 
 const defaultRelease: Release = "cockroach-2.1";
 
@@ -119,4 +119,18 @@ function readLocality(text: string): Tier[] {
   const tiers = parseLocality(text);
   if (tiers !== null) return tiers;
   throw new UserError(`--locality: expected tiers such as region=eu,zone=a, found ${JSON.stringify(text)}`);
+}
+
+/** The values of `--set`, as `tune` prints them. Throws `UserError`. */
+function readTuning(assignments: readonly string[], policy: string): TunedOptions {
+  const entries = assignments.map((text) => {
+    const [, name, value = ""] = /^protocol\.([^=]+)=(.*)$/.exec(text) ?? [];
+    if (name === undefined) throw new UserError(`--set: expected protocol.NAME=VALUE, found ${JSON.stringify(text)}`);
+    return [name, isWholeOption(name) && /^\d+$/.test(value) ? Number(value) : value];
+  });
+  try {
+    return tuningOf(Object.fromEntries(entries), policy);
+  } catch (error) {
+    throw new UserError(`--set ${(error as Error).message}`);
+  }
 }

@@ -11,7 +11,6 @@ import { listening, RealNode } from "../../../node/process/real-node.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { Io } from "../../../runner/io.ts";
 import { imitate, isImitationCluster, maxImitatedId } from "./imitation.ts";
-import { jsonLog } from "./log-lines.ts";
 import { type NodeRequest, settingsOfRequest } from "./node-request.ts";
 import { StatusServer } from "./status-server.ts";
 
@@ -80,4 +79,11 @@ function reasonToRestart(error: Error, { nodeId, join }: NodeRequest): string {
   if (!(error instanceof IdCollisionError)) return "internal error";
   if (nodeId === null && join.length > 0 && error.id <= maxImitatedId) return "another node has chosen the same id";
   throw new UserError(`the node at ${error.address} has the id ${error.id} already; choose another with --id`);
+}
+
+/** Writes a log of one JSON object a line: `{"time":"2026-12-19T00:00:00.000Z","level":"info","event":"listening","address":"127.0.0.1:26257"}`. */
+function jsonLog(write: (text: string) => void): Log {
+  return (level, event, details = {}) => {
+    write(`${JSON.stringify({ time: new Date().toISOString(), level, event, ...details })}\n`);
+  };
 }

@@ -4,6 +4,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { hanging } from "../../../report/text-layout.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
@@ -11,6 +12,8 @@ import { refuseHopeless } from "../../../runner/hopeless.ts";
 import type { Io } from "../../../runner/io.ts";
 import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import { reportFailure } from "../../../runner/report-failure.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Study } from "../../../scenario/sweep/study.ts";
 import { type Executor, type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/executor.ts";
 import type { TuningMeans } from "../../../studies/tune/plan/candidate-runs.ts";
 import { tuningJournal } from "../../../studies/tune/plan/journal.ts";
@@ -18,8 +21,9 @@ import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
 import { tuneScenario } from "../../../studies/tune/plan/tune.ts";
 import type { TuningResult } from "../../../studies/tune/report/result.ts";
 import { tuningTerminal } from "../../../studies/tune/report/terminal.ts";
+import { formatAim } from "../../../studies/tune/report/words.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
-import { announceTuning, presentStudy } from "./announce.ts";
+import { formatRuns } from "../sweep/announce.ts";
 import { tuningProgress } from "./progress.ts";
 
 export interface TuningOptions {
@@ -128,4 +132,38 @@ async function writeTuning(
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);
   else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report: ${folder}\n`));
+}
+
+/** A sweep of one point, by which the time of all candidates is estimated. */
+function presentStudy(scenario: Scenario): Study {
+  const sweep = { axes: [], points: [[]], metrics: null };
+  return { scenario, sweep, settingsAt: () => [], scenarioAt: () => scenario, expectingAt: () => scenario };
+}
+
+/** What varies, the seeds, and about how long the search takes. */
+async function announceTuning(
+  { scenario, space, objectives, seeds, budget }: TuningPlan,
+  executor: Executor,
+  width: number,
+): Promise<string> {
+  const estimate = await executor.estimate([0]);
+  const rows = [
+    ...space.axes.map(
+      ({ path, values, presentValue }) =>
+        [path, `${listed(values)}${presentValue === null ? "" : ` (now ${presentValue})`}`] as const,
+    ),
+    ["seeds", `${countOf(seeds.search.length, "seed")} to search, and ${seeds.confirmation.length} others to confirm`],
+    ["to do", `at most ${formatRuns([0], { seeds: budget, estimate }, executor)}`],
+  ] as const;
+  const column = Math.max(...rows.map(([name]) => name.length)) + 2;
+  const aim = formatAim(objectives.map(({ metric, direction }) => ({ metric: metric.name, direction })));
+  const lines = rows.flatMap(([name, text]) => hanging(name.padEnd(column), text, width));
+  return visibleText([`${scenario.name}: searching for the ${aim}`, ...lines, ""].join("\n"));
+}
+
+const mostListed = 50;
+
+function listed(values: readonly string[]): string {
+  if (values.length <= mostListed) return values.join(", ");
+  return `${values.slice(0, 5).join(", ")}, …, ${values.at(-1)}: ${countOf(values.length, "value")}`;
 }

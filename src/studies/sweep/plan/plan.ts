@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { UserError } from "../../../kernel/user-error.ts";
 import { codeOption, runCommand, sweepCommand } from "../../../runner/command-lines.ts";
@@ -5,10 +6,12 @@ import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
 import { memoryShortfall } from "../../../runner/hopeless.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
+import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
-import { readWithDigest } from "./source-digest.ts";
+import { readStudy } from "../../../scenario/sweep/study.ts";
+import { plainValue } from "../../../scenario/written.ts";
 
 /** A study with its seeds, and the shell commands that repeat it. */
 export interface SeededStudy {
@@ -101,4 +104,32 @@ export function expectingScenarioOf(study: Study, point: number): Scenario {
 
 function asUserError(error: unknown): unknown {
   return error instanceof ScenarioError ? new UserError(...error.lines) : error;
+}
+
+/**
+ * Reads a study. The digest covers the values that are written, in any order, and the tables that they name. It is stored in journals, so its definition is part of
+ * their format.
+ */
+function readWithDigest(source: ScenarioSource): { readonly study: Study; readonly digest: string } {
+  const texts = new Map<string, string>();
+  const read = (path: string) => {
+    const text = texts.get(path) ?? source.read(path);
+    texts.set(path, text);
+    return text;
+  };
+  const { entries } = readLayers({ ...source, read });
+  const layers = new Set(texts.keys());
+  const study = readStudy({ ...source, read });
+  const settings = [...entries].filter(([key]) => !decidesNothing.includes(key));
+  const tables = [...texts].filter(([path]) => !layers.has(path)).map(([, text]) => text.replaceAll("\r\n", "\n"));
+  const written = [Object.fromEntries(settings.map(([key, { value }]) => [key, plainValue(value)])), tables.sort()];
+  return { study, digest: createHash("sha256").update(JSON.stringify(written, sortedKeys)).digest("hex").slice(0, 16) };
+}
+
+/** For a run whose point and seed are given. */
+const decidesNothing = ["name", "description", "seed", "seeds", "expect", "baseline", "sweep", "explore", "tune"];
+
+function sortedKeys(_: string, value: unknown): unknown {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
