@@ -17,11 +17,13 @@ export type Reading =
   | { readonly kind: "text"; readonly text: string; readonly asked: boolean };
 
 /**
- * Reads a command line. yargs parses it and writes the help; errors name the nearest known command or option. Throws `UserError`.
+ * Reads a command line. yargs parses it and writes the help; errors name the nearest known command or option. Throws
+ * `UserError`.
  */
 export function readArguments(argv: readonly string[], commands: readonly Command[]): Reading {
   if (argv.length === 0) return { kind: "text", text: overview(commands), asked: false };
-  // yargs lays out the help page of a command whenever that runs, too. With all options and examples on it that takes a tenth of a short run.
+  // yargs lays out the help page of a command whenever that runs, too. With all options and examples on it that takes a
+  // tenth of a short run.
   const isHelpShown = argv.some((word) => /^-(?:-h|[^-]*h)/.test(word));
   const parser = createParser();
   let chosen: Command | undefined;

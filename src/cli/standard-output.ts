@@ -8,8 +8,9 @@ export class ClosedPipe extends Error {
 }
 
 /**
- * Writes all of `text` to a file descriptor before it returns. `process.stdout` takes a short write, as on a full disk, for a whole one, and
- * loses the rest without an error. Throws `ClosedPipe`, or `SystemError` with what the operating system says.
+ * Writes all of `text` to a file descriptor before it returns. `process.stdout` takes a short write, as on a full disk,
+ * for a whole one, and loses the rest without an error. Throws `ClosedPipe`, or `SystemError` with what the operating
+ * system says.
  */
 export function writeWhole(descriptor: number, text: string): void {
   const bytes = Buffer.from(text);

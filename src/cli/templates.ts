@@ -23,7 +23,10 @@ export function commandOfTemplate(template: string): string {
   return /^(sweep|tune):/m.exec(readTemplate(template))?.[1] ?? "run";
 }
 
-/** The scenario of a template under a name of its own; `schema` is where an editor finds the JSON Schema, as seen from the file. */
+/**
+ * The scenario of a template under a name of its own; `schema` is where an editor finds the JSON Schema, as seen from
+ * the file.
+ */
 export function fromTemplate(template: string, name: string, schema: string): string {
   return readTemplate(template)
     .replace(/^(# yaml-language-server: \$schema=).*/, (_, start) => start + schema)

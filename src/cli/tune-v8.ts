@@ -1,12 +1,13 @@
 /**
- * V8 lets a heap grow up to fourfold between full collections. With twofold, 1,000 nodes take 1.1 GB instead of 1.8, in the same time. The setting
- * affects all threads of the process, so only the command line uses it, and not the library.
+ * V8 lets a heap grow up to fourfold between full collections. With twofold, 1,000 nodes take 1.1 GB instead of 1.8, in
+ * the same time. The setting affects all threads of the process, so only the command line uses it, and not the library.
  */
 const heapGrowingPercent = 100;
 
 /**
- * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a sixth of this, a short run spends a fifth of its time on
- * optimizing functions that are hardly used any more. Later versions have another compiler before that, and no such setting.
+ * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a sixth of this, a short run
+ * spends a fifth of its time on optimizing functions that are hardly used any more. Later versions have another
+ * compiler before that, and no such setting.
  */
 const initialBudget = 400_000;
 const laterBudget = 135_000;
@@ -14,7 +15,10 @@ const laterBudget = 135_000;
 /** A run that lasts longer than this many milliseconds gains more from early optimization than that costs. */
 const shortRun = 700;
 
-/** Sets V8's options once the first thread is ready. Once an option has changed, Node.js cannot use its precompiled modules, and a thread takes 50 ms longer to start. */
+/**
+ * Sets V8's options once the first thread is ready. Once an option has changed, Node.js cannot use its precompiled
+ * modules, and a thread takes 50 ms longer to start.
+ */
 export function tuneV8(): void {
   process.once("worker", (worker) => worker.once("message", setOptions));
 }

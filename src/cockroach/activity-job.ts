@@ -23,7 +23,10 @@ export interface SimulatedSink {
   whenFree(job: Job): void;
 }
 
-/** One pass of an activity. The object serves all passes, since an activity has at most one waiting. The wake-up costs, and then each message it sends. */
+/**
+ * One pass of an activity. The object serves all passes, since an activity has at most one waiting. The wake-up costs,
+ * and then each message it sends.
+ */
 export class ActivityJob extends Activity implements Job, Alarmed {
   readonly host: ActivityHost;
   readonly cost: Duration;

@@ -55,7 +55,10 @@ export interface CockroachPlugins {
   readonly outside?: Outside | undefined;
 }
 
-/** What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a release and a disk. */
+/**
+ * What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a
+ * release and a disk.
+ */
 export class CockroachCluster implements AppWorld {
   readonly scheduler: Scheduler;
   readonly random: Random;
@@ -294,8 +297,8 @@ export class CockroachCluster implements AppWorld {
   }
 
   /**
-   * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first member that runs. Asks again while
-   * it cannot be reached.
+   * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first
+   * member that runs. Asks again while it cannot be reached.
    */
   #requestId(machine: Machine, node: CockroachNode): void {
     if (this.node(machine.id) !== node) return;

@@ -1,6 +1,6 @@
 /**
- * The order in which a node without an id asks the addresses of its list: each once, before it waits for its bootstrap loop. So do CockroachDB's
- * nodes since 20.2; earlier ones took each other for themselves, and waited for a second.
+ * The order in which a node without an id asks the addresses of its list: each once, before it waits for its bootstrap
+ * loop. So do CockroachDB's nodes since 20.2; earlier ones took each other for themselves, and waited for a second.
  */
 export class JoinRound {
   readonly #addresses: readonly string[];

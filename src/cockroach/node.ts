@@ -276,5 +276,8 @@ function keyPattern(keys: string): RegExp {
   return new RegExp(`^${keys.replace(/[\\^$.+?()[\]{}|]/g, "\\$&").replaceAll("*", ".*")}$`, "s");
 }
 
-/** A set-up consists of many small steps (accept, preface, settings, a heartbeat each way), between which other work has its turn. */
+/**
+ * A set-up consists of many small steps (accept, preface, settings, a heartbeat each way), between which other work has
+ * its turn.
+ */
 const setUpStep: Duration = 25 * microsecond;

@@ -13,7 +13,9 @@ export type CockroachProbe = Probe<{
   readonly end: TracedStreamEnd;
 }>;
 
-/** A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3). */
+/**
+ * A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3).
+ */
 export interface TracedGossip extends OverlayNode {
   /** Of its release, with those of the scenario. */
   readonly options: GossipOptions;

@@ -22,7 +22,9 @@ export function cockroachCode(scenario: Scenario, plugins: CockroachPlugins = {}
   };
 }
 
-/** The options of a node are those of its machine's release, which groups and upgrades set apart from the scenario's. */
+/**
+ * The options of a node are those of its machine's release, which groups and upgrades set apart from the scenario's.
+ */
 function protocolOf(cluster: CockroachCluster): SystemProtocol {
   return {
     ...cockroachDeclarations,

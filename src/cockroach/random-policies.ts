@@ -1,6 +1,8 @@
 import type { WorldDice } from "./dice.ts";
 
-/** Who runs the regional policy: options of the cluster and of its second group, and the policies that upgrades lead to. */
+/**
+ * Who runs the regional policy: options of the cluster and of its second group, and the policies that upgrades lead to.
+ */
 interface PolicyMix {
   readonly ofCluster: readonly string[];
   readonly ofGroup: readonly string[];

@@ -28,7 +28,10 @@ interface Parts {
   readonly faults: readonly string[];
 }
 
-/** A node that was down for so long has lost the lease of range 1 (src/cockroach/workload/background.ts), in the releases with the shortest. */
+/**
+ * A node that was down for so long has lost the lease of range 1 (src/cockroach/workload/background.ts), in the
+ * releases with the shortest.
+ */
 const leaseDuration = 6_000;
 const maxFault = 25_000;
 
@@ -36,8 +39,8 @@ const maxFault = 25_000;
 const margin: Duration = 10 * second;
 
 /**
- * The world of a seed. It must converge, except for one in ten that may fall apart for good. With `regional`, some or all nodes run that
- * policy, some or all of the time.
+ * The world of a seed. It must converge, except for one in ten that may fall apart for good. With `regional`, some or
+ * all nodes run that policy, some or all of the time.
  */
 export function randomWorld(seed: number, policy?: "regional"): RandomWorld {
   const random = new Random(`world ${seed}`);
@@ -75,8 +78,9 @@ function healing(
   // If all nodes know node 1, any other node may go down for good.
   const mortal = overlay === null && (join === "first" || join.startsWith("{ nodes"));
   const persist = dice("persist").chance(0.5);
-  // When a lease moves, several nodes publish the sentinel. A node that cleans up its bootstrap addresses (H3) may then keep only those of its
-  // own part, and the parts never find each other (test/cockroach/invariants/known-limits.test.ts).
+  // When a lease moves, several nodes publish the sentinel. A node that cleans up its bootstrap addresses (H3) may then
+  // keep only those of its own part, and the parts never find each other
+  // (test/cockroach/invariants/known-limits.test.ts).
   const maxCrash = sentinel.moves && persist ? leaseDuration - 1_000 : maxFault;
   const first = Math.ceil(nodes / 2);
   const site = network.hasSites ? ", site: even" : "";
@@ -277,8 +281,9 @@ function sentinelOf(
 }
 
 /**
- * Graphs of addresses along which every part of a cluster finds the one with the sentinel: it alone does not look for others. Where each node
- * knows some others, a part may know only itself; so each knows all, or half of them where there is no sentinel and everybody looks.
+ * Graphs of addresses along which every part of a cluster finds the one with the sentinel: it alone does not look for
+ * others. Where each node knows some others, a part may know only itself; so each knows all, or half of them where
+ * there is no sentinel and everybody looks.
  */
 function joinOf(dice: WorldDice, nodes: number, sentinel: boolean): string {
   const others = dice.sample(
@@ -292,7 +297,8 @@ function joinOf(dice: WorldDice, nodes: number, sentinel: boolean): string {
 
 function networkOf(dice: WorldDice, nodes: number, isRegional: boolean) {
   const names = ["p", "q", "r", "s"].slice(0, dice.between(2, Math.min(4, Math.max(2, nodes))));
-  // Clients that find all nodes full bounce between them as fast as the network lets them (rule N1): in a large cluster, not too fast.
+  // Clients that find all nodes full bounce between them as fast as the network lets them (rule N1): in a large
+  // cluster, not too fast.
   const large = nodes > 7;
   const latency = dice.of(
     large
@@ -465,8 +471,8 @@ function link(dice: WorldDice, options: FaultOptions): string {
 }
 
 /**
- * Slowness factors multiply, and a node that is too slow never keeps up. So a repeated fault ends before it begins again, and one of several
- * faults has a small factor.
+ * Slowness factors multiply, and a node that is too slow never keeps up. So a repeated fault ends before it begins
+ * again, and one of several faults has a small factor.
  */
 function slow(dice: WorldDice, options: FaultOptions): string {
   const { when, every } = moment(dice, options);

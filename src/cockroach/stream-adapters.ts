@@ -20,8 +20,9 @@ import { CallbackJob } from "../simulation/job.ts";
 import type { Trace } from "../simulation/trace.ts";
 import type { ActivityHost, SimulatedSink } from "./activity-job.ts";
 
-// The core's streams (gossip/environment.ts) over those of the virtual network. An adapter charges the host's processor for each message, encodes it when
-// asked to, and keeps back what the transport does not take yet; while it does, the loop that sends on the stream does not run.
+// The core's streams (gossip/environment.ts) over those of the virtual network. An adapter charges the host's processor
+// for each message, encodes it when asked to, and keeps back what the transport does not take yet; while it does, the
+// loop that sends on the stream does not run.
 
 /** The host at whose end of a stream an adapter is. */
 export interface StreamHost extends ActivityHost {
@@ -42,8 +43,9 @@ export interface StreamHost extends ActivityHost {
 type Message = Request | Response;
 
 /**
- * Carries a message all its way: it is a job for the processor that sends it, a packet, and a job for the processor that receives it; never two of them at once.
- * Its `message` is null, unless the message travels encoded or a probe keeps it.
+ * Carries a message all its way: it is a job for the processor that sends it, a packet, and a job for the processor
+ * that receives it; never two of them at once. Its `message` is null, unless the message travels encoded or a probe
+ * keeps it.
  */
 class MessageJob extends MessagePacket implements Job {
   next: Job | null = null;
@@ -100,8 +102,8 @@ class MessageJob extends MessagePacket implements Job {
 }
 
 /**
- * Jobs whose messages have been processed, linked by `next`. Most answers take the job of the message that they answer, which is still in the cache. Those of
- * messages that never arrive are left to the garbage collector.
+ * Jobs whose messages have been processed, linked by `next`. Most answers take the job of the message that they answer,
+ * which is still in the cache. Those of messages that never arrive are left to the garbage collector.
  */
 let freeJobs: MessageJob | null = null;
 
@@ -324,7 +326,9 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
     for (const request of requests) this.arrived(request);
   }
 
-  /** The receiver's loop answers each Request before it reads the next: it does not read while its answer is kept back. */
+  /**
+   * The receiver's loop answers each Request before it reads the next: it does not read while its answer is kept back.
+   */
   protected override arrived(request: MessageJob): void {
     if (!this.isBlocked) {
       this.takeIn(request);

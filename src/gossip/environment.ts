@@ -3,8 +3,8 @@ import type { Stamp } from "./stamp.ts";
 import type { Request, Response } from "./wire/messages.ts";
 
 /**
- * What a node needs from outside: clock, random numbers, streams, and a scheduler for its activities. The simulation gives it over virtual
- * time and a virtual network; a server would give it over timers and gRPC.
+ * What a node needs from outside: clock, random numbers, streams, and a scheduler for its activities. The simulation
+ * gives it over virtual time and a virtual network; a server would give it over timers and gRPC.
  *
  * Rules: V2, T2, B.15 (what is left to the world).
  */
@@ -30,8 +30,8 @@ export interface Scheduling {
   /** Wakes both; which of them runs first is open (V2). */
   race(sender: Activity, receiver: Activity): void;
   /**
-   * Whether a client that has received infos sends its own before it reads the next Response, which may refuse it (B.15). Null: whichever comes first. Asked once
-   * for each client.
+   * Whether a client that has received infos sends its own before it reads the next Response, which may refuse it
+   * (B.15). Null: whichever comes first. Asked once for each client.
    */
   sendsAhead(): boolean | null;
 }
@@ -61,15 +61,18 @@ export interface ServerStreamHandler {
   closed(reason: string | null): void;
 }
 
-/** Owner of activities. An object instead of a function for each: a cluster has a dozen activities for each of its nodes. */
+/**
+ * Owner of activities. An object instead of a function for each: a cluster has a dozen activities for each of its
+ * nodes.
+ */
 export interface Loops {
   /** One pass of the loop. */
   pass(loop: Activity): void;
 }
 
 /**
- * A loop of the original, divided into passes. At most one signal is pending: however many arrive before a pass, it runs once and sees all their
- * effects. The environment implements wake-ups and timers.
+ * A loop of the original, divided into passes. At most one signal is pending: however many arrive before a pass, it
+ * runs once and sees all their effects. The environment implements wake-ups and timers.
  */
 export abstract class Activity {
   readonly #owner: Loops;
@@ -102,7 +105,10 @@ export abstract class Activity {
     this.setTimer(delay);
   }
 
-  /** Marks the activity as pending without scheduling it; the caller must ensure that `run` follows. False if it was pending already. */
+  /**
+   * Marks the activity as pending without scheduling it; the caller must ensure that `run` follows. False if it was
+   * pending already.
+   */
   claim(): boolean {
     if (this.#signalled || this.#stopped) return false;
     this.#signalled = true;
@@ -122,7 +128,10 @@ export abstract class Activity {
   }
 }
 
-/** What made a client start: a loop of the node, another node's forward, a call of `connect`, or a peer that its policy names. */
+/**
+ * What made a client start: a loop of the node, another node's forward, a call of `connect`, or a peer that its policy
+ * names.
+ */
 export type DialCause = "bootstrap" | "forward" | "tighten" | "call" | "policy";
 
 /** Events of a node's connections, for observers. */
@@ -141,7 +150,9 @@ export type ConnectionEvent =
 export interface Observer {
   /** An info entered the store: published here or accepted from a peer. */
   stored(info: Info): void;
-  /** The store rejected a value that the node published, since it holds a different one that is as new or newer (S4). */
+  /**
+   * The store rejected a value that the node published, since it holds a different one that is as new or newer (S4).
+   */
   refused(key: string): void;
   /** `count` callbacks ran (K3). */
   calledBack(count: number): void;

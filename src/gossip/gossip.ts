@@ -31,19 +31,23 @@ const patterns = {
 /**
  * A node of the gossip network.
  *
- * 1. The bootstrap loop (bootstrap.ts) dials one of the addresses that the node was given. A client (client.ts) opens a stream there and sends its
+ * 1. The bootstrap loop (bootstrap.ts) dials one of the addresses that the node was given. A client (client.ts) opens a
+ * stream there and sends its
  *    high-water stamps.
- * 2. The server at the other end (server.ts) accepts the stream or, when it is full, forwards the client to one of its own peers. Either way it
+ * 2. The server at the other end (server.ts) accepts the stream or, when it is full, forwards the client to one of its
+ * own peers. Either way it
  *    sends the infos that the client lacks.
  * 3. From then on each side sends the other what is new whenever an info enters its store (infostore.ts).
- * 4. The manage loop (manage-loop.ts) looks after the connections: it follows forwards, dials nodes that are more than `maxHops` away (tighten),
+ * 4. The manage loop (manage-loop.ts) looks after the connections: it follows forwards, dials nodes that are more than
+ * `maxHops` away (tighten),
  *    and once a minute drops the least useful connection of a full node (cull).
  * 5. A node that has lost its connections or the sentinel is stalled, and goes back to 1.
  *
- * Whom it dials, admits and drops in these steps, and when it sends, is decided by its policy (policy/policy.ts); the steps describe the shipped one.
+ * Whom it dials, admits and drops in these steps, and when it sends, is decided by its policy (policy/policy.ts); the
+ * steps describe the shipped one.
  *
- * The node has no clock, timer, socket or random numbers of its own: its environment (environment.ts) provides them. What its parts ask of each
- * other is in node-services.ts.
+ * The node has no clock, timer, socket or random numbers of its own: its environment (environment.ts) provides them.
+ * What its parts ask of each other is in node-services.ts.
  *
  * Rules: K6, H1 and H3 (the order of dials), B.13.
  */
@@ -72,12 +76,17 @@ export class Gossip {
     this.#node.redial();
   }
 
-  /** Gives the node its id, once the cluster has assigned it. Until then the node can neither publish nor count as anybody's peer. */
+  /**
+   * Gives the node its id, once the cluster has assigned it. Until then the node can neither publish nor count as
+   * anybody's peer.
+   */
   assignId(nodeId: number): void {
     this.#node.assignId(nodeId);
   }
 
-  /** H1: gives the node a memory for bootstrap addresses that outlives its process. The addresses in it are dialled too. */
+  /**
+   * H1: gives the node a memory for bootstrap addresses that outlives its process. The addresses in it are dialled too.
+   */
   setStorage(storage: BootstrapStorage): void {
     const { bootstrap, bootstrapAddresses } = this.#node;
     bootstrapAddresses.setStorage(storage);
@@ -95,12 +104,16 @@ export class Gossip {
     this.#node.stop();
   }
 
-  /** Frees what the node holds in records that it shares with others. Nothing of the node may run or be read afterwards. */
+  /**
+   * Frees what the node holds in records that it shares with others. Nothing of the node may run or be read afterwards.
+   */
   dispose(): void {
     this.#node.dispose();
   }
 
-  /** Publishes a value under a key for `ttl` nanoseconds (0: no expiry). False when the store holds something fresher. */
+  /**
+   * Publishes a value under a key for `ttl` nanoseconds (0: no expiry). False when the store holds something fresher.
+   */
   addInfo(key: string, data: Uint8Array, ttl: number): boolean {
     return this.#node.publish([{ key, data, ttl }]);
   }
@@ -125,7 +138,10 @@ export class Gossip {
     return info === undefined ? undefined : readValue(key, info.value.bytes);
   }
 
-  /** Calls back for each info that matches: once for those already in the store, then for each change. Returns a function that unregisters. */
+  /**
+   * Calls back for each info that matches: once for those already in the store, then for each change. Returns a
+   * function that unregisters.
+   */
   registerCallback(pattern: KeyPattern, callback: InfoCallback, options: ListenerOptions = {}): () => void {
     return this.store.register(pattern, callback, options);
   }

@@ -6,8 +6,9 @@ import { nanosecondsSince1970, type Stamp } from "./stamp.ts";
 import type { ConnectionStatus } from "./status.ts";
 
 /**
- * Everything that a node knows, as plain JSON with the field names of CockroachDB's `/_status/gossip/local`. 64-bit integers are texts; sizes and
- * ids are numbers. `rawBytesOf` may show other values, with their headers, than those that the node holds.
+ * Everything that a node knows, as plain JSON with the field names of CockroachDB's `/_status/gossip/local`. 64-bit
+ * integers are texts; sizes and ids are numbers. `rawBytesOf` may show other values, with their headers, than those
+ * that the node holds.
  *
  * Rules: B.13.
  */

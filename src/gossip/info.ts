@@ -47,7 +47,9 @@ export class InfoRecord {
   readonly dialect: Dialect;
   /** Bytes of the encoded Info without hops and peer id. */
   readonly length: number;
-  /** The encoded fields up to `hops`, kept by the codec once it has written them: an info travels over many connections. */
+  /**
+   * The encoded fields up to `hops`, kept by the codec once it has written them: an info travels over many connections.
+   */
   encoded: Uint8Array | null = null;
 
   constructor(key: Key, fields: Omit<InfoRecordFields, "key">, dialect: Dialect) {
@@ -62,7 +64,10 @@ export class InfoRecord {
   }
 }
 
-/** An info as users of a node see it (A.1). Immutable; knows its encoded length (A.4). Stores and messages hold it as an integer (records/infos.ts). */
+/**
+ * An info as users of a node see it (A.1). Immutable; knows its encoded length (A.4). Stores and messages hold it as an
+ * integer (records/infos.ts).
+ */
 export class Info implements InfoFields {
   readonly record: InfoRecord;
   readonly hops: number;

@@ -1,7 +1,8 @@
 import { utf8Length } from "./wire/varint.ts";
 
 /**
- * The key of an info. It has an index once the info is in a `Records`, whose table (key-table.ts) keeps one object for each text.
+ * The key of an info. It has an index once the info is in a `Records`, whose table (key-table.ts) keeps one object for
+ * each text.
  *
  * Rules: B.12, D.1 16.
  */

@@ -37,8 +37,9 @@ export interface NewInfo {
 }
 
 /**
- * The internal services of a node. Server, clients, bootstrap loop, manage loop and address book each use them through their own interface. One
- * object implements all of these, since a cluster has thousands of nodes. Not public: see gossip.ts.
+ * The internal services of a node. Server, clients, bootstrap loop, manage loop and address book each use them through
+ * their own interface. One object implements all of these, since a cluster has thousands of nodes. Not public: see
+ * gossip.ts.
  *
  * Rules: Q1 to Q4, N4, H3, L1 and L5 (the node's part), B.12 (its own keys).
  */
@@ -140,7 +141,10 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.store.dispose();
   }
 
-  /** Publishes several infos in one go: they leave together. False when the store holds something fresher for one of them. */
+  /**
+   * Publishes several infos in one go: they leave together. False when the store holds something fresher for one of
+   * them.
+   */
   publish(infos: readonly NewInfo[]): boolean {
     let added = true;
     for (const { key, data, ttl, time } of infos) {
@@ -222,7 +226,10 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.#signalConnected();
   }
 
-  /** Clients are compared by address, since one that is still connecting has no id; by id when the address is unknown (L2). */
+  /**
+   * Clients are compared by address, since one that is still connecting has no id; by id when the address is unknown
+   * (L2).
+   */
   isPeer(nodeId: number): boolean {
     if (this.isIncoming(nodeId)) return true;
     const address = this.addressOf(nodeId);

@@ -3,22 +3,26 @@ import { int64VarintLength, varintLength } from "./wire/varint.ts";
 /**
  * A moment, exact for every int64 of nanoseconds since 1970 that a message can carry (A.1).
  *
- * It counts from `epoch`: as a number while that is a safe integer, which is 104 days in both directions and enough for a run, and as a bigint beyond.
- * Each moment has a single representation, and JavaScript compares numbers and bigints exactly, so `<` and `===` are safe. Arithmetic goes through `later`.
+ * It counts from `epoch`: as a number while that is a safe integer, which is 104 days in both directions and enough for
+ * a run, and as a bigint beyond. Each moment has a single representation, and JavaScript compares numbers and bigints
+ * exactly, so `<` and `===` are safe. Arithmetic goes through `later`.
  *
  * Rules: S1, S2, S8, A.1, A.4.
  */
 export type Stamp = number | bigint;
 
-/** Moment 0, in nanoseconds since 1970: a round moment of 2018, when v2.1 was released, so that encoded stamps are as long as real ones. */
+/**
+ * Moment 0, in nanoseconds since 1970: a round moment of 2018, when v2.1 was released, so that encoded stamps are as
+ * long as real ones.
+ */
 export const epoch = 1_530_000_000_000_000_000n;
 
 /** The last moment, int64 max when encoded: an info that expires then never does (S1). */
 export const never = Number.POSITIVE_INFINITY;
 
 /**
- * No stamp: 0 when encoded. As in the original, a missing stamp counts as 0 (S2): it is older than all since 1970 and newer than a negative one. A double
- * represents it exactly, though it is not a safe integer.
+ * No stamp: 0 when encoded. As in the original, a missing stamp counts as 0 (S2): it is older than all since 1970 and
+ * newer than a negative one. A double represents it exactly, though it is not a safe integer.
  */
 export const unset = Number(-epoch);
 
@@ -29,7 +33,10 @@ export function stampOf(nanosecondsSince1970: bigint): Stamp {
   return nanosecondsSince1970 >= int64Max ? never : inOneForm(nanosecondsSince1970 - epoch);
 }
 
-/** The same from the signed upper and the unsigned lower half of the int64, and without a bigint where the stamp is a number. */
+/**
+ * The same from the signed upper and the unsigned lower half of the int64, and without a bigint where the stamp is a
+ * number.
+ */
 export function stampOfHalves(high: number, low: number): Stamp {
   const stamp = (high - epochHigh) * two32 + (low - epochLow);
   return Number.isSafeInteger(stamp) ? stamp : stampOf((BigInt(high) << 32n) + BigInt(low));

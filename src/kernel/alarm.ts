@@ -8,7 +8,8 @@ export interface Alarmed {
 /**
  * An event that calls its owner, and can be posted again each time it has fired.
  *
- * The owners are not events themselves, so that there are few classes of events: for up to four the engine compiles the call without a look-up.
+ * The owners are not events themselves, so that there are few classes of events: for up to four the engine compiles the
+ * call without a look-up.
  */
 export class Alarm extends Event {
   #owner: Alarmed | null;

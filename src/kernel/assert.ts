@@ -8,7 +8,10 @@ export function assert(condition: boolean, message: string | (() => string)): as
   if (!condition) throw new InvariantError(typeof message === "string" ? message : message());
 }
 
-/** Returns an element or entry that must exist, since the program itself has added it. Throws `InvariantError` when there is none. */
+/**
+ * Returns an element or entry that must exist, since the program itself has added it. Throws `InvariantError` when
+ * there is none.
+ */
 export function assertDefined<Value>(value: Value | undefined): Value {
   if (value === undefined) throw new InvariantError("a value is missing that must exist");
   return value;

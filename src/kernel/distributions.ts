@@ -9,7 +9,10 @@ export function normal(random: Random): number {
   return radius * Math.cos(2 * Math.PI * random.uniform());
 }
 
-/** Log-normal with mean 1, `sigma` the standard deviation of its logarithm. It is clamped at `cutOff` sigma below the median, which raises the mean slightly. */
+/**
+ * Log-normal with mean 1, `sigma` the standard deviation of its logarithm. It is clamped at `cutOff` sigma below the
+ * median, which raises the mean slightly.
+ */
 export function lognormalFactor(random: Random, sigma: number, cutOff = Number.POSITIVE_INFINITY): number {
   return Math.exp(sigma * Math.max(-cutOff, normal(random)) - (sigma * sigma) / 2);
 }
@@ -19,7 +22,10 @@ export function jitterFactor(random: Random, width: number): number {
   return 1 + width * (2 * random.uniform() - 1);
 }
 
-/** Normal with mean 1 and this deviation, cut off at `least` and as far above 1, which keeps the mean (drawn again until it lies within). */
+/**
+ * Normal with mean 1 and this deviation, cut off at `least` and as far above 1, which keeps the mean (drawn again until
+ * it lies within).
+ */
 export function normalFactor(random: Random, { deviation, least }: { deviation: number; least: number }): number {
   if (deviation === 0) return 1;
   for (;;) {

@@ -6,16 +6,21 @@ import { type Duration, noTime, type Time } from "./time.ts";
 
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
 //
-// 1. Later events are unsorted in the slots of a wheel with six levels. All slots of a level together span one slot of the level above, the one that was
+// 1. Later events are unsorted in the slots of a wheel with six levels. All slots of a level together span one slot of
+// the level above, the one that was
 //    opened last. So a push takes a subtraction and a multiplication, however many events wait.
-// 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is spread over the slots of the level
+// 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is
+// spread over the slots of the level
 //    below. So an event moves once or twice, and five times at most. Distant events (two-hour expiries) are not touched until their time is near, and no
 //    slot width has to be estimated from the past.
-// 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. A new event that is due before the end
+// 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. A
+// new event that is due before the end
 //    of that slot is linked in, too. If the slot grows too large that way, it is spread after all.
-// 4. Ties are broken by node, then by the order of pushing, which is not stored: slots, spreading and sorting preserve it. A slot of the lowest level is
+// 4. Ties are broken by node, then by the order of pushing, which is not stored: slots, spreading and sorting preserve
+// it. A slot of the lowest level is
 //    one moment and cannot be spread, so its events go into a heap instead of the lists.
-// 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads neighbouring entries, and
+// 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads
+// neighbouring entries, and
 //    the events of a slot are touched while it is sorted, ahead of their time.
 
 /** A row of equally wide slots. */
@@ -50,8 +55,9 @@ function makeLevels(): Level {
 }
 
 /**
- * From the bottom up; the slots are 1 ns, 0.5 µs, 16 µs, 1 ms, 9 s and 2.4 h wide, and the top level reaches to 2^53, as times do. The slots of 1 ms cover the timers of a
- * protocol. Opening a slot costs as much as sorting several events, so those below are only as narrow as a busy cluster needs.
+ * From the bottom up; the slots are 1 ns, 0.5 µs, 16 µs, 1 ms, 9 s and 2.4 h wide, and the top level reaches to 2^53,
+ * as times do. The slots of 1 ms cover the timers of a protocol. Opening a slot costs as much as sorting several
+ * events, so those below are only as narrow as a busy cluster needs.
  */
 const slotsOfLevels = [512, 32, 64, 8192, 1024, 1024];
 const slots = slotsOfLevels.reduce((sum, count) => sum + count);
@@ -96,7 +102,10 @@ export class EventQueue {
   /** Holds the events of an opened slot of the lowest level, which all have the same time. */
   readonly #moment = new SimultaneousEvents();
 
-  /** The time of the event that is being put or inserted. As an argument of a call that is not inlined, it would be allocated on the heap. */
+  /**
+   * The time of the event that is being put or inserted. As an argument of a call that is not inlined, it would be
+   * allocated on the heap.
+   */
   #due = noTime;
   #size = 0;
   #now = noTime;
@@ -110,7 +119,9 @@ export class EventQueue {
     return this.#now;
   }
 
-  /** `time` must not be before the time of the last popped event, nor before a moment until which a pop found nothing. */
+  /**
+   * `time` must not be before the time of the last popped event, nor before a moment until which a pop found nothing.
+   */
   push(time: Time, event: Event): void {
     this.#size++;
     event.isPosted = true;
@@ -120,7 +131,9 @@ export class EventQueue {
     else this.#insert(event);
   }
 
-  /** Time of the next event, if it is not after `until`. It opens no slot, so that an earlier event may still be pushed. */
+  /**
+   * Time of the next event, if it is not after `until`. It opens no slot, so that an earlier event may still be pushed.
+   */
   peek(until: Time): Time | null {
     if (this.#size === 0) return null;
     const time = this.#nextTime();
@@ -184,7 +197,10 @@ export class EventQueue {
     else this.#link(at, 1);
   }
 
-  /** Opens the next slot, and returns whether the lists now hold events. A slot that begins after `until` stays closed, since an earlier event may still be pushed. */
+  /**
+   * Opens the next slot, and returns whether the lists now hold events. A slot that begins after `until` stays closed,
+   * since an earlier event may still be pushed.
+   */
   #advance(until: Time): boolean {
     for (let block = lastBlock(this.#end); block !== 0; ) block = this.#giveBlock(block);
     this.#end = 0;
@@ -223,13 +239,19 @@ export class EventQueue {
     }
   }
 
-  /** Has the processor fetch events from memory in parallel; when they fire, it would wait for each. Unlike a field, `typeof` does not branch on the class. */
+  /**
+   * Has the processor fetch events from memory in parallel; when they fire, it would wait for each. Unlike a field,
+   * `typeof` does not branch on the class.
+   */
   #touch(first: number, end: number): void {
     for (let at = first; at < end; at++) assert(typeof this.#events[at] === "object", "an event is an object");
     for (let at = first; at < end; at++) assert(this.#events[at]!.prefetch(), "an event finds what it needs");
   }
 
-  /** Puts an entry into its list, in order of time and node. `lead` decides ties: 0 puts it before equal entries, 1 after them. */
+  /**
+   * Puts an entry into its list, in order of time and node. `lead` decides ties: 0 puts it before equal entries, 1
+   * after them.
+   */
   #link(at: number, lead: 0 | 1): void {
     const times = this.#times;
     const next = this.#next;

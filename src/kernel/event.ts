@@ -1,7 +1,12 @@
-/** The node id of events that belong to no node, such as starts, faults and the stop condition. They fire before other events with the same time. */
+/**
+ * The node id of events that belong to no node, such as starts, faults and the stop condition. They fire before other
+ * events with the same time.
+ */
 export const noNode = 0;
 
-/** Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object. */
+/**
+ * Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object.
+ */
 export abstract class Event {
   /** It waits for its time; set by the queue. */
   isPosted = false;
@@ -11,8 +16,9 @@ export abstract class Event {
   abstract fire(): void;
 
   /**
-   * Reads what `fire` will need, and changes nothing. Where very many events wait, the queue calls it for a batch shortly before their time, so that
-   * their cache misses overlap. It returns true, by a test that the engine cannot decide without those reads.
+   * Reads what `fire` will need, and changes nothing. Where very many events wait, the queue calls it for a batch
+   * shortly before their time, so that their cache misses overlap. It returns true, by a test that the engine cannot
+   * decide without those reads.
    */
   prefetch(): boolean {
     return true;

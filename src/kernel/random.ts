@@ -2,16 +2,17 @@ import alea from "seedrandom/lib/alea.js";
 import { assert } from "./assert.ts";
 
 /**
- * A stream of pseudo-random numbers, which depends on its label alone. What one consumer draws never shifts the numbers of another, so that two runs that
- * differ in one setting share all other draws (a paired comparison).
+ * A stream of pseudo-random numbers, which depends on its label alone. What one consumer draws never shifts the numbers
+ * of another, so that two runs that differ in one setting share all other draws (a paired comparison).
  *
- * The generator is Alea, which uses only integer and double arithmetic that is the same on every machine, and costs far less per stream than ARC4. The
- * library seeds it at the first draw, since many streams are only forked; its state is kept here, in a sixth of the memory of the library's closures.
+ * The generator is Alea, which uses only integer and double arithmetic that is the same on every machine, and costs far
+ * less per stream than ARC4. The library seeds it at the first draw, since many streams are only forked; its state is
+ * kept here, in a sixth of the memory of the library's closures.
  */
 export class Random {
   readonly #label: string;
-  // The state: a carry, which is -1 before the first draw, and the last three numbers, times 2^32 and as signed words. The engine keeps these in the object itself,
-  // while each fraction would be an object of its own.
+  // The state: a carry, which is -1 before the first draw, and the last three numbers, times 2^32 and as signed words.
+  // The engine keeps these in the object itself, while each fraction would be an object of its own.
   #carry = -1;
   #s0 = 0;
   #s1 = 0;

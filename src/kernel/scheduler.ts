@@ -32,7 +32,8 @@ const maxAtOneMoment = 10_000_000;
  *
  * A run is repeatable because of these rules, which hold for everything built on the scheduler:
  * 1. Time is a whole number of nanoseconds; a delay that is negative or not whole throws.
- * 2. The order of events is total: by time, then by the node that scheduled them, then in the order in which that node did. So it does not depend on
+ * 2. The order of events is total: by time, then by the node that scheduled them, then in the order in which that node
+ * did. So it does not depend on
  *    how the work of different nodes is interleaved.
  * 3. There is one seed, and every purpose draws from a stream of its own, forked by a label (random.ts).
  * 4. Only arrays, Map and Set are iterated, and output is sorted.
@@ -59,7 +60,9 @@ export class Scheduler {
     return this.#executed;
   }
 
-  /** Runs `action` `delay` nanoseconds from now, after everything that this node has scheduled earlier for that moment. */
+  /**
+   * Runs `action` `delay` nanoseconds from now, after everything that this node has scheduled earlier for that moment.
+   */
   schedule(delay: Duration, action: () => void, nodeId = noNode): Timer {
     return this.scheduleAt(this.#now + delay, action, nodeId);
   }
@@ -78,7 +81,10 @@ export class Scheduler {
     this.#queue.push(time, event);
   }
 
-  /** Fires events in order until `until` (inclusive), until none is left, or until `stop` returns true after an event. Then it is `until`, or the time of the last event. */
+  /**
+   * Fires events in order until `until` (inclusive), until none is left, or until `stop` returns true after an event.
+   * Then it is `until`, or the time of the last event.
+   */
   run(until: Time, stop?: () => boolean): void {
     assert(until >= this.#now, () => `run until ${until}, now ${this.#now}: time does not go back`);
     const queue = this.#queue;

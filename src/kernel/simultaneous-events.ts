@@ -1,7 +1,10 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 import type { Event } from "./event.ts";
 
-/** How many sequence numbers each node has in a key: more than one moment can use, and few enough that keys are exact for 2^21 nodes. */
+/**
+ * How many sequence numbers each node has in a key: more than one moment can use, and few enough that keys are exact
+ * for 2^21 nodes.
+ */
 const numbers = 0x1_0000_0000;
 
 /** Any number of events with the same time: a binary heap by node, then by order of pushing. */

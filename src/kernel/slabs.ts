@@ -2,8 +2,8 @@
 const slabLength = 2048;
 
 /**
- * Hands out records of numbers in shared typed arrays. V8 boxes a time that is a field of an object, and a small typed array has a large overhead.
- * A record avoids both.
+ * Hands out records of numbers in shared typed arrays. V8 boxes a time that is a field of an object, and a small typed
+ * array has a large overhead. A record avoids both.
  *
  *     this.#at = slabs.take(3);
  *     this.#cells = slabs.current;

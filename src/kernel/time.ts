@@ -13,7 +13,7 @@ export const minute: Duration = 60 * second;
 export const hour: Duration = 60 * minute;
 
 /**
- * The initial value for a field that holds a time. V8 stores a field that starts at 0 as a small integer, and discards all compiled code that uses
- * it once the value passes 2^31 (2.1 s). NaN makes it a double from the start.
+ * The initial value for a field that holds a time. V8 stores a field that starts at 0 as a small integer, and discards
+ * all compiled code that uses it once the value passes 2^31 (2.1 s). NaN makes it a double from the start.
  */
 export const noTime: Time = Number.NaN;

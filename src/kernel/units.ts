@@ -72,7 +72,9 @@ export function parseFactor(text: string): number {
   return Number(digits);
 }
 
-/** Three significant digits up to a minute, then the two largest units: `14.2 ms`, `1.23 s`, `2 min 5 s`, `3 h 20 min`. */
+/**
+ * Three significant digits up to a minute, then the two largest units: `14.2 ms`, `1.23 s`, `2 min 5 s`, `3 h 20 min`.
+ */
 export function formatDuration(duration: Duration): string {
   if (duration < 0) return `-${formatDuration(-duration)}`;
   if (duration === Number.POSITIVE_INFINITY) return "∞";
@@ -171,7 +173,10 @@ const durations: Units = {
   likely: ["ms", "s"],
 };
 
-/** One part of a duration, as a regular expression. `m` is a minute only right behind its number, as in Go: `5 m` is more likely a slip for `5 ms`. */
+/**
+ * One part of a duration, as a regular expression. `m` is a minute only right behind its number, as in Go: `5 m` is
+ * more likely a slip for `5 ms`.
+ */
 export const durationPart = "(\\d+(?:\\.\\d+)?)(?:\\s*(ns|us|µs|μs|ms|s|min|h|d)|m)";
 
 /** The sum of parts whose units get smaller and smaller; undefined for other text. */

@@ -3,8 +3,8 @@ import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 
 /**
- * The value of a metric in its unit: nanoseconds, bytes, a fraction of one. Unlike `run.metrics`, which has null for what never happened, this
- * throws: in a test, `null < limit` would pass.
+ * The value of a metric in its unit: nanoseconds, bytes, a fraction of one. Unlike `run.metrics`, which has null for
+ * what never happened, this throws: in a test, `null < limit` would pass.
  *
  * @throws RangeError in one line when there is no such metric, or the run has no value for it.
  */

@@ -37,8 +37,8 @@ export function parseScenario(text: string, { file = "scenario", set = [], read 
 }
 
 /**
- * A scenario written in code, with the fields of a scenario file: `{ name: "ten", duration: "10 s", cluster: { nodes: 10 }, … }`. Files
- * it refers to (`extends`, `network.sites.rtt`) are relative to the working directory.
+ * A scenario written in code, with the fields of a scenario file: `{ name: "ten", duration: "10 s", cluster: { nodes:
+ * 10 }, … }`. Files it refers to (`extends`, `network.sites.rtt`) are relative to the working directory.
  *
  * @throws ScenarioError in one line: `defineScenario: cluster.nodes: expected a whole number …`.
  */

@@ -17,18 +17,22 @@ import { withGivenPolicy } from "./policy.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
 
 export interface AppSimulateOptions {
-  /** Runs on every node, in each of its lives. It takes the place of the scenario's module, and gets that one's options. */
+  /**
+   * Runs on every node, in each of its lives. It takes the place of the scenario's module, and gets that one's options.
+   */
   // A method, so that an application with options of its own type fits.
   app?(node: GossipNode, host: AppHost): ReturnType<App>;
   /**
-   * Takes the place of the scenario's protocol. If that is a module, it gets the module's options; `protocolOptions` replaces them.
+   * Takes the place of the scenario's protocol. If that is a module, it gets the module's options; `protocolOptions`
+   * replaces them.
    * @experimental
    */
   readonly protocol?: AnyProtocol;
   /** As a scenario would write them: `{ interval: "100 ms" }`. */
   readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
   /**
-   * For the nodes whose policy is `custom`, in place of the scenario's module; if there are none, in place of the cluster's policy.
+   * For the nodes whose policy is `custom`, in place of the scenario's module; if there are none, in place of the
+   * cluster's policy.
    * @experimental
    */
   readonly policy?: GossipPolicy<never>;
@@ -44,16 +48,21 @@ export interface SimulateOptions extends AppSimulateOptions {
 }
 
 export interface SimulateAllOptions extends AppSimulateOptions {
-  /** Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app`, `protocol` or `policy` they run in this thread, one by one. */
+  /**
+   * Parallel runs, by default one per core. Each has its own heap. Does not affect the report. With `app`, `protocol`
+   * or `policy` they run in this thread, one by one.
+   */
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Runs one seed in the current thread and blocks it until the end: suited to small clusters. A pure function of scenario and seed.
+ * Runs one seed in the current thread and blocks it until the end: suited to small clusters. A pure function of
+ * scenario and seed.
  *
- * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the application throws.
+ * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the
+ * application throws.
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = assertDefined(given.seeds[0]) } = options;
@@ -77,8 +86,8 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
 }
 
 /**
- * Runs every seed of the scenario in worker threads and reports on all of them. Rejects with the error of the first run that fails (for
- * example, out of memory) or with the reason of `signal`, and ends the other runs.
+ * Runs every seed of the scenario in worker threads and reports on all of them. Rejects with the error of the first run
+ * that fails (for example, out of memory) or with the reason of `signal`, and ends the other runs.
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
   const { jobs = availableParallelism(), signal } = options;

@@ -4,7 +4,10 @@ import { terminalSummary as summary } from "../report/run/terminal.ts";
 import { width as usualWidth } from "../report/text-layout.ts";
 import { restoreSettings } from "../runner/files/read-report.ts";
 
-/** The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a newline. */
+/**
+ * The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a
+ * newline.
+ */
 export function terminalSummary(report: Report, width: number = usualWidth): string {
   // The report may be a report.json that the program has parsed.
   const migrated = migratedReport(report);

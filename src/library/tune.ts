@@ -29,11 +29,11 @@ export interface TuneOptions extends LoadOptions {
 }
 
 /**
- * Searches in worker threads for the best settings of a scenario file that meet its `expect`, and writes no file. That nothing does is an `outcome`, not an
- * error.
+ * Searches in worker threads for the best settings of a scenario file that meet its `expect`, and writes no file. That
+ * nothing does is an `outcome`, not an error.
  *
- * Rejects with `ScenarioError` as `loadScenario` throws it, with `RangeError` for a number out of range, with an `Error` for an unknown metric or a failed run
- * of the present settings, or with the reason of `signal`.
+ * Rejects with `ScenarioError` as `loadScenario` throws it, with `RangeError` for a number out of range, with an
+ * `Error` for an unknown metric or a failed run of the present settings, or with the reason of `signal`.
  */
 export async function tune(file: string | URL, options: TuneOptions = {}): Promise<TuningResult> {
   const { minimize = [], maximize = [], set = [], signal = new AbortController().signal } = options;

@@ -33,9 +33,9 @@ export interface MeanAge {
 }
 
 /**
- * The age of the infos that nodes hold, at the end of each bin: the time since the last version that a node got was published. A node whose version has
- * expired while others are published, as behind a partition, still counts from that one; a node that never got any counts from the first
- * publication, or from its own start.
+ * The age of the infos that nodes hold, at the end of each bin: the time since the last version that a node got was
+ * published. A node whose version has expired while others are published, as behind a partition, still counts from that
+ * one; a node that never got any counts from the first publication, or from its own start.
  *
  * Versions are looked at instead of nodes: of a key few are held at one time, by however many.
  */
@@ -147,8 +147,8 @@ export function ageProbe(options: {
 }
 
 /**
- * So many publications of a key are remembered at least. A version that still reaches a node after so many others, while nobody holds it, counts
- * from the oldest of them.
+ * So many publications of a key are remembered at least. A version that still reaches a node after so many others,
+ * while nobody holds it, counts from the oldest of them.
  */
 const maxPublications = 1024;
 

@@ -6,8 +6,8 @@ import { NumberLog } from "./number-log.ts";
 const batchSize = 8192;
 
 /**
- * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`, `nodeUp`, `nodeDown`, `fault` and `ended`, in
- * their original order.
+ * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`,
+ * `nodeUp`, `nodeDown`, `fault` and `ended`, in their original order.
  */
 export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "fault" | "ended">[]) {
   const times = new NumberLog();

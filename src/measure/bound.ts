@@ -8,8 +8,8 @@ import type { Scenario } from "../scenario/scenario.ts";
 export type PathBound = (from: number, to: number) => Duration;
 
 /**
- * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the mean latency, and at each of
- * its ends the processing of a message with one info.
+ * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the
+ * mean latency, and at each of its ends the processing of a message with one info.
  */
 export function pathBound(scenario: Scenario): PathBound {
   const { network, cluster } = scenario;
@@ -41,7 +41,10 @@ function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
   return (from, to) => (from === to ? 0 : (times[(placeOf[from - 1] ?? 0) * count + (placeOf[to - 1] ?? 0)] ?? 0));
 }
 
-/** Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the bound 0. */
+/**
+ * Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the
+ * bound 0.
+ */
 function overConnections(siteOf: readonly number[], connections: readonly FixedConnection[], hop: SiteHop): PathBound {
   const peers = Array.from({ length: siteOf.length + 1 }, (): number[] => []);
   for (const [a, b] of connections) {

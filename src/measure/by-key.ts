@@ -1,6 +1,8 @@
 import type { TracedKey } from "../simulation/traced.ts";
 
-/** A map from keys. It is an array by their numbers, since probes look up the key of each info that is sent or stored. */
+/**
+ * A map from keys. It is an array by their numbers, since probes look up the key of each info that is sent or stored.
+ */
 export class ByKey<T> {
   readonly #byIndex: (T | undefined)[] = [];
   readonly #values: T[] = [];

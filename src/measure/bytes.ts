@@ -231,7 +231,10 @@ class BinnedSums<Name extends string> {
   }
 }
 
-/** How many pairs of nodes have each sum, and the sums by pair of sites and by sender. Only pairs count that anything was sent between. */
+/**
+ * How many pairs of nodes have each sum, and the sums by pair of sites and by sender. Only pairs count that anything
+ * was sent between.
+ */
 function sumsOf(links: LinkBytes, sites: Int32Array) {
   const sentPerNode = new Float64Array(sites.length);
   const ofSites = new Map<number, { bytes: number }>();

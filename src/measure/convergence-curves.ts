@@ -7,7 +7,9 @@ export type CurvePoint = readonly [time: number, value: number];
 export interface ConvergenceCurves {
   /** Share of membership known; empty where nodes publish no descriptors. */
   readonly membership: readonly CurvePoint[];
-  /** Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made. */
+  /**
+   * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
+   */
   readonly dissemination: readonly CurvePoint[];
   /** Protobuf bytes sent so far; the last point is at the end of the run. */
   readonly bytes: readonly CurvePoint[];
@@ -26,7 +28,10 @@ export function convergenceCurves(measurements: Measurements): ConvergenceCurves
   };
 }
 
-/** Keeps the points at which the share has moved by a step, those at which it becomes or stops being whole, and the last change. */
+/**
+ * Keeps the points at which the share has moved by a step, those at which it becomes or stops being whole, and the last
+ * change.
+ */
 function thinned(shares: readonly CurvePoint[]): CurvePoint[] {
   const changes = shares.filter(([, share], index) => share !== shares[index - 1]?.[1]);
   for (let step = 0.005; ; step *= 1.5) {

@@ -56,7 +56,9 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
   };
 }
 
-/** When the cluster was at rest: no connection was opened, closed or refused, and no view changed, for the settle span. */
+/**
+ * When the cluster was at rest: no connection was opened, closed or refused, and no view changed, for the settle span.
+ */
 export function settledProbe(options: { settle: Duration }): Probe & {
   /** All spans of at least that length, in their order. */
   quiet(): readonly Quiet[];

@@ -1,8 +1,8 @@
 import type { Probe } from "../simulation/trace.ts";
 
 /**
- * Records which situations occurred in a run: what happened to connections and why, during which kinds of faults, and how often, in powers of
- * two (as fuzzers count branches). A search prefers runs with new situations.
+ * Records which situations occurred in a run: what happened to connections and why, during which kinds of faults, and
+ * how often, in powers of two (as fuzzers count branches). A search prefers runs with new situations.
  */
 export function coverageProbe(): Probe & { situations(): string[] } {
   const counts = new Map<string, number>();

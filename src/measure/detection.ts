@@ -7,7 +7,10 @@ import { Sample } from "./sample.ts";
 import { leastPatience, margin } from "./spread/overdue.ts";
 import { type Summary, summarize } from "./statistics.ts";
 
-/** A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5 s, 6 s for 3 s. */
+/**
+ * A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5
+ * s, 6 s for 3 s.
+ */
 const livenessPrefix = "liveness:";
 
 /** A node that is down, and the nodes that have not noticed it yet. */
@@ -32,8 +35,8 @@ export interface DetectionHooks {
 }
 
 /**
- * How long it takes until a dead node is detected, and until a returned node is known to all. A node that returns before it was detected counts
- * as neither.
+ * How long it takes until a dead node is detected, and until a returned node is known to all. A node that returns
+ * before it was detected counts as neither.
  */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
   /** `isSplit`: whether the live nodes are at the end. */
@@ -167,7 +170,10 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   };
 }
 
-/** What has been awaited for much longer than the others took, or in vain, is a censored sample. The rest is merely under way. */
+/**
+ * What has been awaited for much longer than the others took, or in vain, is a censored sample. The rest is merely
+ * under way.
+ */
 export function withOverdue(
   known: readonly Duration[],
   awaited: readonly Duration[],

@@ -2,14 +2,17 @@
 
 /** Up to this many nodes the diameter is exact; beyond that, computing it would take longer than the run. */
 export const exactUpTo = 10_000;
-/** So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly always the diameter. */
+/**
+ * So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly
+ * always the diameter.
+ */
 const sweeps = 32;
 /** One search starts from as many nodes as a word has bits. */
 const maxSources = 32;
 
 /**
- * Longest shortest path between nodes 1 to `nodes`, in hops; null when some node cannot be reached. Of more than `exactUpTo` nodes it is the longest
- * that was found, so it may be longer in truth.
+ * Longest shortest path between nodes 1 to `nodes`, in hops; null when some node cannot be reached. Of more than
+ * `exactUpTo` nodes it is the longest that was found, so it may be longer in truth.
  */
 export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): number | null {
   const graph = new Graph(nodes, edges);
@@ -29,8 +32,8 @@ function longestFound(graph: Graph): number {
 }
 
 /**
- * A search bounds the eccentricity of every other node, which is the distance to its own farthest one. A node whose upper bound is not above the longest
- * path so far needs no search, and that is most of them (Takes and Kosters 2011).
+ * A search bounds the eccentricity of every other node, which is the distance to its own farthest one. A node whose
+ * upper bound is not above the longest path so far needs no search, and that is most of them (Takes and Kosters 2011).
  */
 function longest(graph: Graph, nodes: number): number {
   const atMost = new Int32Array(nodes + 1).fill(nodes);
@@ -73,7 +76,10 @@ interface Level {
   readonly reaching: number;
 }
 
-/** Both ways of all edges in one array, ordered by the node that they leave, so that a search reads on instead of jumping about. */
+/**
+ * Both ways of all edges in one array, ordered by the node that they leave, so that a search reads on instead of
+ * jumping about.
+ */
 class Graph {
   /** Where the neighbours of each node begin. */
   readonly #begin: Int32Array;
@@ -81,7 +87,8 @@ class Graph {
   // By node: the sources that have reached it, and those that do so in the next level.
   readonly #reached: Int32Array;
   readonly #arriving: Int32Array;
-  // The levels of the last search, one after the other. A node is in at most one for each source; pages that are never written take no memory.
+  // The levels of the last search, one after the other. A node is in at most one for each source; pages that are never
+  // written take no memory.
   readonly #found: Int32Array;
   readonly #sources: Int32Array;
   #count = 0;
@@ -105,7 +112,10 @@ class Graph {
     }
   }
 
-  /** Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the levels by their distance, valid until the next search. */
+  /**
+   * Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the
+   * levels by their distance, valid until the next search.
+   */
   search(from: readonly number[]): Level[] {
     this.#reached.fill(0);
     for (const [bit, node] of from.entries()) {

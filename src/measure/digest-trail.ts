@@ -1,7 +1,7 @@
 /**
- * A digest of a run's events in a few hundred characters: a mark for each of the first 32 events and then for ever more of them at a time, each
- * a few bits of the digest of all events so far. The first mark in which two runs differ shows where they diverge: exactly at first, later to
- * within a sixteenth of the events before it.
+ * A digest of a run's events in a few hundred characters: a mark for each of the first 32 events and then for ever more
+ * of them at a time, each a few bits of the digest of all events so far. The first mark in which two runs differ shows
+ * where they diverge: exactly at first, later to within a sixteenth of the events before it.
  */
 export interface DigestTrail {
   /** How many events there were. */

@@ -1,7 +1,10 @@
 import type { Probe } from "../simulation/trace.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
-/** Digests of a run in at most 400 kB, whatever its length: enough to find the first different events on another machine. */
+/**
+ * Digests of a run in at most 400 kB, whatever its length: enough to find the first different events on another
+ * machine.
+ */
 export interface EventMarks {
   readonly events: number;
   readonly fingerprint: string;

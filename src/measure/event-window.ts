@@ -9,7 +9,10 @@ import type { OverlayEvent, TracedInfo, TracedMessage, TracedNode } from "../sim
 import { faultWords } from "./fault-words.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
-/** Which events of a run: by their numbers, from 1, in the order in which the fingerprint counts them; both ends belong to it. */
+/**
+ * Which events of a run: by their numbers, from 1, in the order in which the fingerprint counts them; both ends belong
+ * to it.
+ */
 export interface EventWindow {
   readonly from: number;
   readonly to: number;
@@ -19,11 +22,16 @@ export interface EventWindow {
 export interface ReplayedWindow {
   /** One for each event, that of `from` first: equal where the same happened. */
   readonly digests: Uint32Array;
-  /** The first forty events in a line each: number, time, nodes, what happened. The digests cover what the lines say. */
+  /**
+   * The first forty events in a line each: number, time, nodes, what happened. The digests cover what the lines say.
+   */
   readonly lines: readonly string[];
   /** When these happened. */
   readonly times: readonly Time[];
-  /** What the node knew to which the last event of the window happened; null when the run was over before, and for an event of no node. */
+  /**
+   * What the node knew to which the last event of the window happened; null when the run was over before, and for an
+   * event of no node.
+   */
   readonly known: string | null;
 }
 

@@ -50,8 +50,9 @@ export interface RunEnding {
 }
 
 /**
- * Measures the metrics that a scenario has expectations of. Those of the window of `measure` are measured anyway; each other part of the run that
- * expectations are about has probes of its own, which see that part alone, and only those that it takes.
+ * Measures the metrics that a scenario has expectations of. Those of the window of `measure` are measured anyway; each
+ * other part of the run that expectations are about has probes of its own, which see that part alone, and only those
+ * that it takes.
  */
 export function measureExpectations(
   driver: Driver,
@@ -121,7 +122,10 @@ function instrumentsFor(driver: Driver, bound: PathBound, scope: Scope, names: r
   return [...wanted].map(({ make }) => make());
 }
 
-/** What measures metrics over a part of a run; `of`: how their names begin. A metric is measured by the first that has it. */
+/**
+ * What measures metrics over a part of a run; `of`: how their names begin. A metric is measured by the first that has
+ * it.
+ */
 function instruments(
   driver: Driver,
   bound: PathBound,

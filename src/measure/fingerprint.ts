@@ -10,8 +10,8 @@ export function fingerprint(): Probe & { digest(): string; trail(): DigestTrail 
 }
 
 /**
- * Adds events to a hash, one event a call. Only fields are hashed, never words made for people. This is the only list of the events that count,
- * which is also used for numbering them.
+ * Adds events to a hash, one event a call. Only fields are hashed, never words made for people. This is the only list
+ * of the events that count, which is also used for numbering them.
  */
 export function fingerprintEvents(hash: Hash) {
   return {
@@ -74,7 +74,9 @@ const components: Readonly<Record<TransportComponent, number>> = {
 /** Plain data, such as what a fault does. */
 type Fields = string | number | boolean | null | readonly Fields[] | { readonly [name: string]: Fields };
 
-/** Two lanes of 32-bit multiplicative mixing (FNV-1a's idea on whole words): not for secrets, only to tell runs apart. */
+/**
+ * Two lanes of 32-bit multiplicative mixing (FNV-1a's idea on whole words): not for secrets, only to tell runs apart.
+ */
 export class Hash {
   // As signed words: so they stay whole numbers to the engine.
   #a = startA;

@@ -9,8 +9,8 @@ const holdersAt = 3;
 const width = 4;
 
 /**
- * The versions of one key that some node holds, in the order in which they were added. Each info that is stored searches them twice, so they are records in one
- * array:
+ * The versions of one key that some node holds, in the order in which they were added. Each info that is stored
+ * searches them twice, so they are records in one array:
  *
  *     | offset | meaning                                | unit  |
  *     | 0      | serial: counts the versions from 1     |       |

@@ -2,8 +2,8 @@ import { assertDefined } from "../kernel/assert.ts";
 import { rankOf, type Summary, summarize } from "./statistics.ts";
 
 /**
- * Counts of non-negative whole numbers in bins that grow with the value (the scheme of HdrHistogram): by default 32 to each power of two, so
- * that a bin's bounds differ by at most 1/32. Takes the same memory however much is counted.
+ * Counts of non-negative whole numbers in bins that grow with the value (the scheme of HdrHistogram): by default 32 to
+ * each power of two, so that a bin's bounds differ by at most 1/32. Takes the same memory however much is counted.
  */
 export class Histogram {
   readonly #binsPerOctave: number;
@@ -32,7 +32,10 @@ export class Histogram {
     if (value > this.#max) this.#max = value;
   }
 
-  /** Quantiles are the largest value that the bin can hold in which they lie, and never more than the maximum; the rest is exact. */
+  /**
+   * Quantiles are the largest value that the bin can hold in which they lie, and never more than the maximum; the rest
+   * is exact.
+   */
   summary(): Summary<number> {
     const count = this.#total;
     if (count === 0) return summarize([]);

@@ -2,7 +2,9 @@
 
 /** A log begins with room for as many entries as there are nodes, within these bounds. */
 const firstCapacity = { min: 8192, max: 65_536 };
-/** The ids of senders that share a log differ in so many bits: their log then fits into the cache while it is merged. */
+/**
+ * The ids of senders that share a log differ in so many bits: their log then fits into the cache while it is merged.
+ */
 const senderBits = 10;
 const senders = 1 << senderBits;
 
@@ -19,12 +21,16 @@ class LinkLog {
 }
 
 /**
- * Sums what each node sends to each other. Messages are logged, and merged by pair when the log is full: where peers are drawn at random nearly every
- * message is of a new pair, and a hash table of millions of pairs takes three times the memory and misses the cache each time.
+ * Sums what each node sends to each other. Messages are logged, and merged by pair when the log is full: where peers
+ * are drawn at random nearly every message is of a new pair, and a hash table of millions of pairs takes three times
+ * the memory and misses the cache each time.
  */
 export class LinkBytes {
   readonly #logs: LinkLog[];
-  /** While a log is merged: by receiver, its first entry from the current sender. What is left from other senders and logs does no harm. */
+  /**
+   * While a log is merged: by receiver, its first entry from the current sender. What is left from other senders and
+   * logs does no harm.
+   */
   readonly #firstTo: Int32Array;
   /** Space for the numbers of a log's entries. */
   #order = new Int32Array(0);
@@ -52,7 +58,10 @@ export class LinkBytes {
     }
   }
 
-  /** At least three quarters are free afterwards, so that merging costs little for each message. Pages that are never written take no memory. */
+  /**
+   * At least three quarters are free afterwards, so that merging costs little for each message. Pages that are never
+   * written take no memory.
+   */
   #makeRoom(index: number): LinkLog {
     const log = this.#logs[index]!;
     this.#merge(log);

@@ -20,8 +20,8 @@ export interface Measurements {
   readonly isSplit: boolean;
   readonly dissemination: DisseminationMeasurement;
   /**
-   * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of the version that it
-   * holds. Quantiles are upper bounds, by less than a 32nd; mean and extremes are exact.
+   * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of
+   * the version that it holds. Quantiles are upper bounds, by less than a 32nd; mean and extremes are exact.
    */
   readonly age: Summary<Duration>;
   readonly bytes: BytesMeasurement;
@@ -43,7 +43,10 @@ export interface Measurements {
   readonly callbacks: number;
   /** Of callbacks that take time. */
   readonly callbackQueues: CallbackQueuesMeasurement;
-  /** hops[h]: how many arrivals of a version that was still spreading, at a node without it or a newer one, came over h hops. */
+  /**
+   * hops[h]: how many arrivals of a version that was still spreading, at a node without it or a newer one, came over h
+   * hops.
+   */
   readonly hops: readonly number[];
   readonly connections: ConnectionsMeasurement;
   readonly bound: BoundMeasurement;
@@ -55,7 +58,10 @@ export interface Measurements {
   readonly protocol?: ProtocolMeasurement;
   /** The values that the scenario's expectations are about, in the order of `expect`. */
   readonly expected: readonly ExpectedValue[];
-  /** The first invariant of the protocol that did not hold; null: all held. Absent where the scenario does not expect it. */
+  /**
+   * The first invariant of the protocol that did not hold; null: all held. Absent where the scenario does not expect
+   * it.
+   */
   readonly invariants?: BrokenInvariant | null;
 }
 
@@ -87,8 +93,8 @@ export interface SettledMeasurement {
 }
 
 /**
- * The value of a metric over a part of the run. Without one, why: the run had `ended` before that part of it, there was `nothing` to
- * measure, or it `never` came to it.
+ * The value of a metric over a part of the run. Without one, why: the run had `ended` before that part of it, there was
+ * `nothing` to measure, or it `never` came to it.
  */
 export type ExpectedValue =
   /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */
@@ -115,8 +121,8 @@ export interface RecoveryTimes {
   /** Until the time from which no connection was opened, closed or refused for the settle span. */
   readonly connections: Duration | null;
   /**
-   * Until a version published after the fault had reached every node in the time that 99 % of the versions before the fault took. Null as
-   * well where there were none.
+   * Until a version published after the fault had reached every node in the time that 99 % of the versions before the
+   * fault took. Null as well where there were none.
    */
   readonly dissemination: Duration | null;
 }
@@ -134,7 +140,10 @@ export interface DetectionMeasurement {
 }
 
 export interface CallbackQueuesMeasurement {
-  /** Over the calls: how long the info had waited. Quantiles are upper bounds, by less than a 32nd; mean and extremes are exact. */
+  /**
+   * Over the calls: how long the info had waited. Quantiles are upper bounds, by less than a 32nd; mean and extremes
+   * are exact.
+   */
   readonly wait: Summary<Duration>;
   /** Over the nodes: how many infos waited for one worker at once, at most. */
   readonly length: Summary<number>;
@@ -156,7 +165,10 @@ export interface MembershipMeasurement {
   readonly complete: boolean;
   /** Times at which it was lost and regained after that. */
   readonly changes: readonly { readonly time: Time; readonly complete: boolean }[];
-  /** Share of (holder, subject) pairs of live nodes held, each time it changed by at least a 200th, and at the end. Nodes yet to start count as live. */
+  /**
+   * Share of (holder, subject) pairs of live nodes held, each time it changed by at least a 200th, and at the end.
+   * Nodes yet to start count as live.
+   */
   readonly series: readonly { readonly time: Time; readonly share: number }[];
   /** Nodes that were down at the end. */
   readonly down: number;
@@ -169,21 +181,27 @@ export interface DisseminationMeasurement {
   readonly complete: number;
   /** Of those: a live node lacks it at the end, and it is not merely under way. Each is a censored sample. */
   readonly incomplete: number;
-  /** Pairs of a version and a node that it, or a newer one, reached; and those of incomplete versions that it did not. */
+  /**
+   * Pairs of a version and a node that it, or a newer one, reached; and those of incomplete versions that it did not.
+   */
   readonly deliveries: number;
   readonly undelivered: number;
   /** Versions that at least one node never held, because a newer one came first. */
   readonly overtaken: number;
   /**
-   * Over the versions: time from publication until that share of the nodes live since then held it or a newer one. A node that goes down
-   * counts no more from that moment on. Incomplete versions are censored samples; those under way, or with nobody to reach, are none.
+   * Over the versions: time from publication until that share of the nodes live since then held it or a newer one. A
+   * node that goes down counts no more from that moment on. Incomplete versions are censored samples; those under way,
+   * or with nobody to reach, are none.
    */
   readonly t50: Summary<Duration>;
   readonly t90: Summary<Duration>;
   readonly t99: Summary<Duration>;
   readonly t999: Summary<Duration>;
   readonly t100: Summary<Duration>;
-  /** Share of the deliveries that were due, made within `time` of the publication; ascending. It ends below 1 where some were not made. */
+  /**
+   * Share of the deliveries that were due, made within `time` of the publication; ascending. It ends below 1 where some
+   * were not made.
+   */
   readonly cdf: readonly { readonly time: Duration; readonly share: number }[];
   readonly byKey: readonly {
     readonly key: string;
@@ -193,7 +211,10 @@ export interface DisseminationMeasurement {
   }[];
 }
 
-/** Components of protobuf bytes; they add up to the total exactly. Infos are split by the key's prefix (`node`, `store` …). */
+/**
+ * Components of protobuf bytes; they add up to the total exactly. Infos are split by the key's prefix (`node`, `store`
+ * …).
+ */
 export interface BytesMeasurement {
   /** Protobuf bytes sent, and messages. */
   readonly total: number;
@@ -210,7 +231,10 @@ export interface BytesMeasurement {
     /** Sum of `infosByKey`. */
     readonly infos: number;
   };
-  /** Share of the stamps in messages that the receiver did not have from the sender already, by a sample of nodes; null without any. */
+  /**
+   * Share of the stamps in messages that the receiver did not have from the sender already, by a sample of nodes; null
+   * without any.
+   */
   readonly changedStamps: number | null;
   /** Sorted by bytes, descending. */
   readonly infosByKey: readonly { readonly key: string; readonly bytes: number; readonly infos: number }[];
@@ -296,8 +320,8 @@ export interface ConnectionsMeasurement {
   /** Never answered. */
   readonly failed: number;
   /**
-   * The overlay at the end: edges [client, server], longest shortest path (null: not connected; of more than 10,000 nodes the longest one
-   * found), connections of each node.
+   * The overlay at the end: edges [client, server], longest shortest path (null: not connected; of more than 10,000
+   * nodes the longest one found), connections of each node.
    */
   readonly overlay: {
     readonly edges: readonly (readonly [number, number])[];
@@ -309,11 +333,17 @@ export interface ConnectionsMeasurement {
 
 /** Lower bounds that hold for every protocol, and how far off this run was. */
 export interface BoundMeasurement {
-  /** Median over complete versions of the longest of the shortest paths (mean latencies, least processing) to a node that it reached. */
+  /**
+   * Median over complete versions of the longest of the shortest paths (mean latencies, least processing) to a node
+   * that it reached.
+   */
   readonly time: Duration | null;
   /** Over versions: time to all nodes over that bound. */
   readonly stretch: Summary<number>;
-  /** Bytes if each delivery had taken the bare entry of a delta, once. A version that a newer one overtook was not delivered. */
+  /**
+   * Bytes if each delivery had taken the bare entry of a delta, once. A version that a newer one overtook was not
+   * delivered.
+   */
   readonly bytes: number;
   /** Protobuf bytes sent over that bound; null without any delivery. */
   readonly overhead: number | null;

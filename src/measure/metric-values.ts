@@ -4,14 +4,20 @@ import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCo
 import type { SpreadTimes } from "./spread/samples.ts";
 import { rankOf, ratioOf, type Summary } from "./statistics.ts";
 
-/** The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing to measure. */
+/**
+ * The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing
+ * to measure.
+ */
 export type MetricValues = Readonly<Record<string, number | null>>;
 
 /** The metrics of a run, and which of them are only lower bounds. */
 export interface RunMetrics {
   /** By name. */
   readonly metrics: MetricValues;
-  /** The names of those that depend on something that had not happened when the run ended: each is at least its value. Absent: none. */
+  /**
+   * The names of those that depend on something that had not happened when the run ended: each is at least its value.
+   * Absent: none.
+   */
   readonly censored?: readonly string[];
 }
 
@@ -196,7 +202,10 @@ export function receivedValues({ received, fresh, redundancy, refused }: Omit<Me
   return { "infos.received": received, "infos.fresh": fresh, "infos.refused": count, redundancy };
 }
 
-/** Of the fault after which it took longest; null where something never recovered, or nothing had to. A cluster that ends split has not recovered. */
+/**
+ * Of the fault after which it took longest; null where something never recovered, or nothing had to. A cluster that
+ * ends split has not recovered.
+ */
 function recoveryValues({ faults, isSplit }: Pick<Measurements, "faults" | "isSplit">): Values {
   const recoveries = isSplit ? [] : faults.flatMap(({ recovery }) => recovery ?? []);
   const longest = (of: keyof RecoveryTimes) =>

@@ -2,7 +2,10 @@
 
 const batchSize = 512;
 
-/** A sum for each node. Amounts are added in batches: in a large cluster each addition misses the cache, and the misses of a batch overlap. */
+/**
+ * A sum for each node. Amounts are added in batches: in a large cluster each addition misses the cache, and the misses
+ * of a batch overlap.
+ */
 export class NodeSums {
   readonly #sums: Float64Array;
   readonly #nodes = new Int32Array(batchSize);

@@ -11,7 +11,10 @@ export interface NodesAtEnd {
   readonly allStarted: boolean;
   /** To how many clusters the nodes belong. */
   readonly clusters: number;
-  /** When the last sentinel expired, in a scenario with faults; null: it did not. Without it nodes take themselves for cut off. */
+  /**
+   * When the last sentinel expired, in a scenario with faults; null: it did not. Without it nodes take themselves for
+   * cut off.
+   */
   readonly sentinelExpired: Time | null;
 }
 

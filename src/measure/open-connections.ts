@@ -13,7 +13,9 @@ export interface OverlayEdge {
 
 export type End = "client" | "server";
 
-/** Why an end let go: its node went `down`, or the server turned away a client that it had served while that had no id. */
+/**
+ * Why an end let go: its node went `down`, or the server turned away a client that it had served while that had no id.
+ */
 export type ReleaseReason = "closed" | "down" | "refused" | "duplicate";
 
 export interface ConnectionHooks {
@@ -36,13 +38,17 @@ interface Tracked extends OverlayEdge {
 }
 
 /**
- * The one definition of an open connection, for metrics, exports and the page. A server admits a client when a request names its id. A client
- * without an id is served all the same, and may never send a second request, so its connection opens with its first.
+ * The one definition of an open connection, for metrics, exports and the page. A server admits a client when a request
+ * names its id. A client without an id is served all the same, and may never send a second request, so its connection
+ * opens with its first.
  */
 export function openConnections({ opened, released }: ConnectionHooks = {}): OpenConnections {
   const ofNode = new Map<number, Set<Tracked>>();
   const states = new Map<number, TracedNode>();
-  /** By client and address: streams that it has not hung up. A client may dial a server to which it is connected already. */
+  /**
+   * By client and address: streams that it has not hung up. A client may dial a server to which it is connected
+   * already.
+   */
   const streams = new Map<number, Map<string, number>>();
 
   const of = (node: number): Iterable<Tracked> => ofNode.get(node) ?? [];

@@ -1,8 +1,8 @@
 import { NumberLog } from "./number-log.ts";
 
 /**
- * Numbers directed pairs of nodes from 0, in the order in which they first send something. It is asked for each message, so it is a hash table
- * in an array of its own: a Map takes three times as long.
+ * Numbers directed pairs of nodes from 0, in the order in which they first send something. It is asked for each
+ * message, so it is a hash table in an array of its own: a Map takes three times as long.
  */
 export class PairIndex {
   readonly from = new NumberLog();

@@ -13,7 +13,10 @@ export interface PairSums {
   readonly active: NumberLog;
 }
 
-/** Counts what each node sends to each other. Messages are added up in batches, since between two single ones the simulation pushes the sums out of the cache. */
+/**
+ * Counts what each node sends to each other. Messages are added up in batches, since between two single ones the
+ * simulation pushes the sums out of the cache.
+ */
 export class PairTraffic {
   readonly #sums: PairSums;
   /** Sender, receiver and bytes in turn. */

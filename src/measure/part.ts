@@ -30,7 +30,9 @@ export function measuredPart(scenario: Scenario): Part {
   return partOf({ keys: null, nodes: null, ...measureWindow(scenario) });
 }
 
-/** Passes to a probe only the events at the nodes and times of the part, and all starts, stops and the end of the run. */
+/**
+ * Passes to a probe only the events at the nodes and times of the part, and all starts, stops and the end of the run.
+ */
 export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
   const has = (time: Time, node: number) => time >= from && time < to && hasNode(node);
   const shown: Probe = probe.borrowsMessages ? { borrowsMessages: true } : {};

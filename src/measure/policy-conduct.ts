@@ -8,7 +8,9 @@ export interface Occurrences {
   readonly last: Time | null;
 }
 
-/** What became of connections under a user's policy: the evidence for its part in a run that did not converge or settle. */
+/**
+ * What became of connections under a user's policy: the evidence for its part in a run that did not converge or settle.
+ */
 export interface PolicyConduct {
   /** Dials of the bootstrap loop. */
   readonly searched: Occurrences;

@@ -10,7 +10,10 @@ export interface Reach {
   readonly isSplit: boolean;
   /** Whether a fault still cuts links or freezes a node. */
   readonly isCut: boolean;
-  /** Of a live node and the origin of an info. If the origin is down, the info may be anywhere, so only a split separates them. */
+  /**
+   * Of a live node and the origin of an info. If the origin is down, the info may be anywhere, so only a split
+   * separates them.
+   */
   separates(origin: number, node: number): boolean;
 }
 
@@ -51,7 +54,10 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & { reach():
   };
 }
 
-/** The same where any node may send to any other. Nodes of one class are on the same sides of all cuts, so one of them stands for all. */
+/**
+ * The same where any node may send to any other. Nodes of one class are on the same sides of all cuts, so one of them
+ * stands for all.
+ */
 function unconnectedComponents(
   live: ReadonlyMap<number, TracedNode>,
   works: (a: number, b: number) => boolean,

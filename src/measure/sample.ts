@@ -7,8 +7,8 @@ import { rankOf, type Summary, summarize } from "./statistics.ts";
 export const maxExactValues = 100_000;
 
 /**
- * Non-negative numbers to be summarized. A larger sample than `maxExactValues` becomes a histogram, so that its memory is bounded: then quantiles
- * are rounded up by less than 1/256, while count, mean, minimum and maximum stay exact.
+ * Non-negative numbers to be summarized. A larger sample than `maxExactValues` becomes a histogram, so that its memory
+ * is bounded: then quantiles are rounded up by less than 1/256, while count, mean, minimum and maximum stay exact.
  */
 export class Sample {
   readonly #unit: number;
@@ -64,7 +64,10 @@ export class Sample {
     return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }
 
-  /** How many values are at most `limit`, of those that can be judged. A censored one is above any limit, one under way only once it has passed it. */
+  /**
+   * How many values are at most `limit`, of those that can be judged. A censored one is above any limit, one under way
+   * only once it has passed it.
+   */
   within(limit: number): { readonly within: number; readonly count: number } {
     const histogram = this.#histogram;
     const known = histogram?.total ?? this.#values.length;

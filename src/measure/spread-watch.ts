@@ -15,7 +15,10 @@ interface WatchedFault {
   first: CompletedSpread | null;
 }
 
-/** Measures how long after each fault infos spread as fast as before it. Each version is considered once, when it has reached every node. */
+/**
+ * Measures how long after each fault infos spread as fast as before it. Each version is considered once, when it has
+ * reached every node.
+ */
 export class SpreadWatch {
   readonly #took = new Sample();
   readonly #faults: WatchedFault[] = [];

@@ -1,6 +1,8 @@
 import type { Statistic } from "../scenario/metrics/catalog.ts";
 
-/** Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred. */
+/**
+ * Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred.
+ */
 export interface Summary<T extends number> {
   readonly count: number;
   readonly mean: number | null;
@@ -20,8 +22,9 @@ export interface Observation {
 }
 
 /**
- * Nearest-rank quantile of a sample in which censored observations rank above all others, since what they wait for may never happen. If it falls on one,
- * the result is a lower bound. Null for an empty sample, and for a rank among the `missing` observations, which rank last of all.
+ * Nearest-rank quantile of a sample in which censored observations rank above all others, since what they wait for may
+ * never happen. If it falls on one, the result is a lower bound. Null for an empty sample, and for a rank among the
+ * `missing` observations, which rank last of all.
  */
 export function observedQuantile(sample: readonly Observation[], percent: number, missing = 0): Observation | null {
   const ascending = (some: readonly Observation[]) => Float64Array.from(some, ({ value }) => value).sort();
@@ -122,8 +125,8 @@ export function replicate(
 }
 
 /**
- * 97.5 % quantiles of Student's t by degrees of freedom (any table of the distribution); beyond 30 by the first terms of
- * Cornish and Fisher, off by less than 0.0001. Only sums and products: the same to the last bit on every machine.
+ * 97.5 % quantiles of Student's t by degrees of freedom (any table of the distribution); beyond 30 by the first terms
+ * of Cornish and Fisher, off by less than 0.0001. Only sums and products: the same to the last bit on every machine.
  */
 export function studentT975(freedom: number): number {
   const z = 1.959964;

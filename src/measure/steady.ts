@@ -53,8 +53,8 @@ export function runPhases(
 }
 
 /**
- * The first moment after the faults from which no connection changed for the settle span. Null: there was none before `until`, or the faults left the
- * cluster split. Faults from `until` on are left aside.
+ * The first moment after the faults from which no connection changed for the settle span. Null: there was none before
+ * `until`, or the faults left the cluster split. Faults from `until` on are left aside.
  */
 export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time | null {
   const { quiet, settle, unnoticed, endTime, isSplit } = phases;
@@ -69,9 +69,10 @@ export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time
 }
 
 /**
- * The span that stands for the steady state in which `window` ends, on bin boundaries: from when connections and membership had come to rest after the
- * last fault in it. Where they never did, the last quarter comes nearest, but nothing before that fault. Whole rounds where one fits, since odd spans
- * would favour one phase. Null when there is no whole bin.
+ * The span that stands for the steady state in which `window` ends, on bin boundaries: from when connections and
+ * membership had come to rest after the last fault in it. Where they never did, the last quarter comes nearest, but
+ * nothing before that fault. Whole rounds where one fits, since odd spans would favour one phase. Null when there is no
+ * whole bin.
  */
 export function steadySpan(phases: RunPhases, window: Span): Span | null {
   const { bin, round } = phases;

@@ -20,7 +20,10 @@ interface Change {
   lasted: Duration | null;
 }
 
-/** Holds the views that nodes report against the truth: false alarms, and how long it takes until all have noticed a death or a return. */
+/**
+ * Holds the views that nodes report against the truth: false alarms, and how long it takes until all have noticed a
+ * death or a return.
+ */
 export class ViewsProbe implements Probe {
   readonly #part: Part;
   /** By observer, while its process lives: by subject, an index into `states`. */

@@ -25,7 +25,10 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
 
 export type WindowedProbes = ReturnType<typeof windowedProbes>;
 
-/** Those that see the window alone, beside those of the whole run that series and phases need; none where the window is the whole run. */
+/**
+ * Those that see the window alone, beside those of the whole run that series and phases need; none where the window is
+ * the whole run.
+ */
 export function restricted(window: Part, { age, ...others }: WindowedProbes): Probe[] {
   // The age depends on events before the window too.
   return window === everything ? [] : [age, ...Object.values(others).map((probe) => within(window, probe))];
@@ -35,8 +38,8 @@ export function restricted(window: Part, { age, ...others }: WindowedProbes): Pr
 const sampled = 8;
 
 /**
- * Which share of the high-water stamps in messages the receiver did not have from that sender already: what `highWaterStamps: delta` sends of
- * them. Null without any.
+ * Which share of the high-water stamps in messages the receiver did not have from that sender already: what
+ * `highWaterStamps: delta` sends of them. Null without any.
  */
 function stampsProbe(options: { nodes: number }): Probe & { changedShare(): number | null } {
   const step = Math.max(1, Math.floor(options.nodes / sampled));

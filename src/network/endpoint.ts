@@ -37,7 +37,10 @@ export interface Socket {
 /** Shared by all hosts without any: a short list is replaced, not changed. */
 const noSockets: Socket[] = [];
 
-/** A host as the network sees it: one queue in each direction, shared by all its connections. It is down until it listens. */
+/**
+ * A host as the network sees it: one queue in each direction, shared by all its connections. It is down until it
+ * listens.
+ */
 export class Endpoint implements AttachedHost {
   readonly id: number;
   readonly site: number;

@@ -62,7 +62,10 @@ export class Network extends Fabric implements Transport {
       : (from, to) => new Connection(this, from, to);
   }
 
-  /** Adds a host; it is down until `endpoint.listen`. Ids count from 1, in the order of the calls. `rates` are its own, in bits per second. */
+  /**
+   * Adds a host; it is down until `endpoint.listen`. Ids count from 1, in the order of the calls. `rates` are its own,
+   * in bits per second.
+   */
   attach(id: number, site: number, rates: { readonly up?: number; readonly down?: number } = {}): Endpoint {
     const endpoint = new Endpoint(this.place(id, site, rates), this.#connect);
     this.#endpoints.push(endpoint);

@@ -1,8 +1,8 @@
 import type { Time } from "../kernel/time.ts";
 
 /**
- * Receives every byte that is sent. Times never go back, with one exception: acknowledgements are reported, with the time at which they left,
- * as soon as it is certain that they travelled alone.
+ * Receives every byte that is sent. Times never go back, with one exception: acknowledgements are reported, with the
+ * time at which they left, as soon as it is certain that they travelled alone.
  */
 export interface NetworkObserver {
   /** `parts` can be read until this returns. */
@@ -43,7 +43,8 @@ export type PacketContent =
 /**
  * Points on the way of a message through the network, in order. Some repeat for a message of which something is lost.
  * - `accepted`: the stream has taken it: there was room in its write quota.
- * - `put`: it leaves for the wire, or waits in the queue of the sender's host. Until then nothing got through, or the congestion window was full.
+ * - `put`: it leaves for the wire, or waits in the queue of the sender's host. Until then nothing got through, or the
+ * congestion window was full.
  * - `departed`: its last byte has left the sender's host. Reported ahead of time.
  * - `arrived`: what was not lost on the way has reached the receiver's host.
  * - `taken in`: it has passed the queue of the receiver's host.

@@ -1,4 +1,7 @@
-/** `gossipsim/gossip`: a real gossip node, without the simulator. Only what is exported here is public. docs/library.md has the contract. */
+/**
+ * `gossipsim/gossip`: a real gossip node, without the simulator. Only what is exported here is public. docs/library.md
+ * has the contract.
+ */
 import type { App, AppOptions, GossipNode, TimeSpan } from "./app/interface.ts";
 import { RealNode } from "./process/real-node.ts";
 import { settingsFrom } from "./process/settings.ts";
@@ -14,13 +17,19 @@ export interface Gossip extends GossipNode {
   ready(options?: { readonly timeout?: TimeSpan }): Promise<void>;
   /** Resolves when no socket or timer of the node is left. */
   stop(): Promise<void>;
-  /** Starts an application on this node, with the process's clock and random numbers. Throws what the application throws. */
+  /**
+   * Starts an application on this node, with the process's clock and random numbers. Throws what the application
+   * throws.
+   */
   run(app: App): void;
   run<Options = AppOptions>(app: App<Options>, options: Options): void;
 }
 
 export const Gossip = {
-  /** Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot listen. */
+  /**
+   * Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot
+   * listen.
+   */
   async start(options: StartOptions = {}): Promise<Gossip> {
     return RealNode.start(settingsFrom(options));
   },

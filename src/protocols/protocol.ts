@@ -1,5 +1,6 @@
 /**
- * What a gossip protocol is to the simulator. Times and durations are in nanoseconds, sizes in bytes, and nodes are numbered from 1.
+ * What a gossip protocol is to the simulator. Times and durations are in nanoseconds, sizes in bytes, and nodes are
+ * numbered from 1.
  *
  * @experimental It may change in any release.
  */
@@ -19,13 +20,19 @@ export interface Protocol<
   readonly options?: OptionSpecs<Options>;
   /** Which of them `gossipsim tune` varies, and over which values: `{ fanout: [1, 2, 4] }`. */
   readonly tunable?: Tunable;
-  /** Kinds of message. Each has the metrics `protocol.messages.KIND` and `protocol.bytes.KIND`. Default: the one kind `message`. */
+  /**
+   * Kinds of message. Each has the metrics `protocol.messages.KIND` and `protocol.bytes.KIND`. Default: the one kind
+   * `message`.
+   */
   readonly kinds?: readonly string[];
   /** Parts of a message besides its items. Each has the metric `protocol.parts.PART`. */
   readonly parts?: readonly string[];
   /** Counters for `host.count`. Each is the metric `protocol.NAME`. */
   readonly metrics?: Readonly<Record<string, CounterSpec>>;
-  /** Whether nodes report their views with `host.sees`. Without that, a run has no metrics of membership and failure detection. */
+  /**
+   * Whether nodes report their views with `host.sees`. Without that, a run has no metrics of membership and failure
+   * detection.
+   */
   readonly membership?: boolean;
   /** Checked for each running node once per bin, under `expect.invariants`. Each returns what is wrong, or nothing. */
   readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
@@ -43,8 +50,8 @@ export interface CounterSpec {
 }
 
 /**
- * One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash. `Published` is `Item` for every
- * module.
+ * One life of one node. The simulator calls it only while its process runs: never during a pause, or after a crash.
+ * `Published` is `Item` for every module.
  */
 export interface Node<Message = unknown, Published = Item> {
   /** The workload publishes an item here. The node holds it from now on, without a call of `deliver`. */
@@ -73,11 +80,17 @@ export interface Host<Message = unknown> {
   random(): number;
   /** The delay is rounded to nanoseconds. A timer that falls into a pause fires after it. */
   after(delay: Duration, fire: () => void): Cancellable;
-  /** Sends a datagram. The receiver gets the same object, which must not change any more. A number is a size of the first kind. */
+  /**
+   * Sends a datagram. The receiver gets the same object, which must not change any more. A number is a size of the
+   * first kind.
+   */
   send(to: number, message: Message, size: Size | number): void;
   /** Opens a TCP connection. Messages can be sent at once, and leave after the handshake. */
   connect(to: number, listener: StreamListener<Message>): Stream<Message>;
-  /** Reports an item that has arrived from a peer, which listed it in `Size.items`. One that is not newer than what the node holds counts as a duplicate. */
+  /**
+   * Reports an item that has arrived from a peer, which listed it in `Size.items`. One that is not newer than what the
+   * node holds counts as a duplicate.
+   */
   deliver(item: Item, from: number): void;
   /** Reports a change in this node's view of a peer. */
   sees(peer: number, state: PeerState): void;

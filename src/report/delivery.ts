@@ -5,8 +5,9 @@ import { countOf } from "./format.ts";
 type Runs = readonly { readonly metrics: MetricValues }[];
 
 /**
- * Whether `runs` delivered less than `others`, by their mean delivery ratio. Such runs must not be called faster or cheaper without saying so.
- * Files of releases without that metric count the versions under way as not complete, so only a clear difference counts there.
+ * Whether `runs` delivered less than `others`, by their mean delivery ratio. Such runs must not be called faster or
+ * cheaper without saying so. Files of releases without that metric count the versions under way as not complete, so
+ * only a clear difference counts there.
  */
 export function deliveredLess(runs: Runs, others: Runs): boolean {
   const isRecorded = [...runs, ...others].every(({ metrics }) => metrics["dissemination.delivered"] !== undefined);
@@ -14,7 +15,10 @@ export function deliveredLess(runs: Runs, others: Runs): boolean {
   return meanOver(runs, completeShare) < meanOver(others, completeShare) - underWayShare;
 }
 
-/** As in "787 of 902 versions did not reach every node", summed over the runs; null where all did, or it was not recorded. */
+/**
+ * As in "787 of 902 versions did not reach every node", summed over the runs; null where all did, or it was not
+ * recorded.
+ */
 export function formatShortfall(runs: Runs): string | null {
   const sum = (name: string) => runs.reduce((total, { metrics }) => total + (metrics[name] ?? 0), 0);
   const incomplete = sum("dissemination.incomplete");

@@ -2,7 +2,10 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../kern
 import type { Summary } from "../measure/statistics.ts";
 import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/catalog.ts";
 
-/** A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower bound: `> 55 s`. */
+/**
+ * A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower
+ * bound: `> 55 s`.
+ */
 export function formatMetric(value: number, unit: MetricUnit, censored = false): string {
   if (censored) return `> ${formatMetric(value, unit)}`;
   switch (unit) {

@@ -2,10 +2,10 @@ import { unlimitedWord } from "../scenario/outline.ts";
 
 /**
  * Writes a value as JSON that is small and diffs well: whatever fits on one line is on one, arrays of plain numbers
- * always do, everything else is broken up with two spaces of indentation. No number is rounded: each is written with the
- * shortest digits that read back as the same double (ECMAScript's own rule, the same in every engine). Members keep
- * their order; undefined ones are left out. Infinity, which JSON does not know, is written as the word that scenarios have
- * for it in a field of this name. Ends with a newline.
+ * always do, everything else is broken up with two spaces of indentation. No number is rounded: each is written with
+ * the shortest digits that read back as the same double (ECMAScript's own rule, the same in every engine). Members keep
+ * their order; undefined ones are left out. Infinity, which JSON does not know, is written as the word that scenarios
+ * have for it in a field of this name. Ends with a newline.
  *
  * @throws RangeError for NaN and -Infinity, naming their path: they are never valid measurements.
  */

@@ -1,9 +1,13 @@
 /**
- * Text from outside (keys, names, messages, values of scenario files and reports) may hold characters that steer a terminal, turn the reading
- * direction or hide. Every output format uses these functions; its own quoting (HTML, XML, Markdown, CSV) comes on top.
+ * Text from outside (keys, names, messages, values of scenario files and reports) may hold characters that steer a
+ * terminal, turn the reading direction or hide. Every output format uses these functions; its own quoting (HTML, XML,
+ * Markdown, CSV) comes on top.
  */
 
-/** Control characters, lone surrogates, direction marks, invisible spaces and separators, and what XML forbids; not tab and newline. */
+/**
+ * Control characters, lone surrogates, direction marks, invisible spaces and separators, and what XML forbids; not tab
+ * and newline.
+ */
 const invisible =
   /(?![\n\t])[\p{Cc}\p{Cs}\u00AD\u061C\u200B\u200E\u200F\u2028-\u202E\u2060-\u2069\uFEFF\uFFFE\uFFFF]/gu;
 
@@ -69,8 +73,9 @@ export function codeSpans(text: string): string[] {
 }
 
 /**
- * What every command's standard output passes through. It disarms control characters and the commands of CI runners: GitHub obeys `::error::`
- * at the start of a line and `##[error]` anywhere, Azure `##vso[`. The escapes keep their meaning in JSON and in quoted YAML.
+ * What every command's standard output passes through. It disarms control characters and the commands of CI runners:
+ * GitHub obeys `::error::` at the start of a line and `##[error]` anywhere, Azure `##vso[`. The escapes keep their
+ * meaning in JSON and in quoted YAML.
  */
 export function inertOutput(text: string): string {
   return text

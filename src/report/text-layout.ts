@@ -2,7 +2,10 @@ import { assertDefined } from "../kernel/assert.ts";
 /** The width of texts if that of the terminal is unknown. */
 export const width = 100;
 
-/** The width of texts in a terminal of this width: limited in a very wide one for readability, and in a very narrow one to keep tables intact. */
+/**
+ * The width of texts in a terminal of this width: limited in a very wide one for readability, and in a very narrow one
+ * to keep tables intact.
+ */
 export function textWidth(terminal: number | null): number {
   return terminal === null || terminal === 0 ? width : Math.min(Math.max(terminal, 60), 140);
 }
@@ -32,12 +35,15 @@ export function columns(rows: readonly (readonly string[])[]): string[] {
 }
 
 /**
- * Spaces, but for those after a number ("20 s", "2 min 5 s"), before one ("> 55 s", "node 3"), in a setting to copy ("start: { ids: at-start }"),
- * or before "::", which a CI runner obeys at the start of a line.
+ * Spaces, but for those after a number ("20 s", "2 min 5 s"), before one ("> 55 s", "node 3"), in a setting to copy
+ * ("start: { ids: at-start }"), or before "::", which a CI runner obeys at the start of a line.
  */
 const breaks = /(?<!\d(?= [\p{L}%×])|(?:[>±]|\bnodes?|\bseed)(?= \d)|\d (?:min|h|d)(?= \d)) (?!::|\{|[^{}]{0,40}\})/u;
 
-/** Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's own line breaks become spaces. */
+/**
+ * Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's
+ * own line breaks become spaces.
+ */
 export function wrap(text: string, room: number): string[] {
   const lines: string[] = [];
   let line = "";

@@ -9,8 +9,8 @@ const observed = 3000;
 const long = 60_000;
 
 /**
- * Gives `tell` the estimate of `validate` if a run will take more than a minute. The run's own first moments serve as the trial, so that short runs
- * pay nothing for it; clusters that are too large for a trial are estimated at once.
+ * Gives `tell` the estimate of `validate` if a run will take more than a minute. The run's own first moments serve as
+ * the trial, so that short runs pay nothing for it; clusters that are too large for a trial are estimated at once.
  */
 export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estimate: string) => void): OnProgress {
   const judge = (cost: TimeCost): void => {

@@ -11,8 +11,8 @@ import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
 export type StopWatch = () => number;
 
 /**
- * Estimates the duration of a run in this thread, in milliseconds of `clock`. Short runs are repeated, since the first ones of a thread are slow; a
- * run that takes longer than `timeoutMs` is ended and extrapolated.
+ * Estimates the duration of a run in this thread, in milliseconds of `clock`. Short runs are repeated, since the first
+ * ones of a thread are slow; a run that takes longer than `timeoutMs` is ended and extrapolated.
  */
 export function estimate(
   job: SimulationJob,
@@ -31,9 +31,13 @@ export function estimate(
 
 const enoughRuns = 4;
 
-/** Estimates the processor time of a run by trying it for `timeoutMs` milliseconds of it, unless it is too large even for that. */
+/**
+ * Estimates the processor time of a run by trying it for `timeoutMs` milliseconds of it, unless it is too large even
+ * for that.
+ */
 export function triedCost(scenario: Scenario, timeoutMs: number): TimeCost {
-  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a policy.
+  // Trying needs no permission, so an application is left out: its nodes only gossip that they are alive. So is a
+  // policy.
   const given = { app: () => {}, policy: { name: "trial", start: () => ({}) } };
   const job = { scenario, given, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
   return untriedCost(scenario) ?? estimate(job, timeoutMs, processorTime);

@@ -2,8 +2,9 @@ import { endOfFault } from "../scenario/faults/faults.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /**
- * Estimates the virtual time at which a run will end from its progress: the virtual time and the share of membership known. While a run that ends with
- * complete membership lacks some of it, that share is assumed to go on growing as it has.
+ * Estimates the virtual time at which a run will end from its progress: the virtual time and the share of membership
+ * known. While a run that ends with complete membership lacks some of it, that share is assumed to go on growing as it
+ * has.
  */
 export function endEstimate({ duration, stop, faults }: Scenario): (time: number, membership: number) => number {
   const faultsOver = faults.reduce((last, fault) => Math.max(last, endOfFault(fault)), 0);

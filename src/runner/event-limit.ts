@@ -5,8 +5,8 @@ import type { RunOptions } from "../simulation/run.ts";
 import type { OnProgress } from "./simulator.ts";
 
 /**
- * A scenario whose runs are abandoned after so many events. Unlike a limit on time, it ends the same runs on every machine. As a part of the
- * scenario it is a part of a run's key, and reaches the workers of a queue.
+ * A scenario whose runs are abandoned after so many events. Unlike a limit on time, it ends the same runs on every
+ * machine. As a part of the scenario it is a part of a run's key, and reaches the workers of a queue.
  */
 export interface LimitedScenario extends Scenario {
   readonly maxEvents?: number;

@@ -52,7 +52,10 @@ export interface ExplainJob<Asked extends Question = Question> {
 
 type OnProgress = NonNullable<RunOptions["onProgress"]>;
 
-/** Runs the scenario once more with a probe for the question: a run is a pure function, so this tells what happened in any other run of that seed. */
+/**
+ * Runs the scenario once more with a probe for the question: a run is a pure function, so this tells what happened in
+ * any other run of that seed.
+ */
 export function explain<Asked extends Question>(job: ExplainJob<Asked>, onProgress: OnProgress): Answer<Asked>;
 export function explain({ scenario, seed, question }: ExplainJob, onProgress: OnProgress): Answer {
   const options = { seed, onProgress, onGrowth: withinHeapLimit(scenario) };

@@ -17,20 +17,21 @@ export interface RunMoment {
 }
 
 /**
- * Milliseconds of processor time for a virtual second of a settled cluster and each pair of its nodes, by how it sends high-water stamps, when nodes
- * publish what CockroachDB's do. `npm run bench:estimates` measures them anew; estimates need them to be right within a factor of two.
+ * Milliseconds of processor time for a virtual second of a settled cluster and each pair of its nodes, by how it sends
+ * high-water stamps, when nodes publish what CockroachDB's do. `npm run bench:estimates` measures them anew; estimates
+ * need them to be right within a factor of two.
  */
 export const settledCost: Readonly<Record<ProtocolOptions["highWaterStamps"], number>> = { full: 0.035, delta: 0.009 };
 
 /**
- * Nodes that are refused at first dial again after a pause, and until they have done so and been taken in, there is this many times as much to do as in
- * the settled cluster.
+ * Nodes that are refused at first dial again after a pause, and until they have done so and been taken in, there is
+ * this many times as much to do as in the settled cluster.
  */
 const redialling = { pauses: 1.4, cost: 12 };
 
 /**
- * Extrapolates from samples of a run, the first at its start. A cluster first gets to know itself at the recent pace, and has far less to do from then
- * on, which a trial rarely lives to see.
+ * Extrapolates from samples of a run, the first at its start. A cluster first gets to know itself at the recent pace,
+ * and has far less to do from then on, which a trial rarely lives to see.
  */
 export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): RunEstimate {
   const { duration, stop, protocol, cluster } = scenario;

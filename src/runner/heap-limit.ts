@@ -8,8 +8,9 @@ export interface MachineMemory {
 }
 
 /**
- * Heap limit in mebibytes for each of `threads` threads, which share three quarters of the memory: overloaded clusters of hundreds of nodes need
- * more than the 4 GiB of V8's default. Undefined keeps V8's default: when it is larger, or the user has set a limit.
+ * Heap limit in mebibytes for each of `threads` threads, which share three quarters of the memory: overloaded clusters
+ * of hundreds of nodes need more than the 4 GiB of V8's default. Undefined keeps V8's default: when it is larger, or
+ * the user has set a limit.
  */
 export function heapLimit(threads: number, { total, constrained, nodeOptions }: MachineMemory): number | undefined {
   if (/--max[-_]old[-_]space[-_]size/.test(nodeOptions)) return undefined;

@@ -9,7 +9,9 @@ import { formatCost, memoryOf, untriedCost } from "./run-cost.ts";
 /** The estimate of memory is rough, and a machine may swap: only what is far out of reach is refused. */
 const margin = 3;
 
-/** Says what a run needs and what the machine has. Null unless the run needs several times `memory`, which is in bytes. */
+/**
+ * Says what a run needs and what the machine has. Null unless the run needs several times `memory`, which is in bytes.
+ */
 export function memoryShortfall(scenario: Scenario, memory: number = machineMemory()): string | null {
   if (memoryOf(scenario) <= margin * memory) return null;
   const cost = untriedCost(scenario);

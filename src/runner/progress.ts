@@ -7,7 +7,10 @@ import { endEstimate } from "./end-estimate.ts";
 import type { Io } from "./io.ts";
 import type { OnProgress } from "./simulator.ts";
 
-/** Shows the runs under way: a line at the bottom of the terminal, or without a terminal, as in a CI log, a new line every 30 seconds. */
+/**
+ * Shows the runs under way: a line at the bottom of the terminal, or without a terminal, as in a CI log, a new line
+ * every 30 seconds.
+ */
 export interface Progress {
   begin(scenario: Scenario, seed: number): ShownRun;
   /** Erases the line, so that something else can be printed. */
@@ -29,7 +32,9 @@ export const logInterval = 30_000;
 /** Milliseconds over which the speed is taken. */
 const speedSpan = 3000;
 
-/** Before this share of a run, its pace is not meaningful: while nodes join, a second takes many times as long as later. */
+/**
+ * Before this share of a run, its pace is not meaningful: while nodes join, a second takes many times as long as later.
+ */
 const minShare = 0.1;
 
 interface RunUnderWay {
@@ -76,7 +81,10 @@ export function createProgress(
     visible = true;
   };
 
-  /** Milliseconds until all is done: for the same work, runs to come take as long as those before, or the first as long as they are expected to. */
+  /**
+   * Milliseconds until all is done: for the same work, runs to come take as long as those before, or the first as long
+   * as they are expected to.
+   */
   const remaining = (now: number): number | null => {
     const expected = [...underWay].flatMap(({ scenario, startedAt, left }) =>
       left === null ? [] : [{ time: now - startedAt + left, work: workOf(scenario) }],
@@ -167,7 +175,10 @@ export function createProgress(
   };
 }
 
-/** How much there is to do in a run, compared with others: where all nodes know each other, what they send grows with the square of their number. */
+/**
+ * How much there is to do in a run, compared with others: where all nodes know each other, what they send grows with
+ * the square of their number.
+ */
 function workOf({ duration, cluster: { nodes, descriptors } }: Scenario): number {
   return duration * nodes.length * (descriptors ? nodes.length : 1);
 }

@@ -12,7 +12,10 @@ export interface Failed {
   readonly command: string;
 }
 
-/** Reports an error on standard error: a mistake of the user in one line, an internal error with its stack. Returns the exit code. */
+/**
+ * Reports an error on standard error: a mistake of the user in one line, an internal error with its stack. Returns the
+ * exit code.
+ */
 export function reportFailure(error: unknown, { what, command }: Failed, { err }: Pick<Io, "err">): number {
   const subject = what === null ? "" : `${what}: `;
   if (error instanceof UserError || error instanceof ScenarioError) {
@@ -25,7 +28,10 @@ export function reportFailure(error: unknown, { what, command }: Failed, { err }
   return exitCode.internalError;
 }
 
-/** Messages quote files, names and values that may come from anywhere: this many characters, with their beginning and end. */
+/**
+ * Messages quote files, names and values that may come from anywhere: this many characters, with their beginning and
+ * end.
+ */
 const maxLine = 400 - "gossipsim: ".length;
 
 /** The first line of an error, as reports show it. */

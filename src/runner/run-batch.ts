@@ -62,8 +62,9 @@ export interface Console {
 }
 
 /**
- * Runs every scenario with each of its seeds. A failed run, or a failed `onDone`, is reported at once and does not stop the others.
- * Returns the exit code that the failures ask for; rejects when interrupted, and with `UserError` before the first run when one is hopeless.
+ * Runs every scenario with each of its seeds. A failed run, or a failed `onDone`, is reported at once and does not stop
+ * the others. Returns the exit code that the failures ask for; rejects when interrupted, and with `UserError` before
+ * the first run when one is hopeless.
  */
 export async function runBatch(request: BatchRequest, simulator: Simulator, io: Io): Promise<number> {
   const { scenarios, quiet, reproduction } = request;
@@ -172,7 +173,9 @@ export async function runBatch(request: BatchRequest, simulator: Simulator, io: 
   return code;
 }
 
-/** One of the runs of a scenario: `index` is the scenario's place in the command, `position` the seed's in the scenario. */
+/**
+ * One of the runs of a scenario: `index` is the scenario's place in the command, `position` the seed's in the scenario.
+ */
 interface PlannedRun {
   readonly loaded: LoadedScenario;
   readonly index: number;
@@ -205,7 +208,10 @@ function* planRuns(scenarios: readonly LoadedScenario[]): Generator<PlannedRun, 
   }
 }
 
-/** Statistics of the simulation alone, without charts. For standard error only: they differ each time, and reports must not. */
+/**
+ * Statistics of the simulation alone, without charts. For standard error only: they differ each time, and reports must
+ * not.
+ */
 function engineLine(engine: {
   readonly events: number;
   readonly milliseconds: number;

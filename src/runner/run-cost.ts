@@ -35,8 +35,8 @@ const mebibyte = 1024 * 1024;
 const small = 256 * mebibyte;
 
 /**
- * Bytes, fitted to measured runs: where all nodes know each other, what they hold grows with the square of their number (319 MiB for 300,
- * 1,057 MiB for 1,000); where they do not, with the number (344 MiB for 10,000).
+ * Bytes, fitted to measured runs: where all nodes know each other, what they hold grows with the square of their number
+ * (319 MiB for 300, 1,057 MiB for 1,000); where they do not, with the number (344 MiB for 10,000).
  */
 export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const count = nodes.length;
@@ -46,10 +46,14 @@ export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario
   return roughly(100 + (descriptors ? 0.6 * count + 0.0004 * count * count : 0.023 * count)) * mebibyte;
 }
 
-/** Milliseconds, from the fastest runs that were measured: 627 s for 1,000 nodes that know each other, 24.5 s for 100,000 that do not. */
+/**
+ * Milliseconds, from the fastest runs that were measured: 627 s for 1,000 nodes that know each other, 24.5 s for
+ * 100,000 that do not.
+ */
 function untriedTime({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const thousands = nodes.length / 1000;
-  // Of another protocol only this is known: a microsecond at least for each node, and for each pair that gets to know each other.
+  // Of another protocol only this is known: a microsecond at least for each node, and for each pair that gets to know
+  // each other.
   if (!isCockroach(protocol)) return thousands + (descriptors ? 1000 * thousands * thousands : 0);
   return descriptors ? 627_000 * thousands * thousands * thousands : 245 * thousands;
 }

@@ -72,8 +72,8 @@ export function observed(
 }
 
 /**
- * The bytes of other strategies than this depend on the processor and the version of zlib. Those of a library in JavaScript do not, but it takes
- * ten times as long.
+ * The bytes of other strategies than this depend on the processor and the version of zlib. Those of a library in
+ * JavaScript do not, but it takes ten times as long.
  */
 function compressed(bytes: Uint8Array): Uint8Array {
   return deflateSync(bytes, { strategy: constants.Z_RLE });

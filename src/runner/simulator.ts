@@ -12,8 +12,8 @@ import type { ExportFile } from "./export-files.ts";
 /** Runs scenarios, one per thread at a time. */
 export interface Simulator {
   /**
-   * Rejects with the error of the run; the simulator stays usable. `onProgress` gets the virtual time in nanoseconds and the
-   * share of membership known.
+   * Rejects with the error of the run; the simulator stays usable. `onProgress` gets the virtual time in nanoseconds
+   * and the share of membership known.
    */
   simulate(job: SimulationJob, onProgress: OnProgress): Promise<SimulationResult>;
   /** The same, but keeps only the metrics: for thousands of runs. Aborting `limit` ends the run. */
@@ -42,7 +42,9 @@ export interface SimulationJob {
   readonly wire: "counted" | "encoded";
   /** In real time, over gRPC on this machine. */
   readonly isReal?: boolean;
-  /** Whether to record what an interactive report shows. Costs a few percent of the run's time and changes nothing else. */
+  /**
+   * Whether to record what an interactive report shows. Costs a few percent of the run's time and changes nothing else.
+   */
   readonly isRecorded?: boolean;
   /** Files to write during the run. */
   readonly exports?: readonly ExportFile[];
@@ -81,7 +83,10 @@ export interface RunSummary extends RunMetrics {
 /** How long a run is expected to take. */
 export interface RunEstimate {
   readonly milliseconds: number;
-  /** `measured`: a trial finished. `extrapolated`: from the first part of a run. `least`: the same, where even the end of the run is unknown. */
+  /**
+   * `measured`: a trial finished. `extrapolated`: from the first part of a run. `least`: the same, where even the end
+   * of the run is unknown.
+   */
   readonly found: "measured" | "extrapolated" | "least";
 }
 

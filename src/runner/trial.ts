@@ -11,7 +11,10 @@ import { driverOf } from "./drivers.ts";
 export interface Trial {
   /** What went wrong; empty when every expectation was met. */
   readonly failures: readonly Failure[];
-  /** How near the run came to violating an expectation: more than 1 beyond the bound. Infinity for values that are missing or censored, and after a crash. */
+  /**
+   * How near the run came to violating an expectation: more than 1 beyond the bound. Infinity for values that are
+   * missing or censored, and after a crash.
+   */
   readonly strain: number;
   /** Null when the run crashed. */
   readonly metrics: MetricValues | null;

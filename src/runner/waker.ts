@@ -15,7 +15,9 @@ export class Waker {
     Atomics.notify(this.#calls, 0);
   }
 
-  /** Calls of `wake` from now on end the next sleep. To be called before looking for messages, so that none is missed. */
+  /**
+   * Calls of `wake` from now on end the next sleep. To be called before looking for messages, so that none is missed.
+   */
   arm(): void {
     this.#seen = Atomics.load(this.#calls, 0);
   }

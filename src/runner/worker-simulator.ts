@@ -9,8 +9,8 @@ import type { OnProgress, RunEstimate, RunSummary, SimulationResult, Simulator, 
 import { fromThread } from "./thread-error.ts";
 
 /**
- * Simulates in a pool of worker threads, so that this thread can react to an interrupt. When a thread dies, only its run fails; the
- * next run gets a new thread. Works only when built.
+ * Simulates in a pool of worker threads, so that this thread can react to an interrupt. When a thread dies, only its
+ * run fails; the next run gets a new thread. Works only when built.
  */
 export function createWorkerSimulator({ min, max }: Threads): Simulator {
   const pool = new Piscina({
@@ -57,8 +57,8 @@ export function createWorkerSimulator({ min, max }: Threads): Simulator {
 }
 
 /**
- * Messages die young, but not within the few mebibytes of V8's default: a larger young generation saves time. Twice this size saves a little more,
- * but then a run of five nodes takes 60 MB more memory.
+ * Messages die young, but not within the few mebibytes of V8's default: a larger young generation saves time. Twice
+ * this size saves a little more, but then a run of five nodes takes 60 MB more memory.
  */
 const maxYoungGenerationSizeMb = 48;
 

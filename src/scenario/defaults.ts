@@ -2,7 +2,10 @@
 export const defaults = {
   /** Fixed, so that everybody sees the same run. */
   seed: 1,
-  /** Longer than every timer of the protocol that opens or refuses a connection (stall 2 s, bootstrap 1 s, a failed dial backs off 1 s). */
+  /**
+   * Longer than every timer of the protocol that opens or refuses a connection (stall 2 s, bootstrap 1 s, a failed dial
+   * backs off 1 s).
+   */
   settle: "5 s",
   /** The usual meaning of a number of nodes and a list of sites. */
   placement: "even",
@@ -102,7 +105,10 @@ export const defaults = {
   publishJitter: "0 %",
   /** A shutdown without a drain. */
   drain: "0 s",
-  /** CockroachDB's manual: one node at a time, and a minute between a node's return and the next. The rest is what a restart of a service takes. */
+  /**
+   * CockroachDB's manual: one node at a time, and a minute between a node's return and the next. The rest is what a
+   * restart of a service takes.
+   */
   upgrade: { each: "75 s", drain: "5 s", restart: "10 s" },
   /** The others need a node to reconnect to. */
   keep: 1,

@@ -5,8 +5,8 @@ import type { scenarioSchema } from "./schema.ts";
 import type { Entry, FieldPath, Written, WrittenMapping } from "./written.ts";
 
 /**
- * A scenario written in code: the fields of a scenario file, with the same units in the same texts (`"0.5 ms"`, `"64 KiB"`,
- * `"5 %"`) and the same defaults. What is `undefined` is not written.
+ * A scenario written in code: the fields of a scenario file, with the same units in the same texts (`"0.5 ms"`,
+ * `"64 KiB"`, `"5 %"`) and the same defaults. What is `undefined` is not written.
  */
 export type ScenarioDefinition = WholeScenario | ScenarioLayer;
 
@@ -34,7 +34,10 @@ const place: SourcePosition = { file: "defineScenario", line: 0, column: 0 };
 /** Deeper than any valid definition; also detects cycles. */
 const maxDepth = 50;
 
-/** The tree that a file with the same fields would give. Throws `ScenarioError` for what no file can say, such as a function. */
+/**
+ * The tree that a file with the same fields would give. Throws `ScenarioError` for what no file can say, such as a
+ * function.
+ */
 export function writtenDefinition(definition: unknown): WrittenMapping {
   return asMapping(written(definition, []));
 }

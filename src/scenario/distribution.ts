@@ -9,7 +9,10 @@ export type Distribution =
   | { readonly kind: "exponential"; readonly mean: number }
   | { readonly kind: "lognormal"; readonly mean: number; readonly sigma: number };
 
-/** How a file writes a quantity or its distribution. Named, so that the declarations of the library stay short enough for TypeScript. */
+/**
+ * How a file writes a quantity or its distribution. Named, so that the declarations of the library stay short enough
+ * for TypeScript.
+ */
 type Written<Quantity> =
   | Quantity
   | { kind: "uniform"; min: Quantity; max: Quantity }
@@ -17,7 +20,8 @@ type Written<Quantity> =
   | { kind: "lognormal"; mean: Quantity; sigma: number };
 
 /**
- * A quantity, or a distribution that it is drawn from. `quantity` makes a field of the quantity; `what` is an example of it, such as `64 B`.
+ * A quantity, or a distribution that it is drawn from. `quantity` makes a field of the quantity; `what` is an example
+ * of it, such as `64 B`.
  */
 export function drawn<Quantity>(
   quantity: () => z.ZodType<number, Quantity>,

@@ -17,8 +17,8 @@ import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written } from "./written.ts";
 
 /**
- * Reads one YAML document, keeping the place of every value. `placeAt` turns a line and column of `written` into a place.
- * Returns undefined for a text that holds no value. Throws `ScenarioError`.
+ * Reads one YAML document, keeping the place of every value. `placeAt` turns a line and column of `written` into a
+ * place. Returns undefined for a text that holds no value. Throws `ScenarioError`.
  */
 export function readDocument(
   written: string,
@@ -58,8 +58,8 @@ export function readDocument(
 /** Characters: some 150,000 publications. */
 const maxLength = 8 * 1024 * 1024;
 /**
- * Keys and values, each of which takes a kilobyte of memory until it is checked. 8 MiB of publications have 1.4 million; of the shortest values there
- * could be three times as many.
+ * Keys and values, each of which takes a kilobyte of memory until it is checked. 8 MiB of publications have 1.4
+ * million; of the shortest values there could be three times as many.
  */
 const maxNodes = 1_800_000;
 /** No mapping has nearly as many keys, and for each unknown one the nearest name is looked up. */

@@ -27,13 +27,13 @@ import { maxMistakes } from "./scenario-error.ts";
 import { show } from "./written.ts";
 
 /**
- * The kinds of fields that the schema is made of. Each says in one sentence what it expects, whatever is wrong; a message
- * that is about a missing field stops before "found".
+ * The kinds of fields that the schema is made of. Each says in one sentence what it expects, whatever is wrong; a
+ * message that is about a missing field stops before "found".
  */
 
 /**
- * Makes a schema when it is first needed, and returns the same one from then on. Schemas are immutable, and with a new one for each use, it would take twice as
- * long to make them all.
+ * Makes a schema when it is first needed, and returns the same one from then on. Schemas are immutable, and with a new
+ * one for each use, it would take twice as long to make them all.
  */
 export function once<Schema>(make: () => Schema): () => Schema {
   let made: Schema | undefined;
@@ -262,8 +262,8 @@ const batchLength = 100;
 export const uncompiled = { jitless: true };
 
 /**
- * A mapping with these keys and no others. An issue about unknown keys has one line of message for each; `misplaced` says it of keys
- * that a reader may well look for here.
+ * A mapping with these keys and no others. An issue about unknown keys has one line of message for each; `misplaced`
+ * says it of keys that a reader may well look for here.
  */
 export function mapping<Shape extends z.ZodRawShape>(shape: Shape, misplaced: ReadonlyMap<string, string> = new Map()) {
   const known = Object.keys(shape);
@@ -340,7 +340,10 @@ export function anyKeys<Value extends z.ZodType>(value: Value, what: string) {
   return z.record(z.string(), value, expected(what));
 }
 
-/** One of several mappings. Each has a required key that no other has. `others` says what was meant by keys that people use instead. */
+/**
+ * One of several mappings. Each has a required key that no other has. `others` says what was meant by keys that people
+ * use instead.
+ */
 export function oneKind<const Kinds extends Record<string, z.ZodType>>(
   kinds: Kinds,
   others: ReadonlyMap<string, string> = new Map(),

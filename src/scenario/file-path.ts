@@ -1,6 +1,6 @@
 /**
- * The path that `path` means when `file` names it: relative to the folder of `file`, with `.` and `..` worked out, so that the
- * same file has one name however it is reached.
+ * The path that `path` means when `file` names it: relative to the folder of `file`, with `.` and `..` worked out, so
+ * that the same file has one name however it is reached.
  */
 export function resolvePath(file: string, path: string): string {
   return isAbsolute(path) ? normalize(path) : normalize(folderOf(file) + path);

@@ -16,8 +16,9 @@ export interface ScenarioSource {
 }
 
 /**
- * Lays a scenario file over the file it extends, and the overrides over both. Mappings merge key by key, lists and scalars
- * replace; a key with nothing after it (`nodes:` or `nodes: null`) takes away what the layers below say. Throws `ScenarioError`.
+ * Lays a scenario file over the file it extends, and the overrides over both. Mappings merge key by key, lists and
+ * scalars replace; a key with nothing after it (`nodes:` or `nodes: null`) takes away what the layers below say. Throws
+ * `ScenarioError`.
  */
 export function readLayers(source: ScenarioSource): WrittenMapping {
   let tree = layOverBase(readMapping(source.file, source.text), source.read);
@@ -25,7 +26,9 @@ export function readLayers(source: ScenarioSource): WrittenMapping {
   return tree;
 }
 
-/** Lays a mapping over the file that it extends, and that over the one below, if there is any. Throws `ScenarioError`. */
+/**
+ * Lays a mapping over the file that it extends, and that over the one below, if there is any. Throws `ScenarioError`.
+ */
 export function layOverBase(
   tree: WrittenMapping,
   read: (path: string) => string,
@@ -48,7 +51,10 @@ export function layOverBase(
   return mergeMappings(baseTree, { ...tree, entries });
 }
 
-/** Reads a file that the value at `place` names, whose failure is that value's mistake, unless the operating system refuses (`SystemError`). */
+/**
+ * Reads a file that the value at `place` names, whose failure is that value's mistake, unless the operating system
+ * refuses (`SystemError`).
+ */
 export function readNamed(read: (path: string) => string, path: string, place: SourcePosition): string {
   try {
     return read(path);

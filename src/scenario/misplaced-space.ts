@@ -2,8 +2,8 @@ import { type Document, isScalar, visit } from "yaml";
 import { oddSpace, oddSpaceIn } from "./spelling.ts";
 
 /**
- * The first tab that indents, or odd space that stands where YAML needs a plain one. The parser's own errors name their consequences, often in another
- * line. Tabs count only in a document with errors: within brackets they are allowed.
+ * The first tab that indents, or odd space that stands where YAML needs a plain one. The parser's own errors name their
+ * consequences, often in another line. Tabs count only in a document with errors: within brackets they are allowed.
  */
 export function misplacedSpace(
   text: string,

@@ -5,7 +5,10 @@ import { isCodeFile } from "./workload/code-file.ts";
 import type { ModuleCode } from "./workload/settings.ts";
 import type { FieldPath } from "./written.ts";
 
-/** Reads the module named at `at`, and runs nothing. Null, with a problem, for a file that is no code; throws `ScenarioError` if it cannot be read. */
+/**
+ * Reads the module named at `at`, and runs nothing. Null, with a problem, for a file that is no code; throws
+ * `ScenarioError` if it cannot be read.
+ */
 export function moduleAt(
   { at, name, example }: { readonly at: FieldPath; readonly name: string; readonly example: string },
   readFileAt: ReadFileAt,

@@ -14,7 +14,10 @@ export interface ScenarioFile extends NamedFile {
   readonly note: (reading: string) => void;
 }
 
-/** Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands; or one `beside` that. Throws `ScenarioError`. */
+/**
+ * Reads the file whose path stands at `path` in the scenario, relative to the file in which it stands; or one `beside`
+ * that. Throws `ScenarioError`.
+ */
 export type ReadFileAt = (path: FieldPath, beside?: string) => ScenarioFile;
 
 /** Adds what is noted of the files to `readings`. */

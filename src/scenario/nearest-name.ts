@@ -1,5 +1,8 @@
 import { assertDefined } from "../kernel/assert.ts";
-/** For the end of a message about an unknown name: `; did you mean "nodes"?`, or `; known: nodes, groups` when none is near. */
+/**
+ * For the end of a message about an unknown name: `; did you mean "nodes"?`, or `; known: nodes, groups` when none is
+ * near.
+ */
 export function suggestion(name: string, known: readonly string[]): string {
   if (known.length === 0) return "";
   const nearest = nearestName(name, known);
@@ -29,7 +32,9 @@ export function nearestName(name: string, known: readonly string[]): string | un
   return nearest;
 }
 
-/** Insertions, deletions, substitutions and swaps of neighbours (optimal string alignment) that turn `from` into `to`. */
+/**
+ * Insertions, deletions, substitutions and swaps of neighbours (optimal string alignment) that turn `from` into `to`.
+ */
 export function editDistance(from: string, to: string): number {
   let before: number[] = [];
   let previous = Array.from({ length: to.length + 1 }, (_, column) => column);

@@ -1,6 +1,9 @@
 import * as z from "zod";
 
-/** How the values of a field are written in a scenario, as metadata of its schema. Used by `validate --print`, reports, and the reference. */
+/**
+ * How the values of a field are written in a scenario, as metadata of its schema. Used by `validate --print`, reports,
+ * and the reference.
+ */
 export interface Notation {
   /** The name of the type in the reference: `duration`, `path`. */
   readonly name: string;

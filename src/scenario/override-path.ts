@@ -1,6 +1,9 @@
 import { distributions, metricByName } from "./metrics/catalog.ts";
 
-/** The steps of the path of a `--set`. Names of metrics, and of fields that are swept, have dots in them and are one step all the same. */
+/**
+ * The steps of the path of a `--set`. Names of metrics, and of fields that are swept, have dots in them and are one
+ * step all the same.
+ */
 export function overridePath(text: string): string[] {
   const [, sweep, swept] = /^(sweep(?:\.together\.\d+)?)\.(.+)$/.exec(text) ?? [];
   if (sweep !== undefined && swept !== undefined) {
@@ -15,7 +18,8 @@ export function overridePath(text: string): string[] {
   if (parent !== "expect") return [...parent.split("."), rest];
   const steps = rest.split(".");
   const isMetric = (name: string) => metricByName.has(name) || distributions.includes(name);
-  // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: something follows the name where it can.
+  // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: something follows the name where
+  // it can.
   const lengths = [...steps.keys()].reverse().concat(steps.length);
   const length = lengths.find((count) => isMetric(steps.slice(0, count).join("."))) ?? 1;
   return [parent, steps.slice(0, length).join("."), ...steps.slice(length)];

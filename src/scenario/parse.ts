@@ -13,11 +13,11 @@ import { misplacedLevels } from "./sweep/varied-field.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
 
 /**
- * Scenario text in, complete scenario out. Pure: files are read through `source.read` alone. Throws `ScenarioError`, which has a line
- * with the place of each mistake, and nothing else.
+ * Scenario text in, complete scenario out. Pure: files are read through `source.read` alone. Throws `ScenarioError`,
+ * which has a line with the place of each mistake, and nothing else.
  *
- * Three steps: the layers are read and merged (YAML), every field is checked by itself (schema), names are resolved and contradictions
- * between fields found (resolve). Where fields are wrong, the last step checks the others.
+ * Three steps: the layers are read and merged (YAML), every field is checked by itself (schema), names are resolved and
+ * contradictions between fields found (resolve). Where fields are wrong, the last step checks the others.
  */
 export function parseScenario(source: ScenarioSource): Scenario {
   return completeScenario(readLayers(source), source.read);
@@ -81,8 +81,8 @@ function parsedFields(tree: WrittenMapping): z.ZodSafeParseResult<Declared> {
 }
 
 /**
- * Throws what else is wrong with a scenario in which the keys or values at these paths are: names and numbers that refer to nothing, and
- * contradictions.
+ * Throws what else is wrong with a scenario in which the keys or values at these paths are: names and numbers that
+ * refer to nothing, and contradictions.
  */
 function checkReferences(
   tree: WrittenMapping,
@@ -113,7 +113,10 @@ function checkReferences(
   }
 }
 
-/** Takes the fields at these paths out of a scenario, or puts usual values in their place; null where nothing can be said without them. */
+/**
+ * Takes the fields at these paths out of a scenario, or puts usual values in their place; null where nothing can be
+ * said without them.
+ */
 function withoutMistakes(scenario: unknown, paths: readonly (readonly PropertyKey[])[]): unknown {
   for (const path of paths) {
     const [section, field] = path;
@@ -151,8 +154,9 @@ function put(scenario: unknown, path: readonly PropertyKey[], value: unknown): v
 }
 
 /**
- * For a key that exists, but in another section; null for others. `message` is what is said otherwise: a similar key of the same
- * mapping is the better guess. In lists, keys such as `loss` mean something else than in the sections that have them too.
+ * For a key that exists, but in another section; null for others. `message` is what is said otherwise: a similar key of
+ * the same mapping is the better guess. In lists, keys such as `loss` mean something else than in the sections that
+ * have them too.
  */
 function misplacedKey(path: FieldPath, key: string, message: string): string | null {
   if (message.includes("did you mean") || path.some((step) => typeof step === "number")) return null;

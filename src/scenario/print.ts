@@ -15,9 +15,9 @@ import { type Written, type WrittenMapping, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
 /**
- * The complete scenario as one file: layers and overrides applied, every default and every option of the preset filled in, each
- * with a comment that says where it comes from. It is the very same scenario when it is read again in the folder in which the
- * program runs, to which its paths are relative. Throws `ScenarioError`.
+ * The complete scenario as one file: layers and overrides applied, every default and every option of the preset filled
+ * in, each with a comment that says where it comes from. It is the very same scenario when it is read again in the
+ * folder in which the program runs, to which its paths are relative. Throws `ScenarioError`.
  */
 export function printScenario(source: ScenarioSource): string {
   const tree = readLayers(source);

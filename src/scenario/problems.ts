@@ -37,7 +37,9 @@ export class Problems {
     this.add(parent, problem + hint, place);
   }
 
-  /** Returns the result of `work`, or `otherwise` if it fails because of mistakes, so that other mistakes are found too. */
+  /**
+   * Returns the result of `work`, or `otherwise` if it fails because of mistakes, so that other mistakes are found too.
+   */
   attempt<Result, Other>(work: () => Result, otherwise: Other): Result | Other {
     const before = this.#found.length;
     try {
@@ -50,7 +52,10 @@ export class Problems {
     }
   }
 
-  /** Throws a `ScenarioError` with all problems by their place: the scenario itself first, then the files below it, then assignments. */
+  /**
+   * Throws a `ScenarioError` with all problems by their place: the scenario itself first, then the files below it, then
+   * assignments.
+   */
   throwIfAny(): void {
     const main = this.#tree.place.file;
     const rank = ({ file, line }: SourcePosition) => (file === main ? 0 : line === 0 ? 2 : 1);

@@ -48,13 +48,17 @@ export interface Resolved {
   readonly sweep: Sweep | null;
   readonly exploration: Exploration;
   readonly tuning: Tuning;
-  /** How each of its tables and graphs was read. No part of the scenario, whose digest would then depend on how its files are written. */
+  /**
+   * How each of its tables and graphs was read. No part of the scenario, whose digest would then depend on how its
+   * files are written.
+   */
   readonly readings: readonly string[];
 }
 
 /**
- * Turns checked fields into a complete scenario: names become node ids and site indices, presets are filled in, and fields
- * that contradict each other are found. `tree` gives the places. Throws `ScenarioError`. Without known sites, nothing is said of what refers to them.
+ * Turns checked fields into a complete scenario: names become node ids and site indices, presets are filled in, and
+ * fields that contradict each other are found. `tree` gives the places. Throws `ScenarioError`. Without known sites,
+ * nothing is said of what refers to them.
  */
 export function resolve(
   written: Declared,
@@ -196,7 +200,8 @@ function checkTimes({ duration, stop, cluster, measure }: Scenario, context: Con
       problems.add(path, `expected at most the duration of the run, ${limit}, found ${context.written(path)}`);
     }
   };
-  // Defaults are not the author's mistake, spelled out or not: a short run simply has one bin, and is never seen to settle.
+  // Defaults are not the author's mistake, spelled out or not: a short run simply has one bin, and is never seen to
+  // settle.
   const isOwn = (path: FieldPath, byDefault: string) =>
     writtenAt(tree, path) !== undefined && context.written(path) !== show(byDefault);
   const { startWithin, settle, bin } = defaults;

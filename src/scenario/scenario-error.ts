@@ -18,7 +18,10 @@ const maxLines = 10;
 /** Characters of a line: values from a file may be of any length. */
 const maxLength = 400;
 
-/** What the author of a scenario has to correct: one line for each mistake, `file:line:column: what is wrong`, at most ten. */
+/**
+ * What the author of a scenario has to correct: one line for each mistake, `file:line:column: what is wrong`, at most
+ * ten.
+ */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
   /** Of the first mistake, as are line, column and problem. */
@@ -73,7 +76,9 @@ function lineOf({ place: { file, line, column }, problem }: Mistake): string {
   return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 }
 
-/** File names, names of sites and the messages of other libraries may hold line breaks, and what terminals hide or obey. */
+/**
+ * File names, names of sites and the messages of other libraries may hold line breaks, and what terminals hide or obey.
+ */
 function oneLine(text: string): string {
   const line = text.replace(/[\r\n\u2028\u2029]\s*/gu, " ");
   return line.replace(unprintable, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);

@@ -47,10 +47,16 @@ export interface Scenario {
   };
   /** Bounds that the run must keep. */
   readonly expect: readonly Expectation[];
-  /** Whether the protocol's invariants are watched, and whether the cluster must also converge in time after its faults; null: neither. */
+  /**
+   * Whether the protocol's invariants are watched, and whether the cluster must also converge in time after its faults;
+   * null: neither.
+   */
   readonly invariants: "hold" | "converge" | null;
   /** Remarks that matter for the interpretation of the results. */
   readonly remarks: readonly string[];
-  /** How far metrics may be from the recorded baseline, relative to it; the last entry that fits a metric holds. Empty: exactly the same. */
+  /**
+   * How far metrics may be from the recorded baseline, relative to it; the last entry that fits a metric holds. Empty:
+   * exactly the same.
+   */
   readonly tolerances: readonly { readonly metrics: string; readonly tolerance: number }[];
 }

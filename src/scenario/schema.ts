@@ -25,7 +25,10 @@ import { sweepSchema } from "./sweep/schema.ts";
 import { tuneSchema } from "./tune/schema.ts";
 import { workloadSchema } from "./workload/schema.ts";
 
-/** The schema of scenario files. Parsing converts units and fills in defaults; `resolve.ts` makes checks that involve several fields. */
+/**
+ * The schema of scenario files. Parsing converts units and fills in defaults; `resolve.ts` makes checks that involve
+ * several fields.
+ */
 export type Declared = z.output<typeof scenarioSchema>;
 
 export const scenarioSchema = mapping({

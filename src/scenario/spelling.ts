@@ -9,7 +9,10 @@ export function tidyName(name: string): string {
         .trim();
 }
 
-/** What is left of a name without its spelling: `AP South 1`, `ap-south-1` and `apsouth1` are the same. Numbers stay apart: `r1-11` is not `r11-1`. */
+/**
+ * What is left of a name without its spelling: `AP South 1`, `ap-south-1` and `apsouth1` are the same. Numbers stay
+ * apart: `r1-11` is not `r11-1`.
+ */
 export function plainName(name: string): string {
   return tidyName(name)
     .normalize("NFKC")

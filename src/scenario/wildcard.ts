@@ -1,4 +1,7 @@
-/** Tells whether a text fits `pattern`, in which `*` stands for anything, nothing included. Takes time in proportion to both. */
+/**
+ * Tells whether a text fits `pattern`, in which `*` stands for anything, nothing included. Takes time in proportion to
+ * both.
+ */
 export function wildcard(pattern: string): (text: string) => boolean {
   const [head = "", ...parts] = pattern.split("*");
   const tail = parts.pop();

@@ -3,8 +3,8 @@ import type { Written, WrittenMapping } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
 /**
- * The text of a scenario file with only the given fields, after these lines of comment. `pathOf` says how the file names another one, given its path as
- * it was written and the file that it was written in.
+ * The text of a scenario file with only the given fields, after these lines of comment. `pathOf` says how the file
+ * names another one, given its path as it was written and the file that it was written in.
  */
 export function writeScenario(
   tree: WrittenMapping,

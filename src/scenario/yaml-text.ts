@@ -21,7 +21,9 @@ export function documentOf(sections: ReadonlyMap<string, Printed>, comment: read
 /** Longer mappings have a line for each entry. */
 const lineWidth = 100;
 
-/** Values of one origin share a line where there is room, with one comment; `inLine` is for values within such a line. */
+/**
+ * Values of one origin share a line where there is room, with one comment; `inLine` is for values within such a line.
+ */
 function yamlOf(printed: Printed, inLine = false): Scalar | YAMLMap | YAMLSeq {
   const { value, origin } = printed;
   const flow = inLine || fitsInLine(printed);

@@ -1,4 +1,6 @@
-/** As long as 127.0.0.1:26257 for all nodes up to 99,999, since the protocol's size formulas assume that length (A.4). */
+/**
+ * As long as 127.0.0.1:26257 for all nodes up to 99,999, since the protocol's size formulas assume that length (A.4).
+ */
 export function addressOf(id: number): string {
   let address = addresses.get(id);
   if (address === undefined) {

@@ -22,11 +22,16 @@ export interface ProtocolCode {
   readonly options: Record<string, unknown>;
   /** What to throw when an error of the protocol ends the run. */
   failure(error: unknown, at: CodeMoment): unknown;
-  /** The protocol for one more run, with fresh shared state. The run has no machines and workloads until this returns. */
+  /**
+   * The protocol for one more run, with fresh shared state. The run has no machines and workloads until this returns.
+   */
   load(run: SystemRun): SystemProtocol;
   /** Its changes to the transport that the scenario describes; by default those for plain sockets. */
   readonly transport?: Partial<NetworkOptions>;
-  /** Whether infos travel over lasting connections, which it reports with `connection`. Otherwise any node may send to any other. */
+  /**
+   * Whether infos travel over lasting connections, which it reports with `connection`. Otherwise any node may send to
+   * any other.
+   */
   readonly hasOverlay?: boolean;
   /** Checks `expect.invariants` on the trace, in place of `Protocol.invariants` and the usual test of convergence. */
   watch?(): InvariantWatch;

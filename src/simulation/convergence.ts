@@ -24,8 +24,9 @@ interface Published {
 }
 
 /**
- * `invariants: converge` for a protocol without a known deadline: at the end, every running node takes every other for a member, and holds what was published
- * `measure.settle` before. A value need not outlive its expiry or the process that published it.
+ * `invariants: converge` for a protocol without a known deadline: at the end, every running node takes every other for
+ * a member, and holds what was published `measure.settle` before. A value need not outlive its expiry or the process
+ * that published it.
  */
 export class ConvergenceCheck implements Probe {
   readonly #scenario: Scenario;

@@ -5,7 +5,10 @@ import { ConvergenceCheck } from "./convergence.ts";
 import type { BrokenInvariant } from "./traced.ts";
 import type { World } from "./world.ts";
 
-/** Checks `Protocol.invariants` once per bin, if the scenario expects them. Returns a function that makes the last check. */
+/**
+ * Checks `Protocol.invariants` once per bin, if the scenario expects them. Returns a function that makes the last
+ * check.
+ */
 export function scheduleInvariants(world: World): () => void {
   const { scenario, scheduler, protocol } = world;
   if (scenario.invariants === null || protocol.invariants === undefined) return () => {};

@@ -9,7 +9,10 @@ import {
 import type { Jitter } from "../network/fabric/topology.ts";
 import type { JitterSettings } from "../scenario/network/settings.ts";
 
-/** Log-normal jitter is clamped this many sigma below its median, so that latencies have a lower bound. That affects 3 draws in 100,000. */
+/**
+ * Log-normal jitter is clamped this many sigma below its median, so that latencies have a lower bound. That affects 3
+ * draws in 100,000.
+ */
 const lognormalCutOff = 4;
 
 /** How a scenario's jitter is drawn; null where latencies are always the same. */

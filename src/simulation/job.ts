@@ -1,13 +1,16 @@
 import type { Duration } from "../kernel/time.ts";
 
-/** Something a processor does: it takes `cost` nanoseconds, and then `run` has the effect. It waits for one processor at a time. */
+/**
+ * Something a processor does: it takes `cost` nanoseconds, and then `run` has the effect. It waits for one processor at
+ * a time.
+ */
 export interface Job {
   /** Whose work it is. */
   readonly host: Worker;
   readonly cost: Duration;
   /**
-   * Jobs of a strand are done one after the other, in their order, however many cores there are: what the reader of a stream does, or its writer. Null: it belongs
-   * to none.
+   * Jobs of a strand are done one after the other, in their order, however many cores there are: what the reader of a
+   * stream does, or its writer. Null: it belongs to none.
    */
   readonly strand: object | null;
   /** What follows it in the queue; for the queue's use. */

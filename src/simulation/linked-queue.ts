@@ -1,4 +1,7 @@
-/** First in, first out, linked through the items themselves, so that waiting takes no memory. An item is in one queue at a time. */
+/**
+ * First in, first out, linked through the items themselves, so that waiting takes no memory. An item is in one queue at
+ * a time.
+ */
 export class LinkedQueue<Item extends { next: Item | null }> {
   #first: Item | null = null;
   #last: Item | null = null;

@@ -9,8 +9,8 @@ import type { Trace } from "./trace.ts";
 import type { Publication } from "./workload/publishers.ts";
 
 /**
- * `paused`: the process is frozen with its sockets open. `suspended`: frozen with its sockets closed; it will resume with its memory.
- * `down`: there is no process.
+ * `paused`: the process is frozen with its sockets open. `suspended`: frozen with its sockets closed; it will resume
+ * with its memory. `down`: there is no process.
  */
 export type ProcessState = "running" | "paused" | "suspended" | "down";
 
@@ -30,8 +30,9 @@ const noSlowdowns = [] as const;
 /**
  * The place where one node runs, life after life: its network endpoint, clock and speed outlive each process.
  *
- * Several causes may act on a machine at once. It is down for as long as any cause holds it down, or else suspended, or else paused; its
- * slowness is the product of all factors, and its clock is off by the sum of all skews. A machine begins with one hold, `down`, until its start.
+ * Several causes may act on a machine at once. It is down for as long as any cause holds it down, or else suspended, or
+ * else paused; its slowness is the product of all factors, and its clock is off by the sum of all skews. A machine
+ * begins with one hold, `down`, until its start.
  */
 export class Machine {
   readonly id: number;

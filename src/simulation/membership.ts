@@ -4,10 +4,12 @@ import type { PeerState } from "../protocols/protocol.ts";
 import type { TracedInfo } from "./traced.ts";
 
 /**
- * Tracks which nodes know each other: the (holder, subject) pairs of live nodes in which the holder has the subject's unexpired `node:` info,
- * or sees it alive or suspect. All holders of one version of an info lose it at the same moment, so only versions are watched for expiry.
+ * Tracks which nodes know each other: the (holder, subject) pairs of live nodes in which the holder has the subject's
+ * unexpired `node:` info, or sees it alive or suspect. All holders of one version of an info lose it at the same
+ * moment, so only versions are watched for expiry.
  *
- * Nodes that have not had their start yet count as missing. After that a node that is down counts no more, whether it was ever up or not.
+ * Nodes that have not had their start yet count as missing. After that a node that is down counts no more, whether it
+ * was ever up or not.
  */
 export class Membership {
   readonly #listeners: ((time: Time) => void)[] = [];
@@ -18,7 +20,9 @@ export class Membership {
   /** Nodes that have been up, until all have had their start. */
   #started: Set<number> | null = new Set();
   readonly #pairs: Pairs;
-  /** By subject: the expiry that was last set, if it is watched for, or else NaN. Nothing for one that nobody ever held. */
+  /**
+   * By subject: the expiry that was last set, if it is watched for, or else NaN. Nothing for one that nobody ever held.
+   */
   readonly #watched: (Time | undefined)[];
   /** By expiry: the subjects of which a version ends then. */
   readonly #expiries = new Map<Time, Set<number>>();
@@ -163,8 +167,8 @@ export function isMemberState(state: PeerState): boolean {
 }
 
 /**
- * Who holds whose info, and until when. The pairs are as many as the square of the nodes, so each is a number in an array; ids of nodes are small.
- * A node learns of many subjects at once, so those of one holder lie together.
+ * Who holds whose info, and until when. The pairs are as many as the square of the nodes, so each is a number in an
+ * array; ids of nodes are small. A node learns of many subjects at once, so those of one holder lie together.
  */
 class Pairs {
   /** By holder and subject; NaN where it does not hold it. */

@@ -15,7 +15,10 @@ export interface ProcessorLoad {
   readonly currentBacklog: Duration;
 }
 
-/** The processor of a host, or of several that run on one machine. What a job has started (the messages it sends) is finished before another job is taken. */
+/**
+ * The processor of a host, or of several that run on one machine. What a job has started (the messages it sends) is
+ * finished before another job is taken.
+ */
 export interface Processor extends ProcessorLoad {
   /** Does the job when it is its turn. */
   submit(job: Job): void;

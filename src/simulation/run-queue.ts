@@ -58,10 +58,11 @@ export class ArrivalOrder implements RunQueue {
 }
 
 /**
- * Approximately the order in which one thread of Go's runtime runs its goroutines (Go 1.11: `schedule` and `findrunnable` in runtime/proc.go, `netpoll`):
- * first come, first served, except that
+ * Approximately the order in which one thread of Go's runtime runs its goroutines (Go 1.11: `schedule` and
+ * `findrunnable` in runtime/proc.go, `netpoll`): first come, first served, except that
  *
- * - of the messages that are there when the network is polled, those of the stream that became readable last are read first, and the network is polled
+ * - of the messages that are there when the network is polled, those of the stream that became readable last are read
+ * first, and the network is polled
  *   again when all of them are done;
  * - each 61st time the global queue goes first, which is where timers put their goroutines.
  */

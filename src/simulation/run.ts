@@ -15,11 +15,20 @@ import { World } from "./world.ts";
 export interface RunOptions {
   readonly seed: number;
   readonly probes: readonly Probe[];
-  /** `counted`: messages travel as records that know their encoded length. `encoded`: as bytes, encoded and decoded each time. */
+  /**
+   * `counted`: messages travel as records that know their encoded length. `encoded`: as bytes, encoded and decoded each
+   * time.
+   */
   readonly wire?: "counted" | "encoded";
-  /** Called every few thousand events with the virtual time, the share of membership known and the events so far; it cannot change the run. */
+  /**
+   * Called every few thousand events with the virtual time, the share of membership known and the events so far; it
+   * cannot change the run.
+   */
   readonly onProgress?: (time: Time, membership: number, events: number) => void;
-  /** Called before the typed arrays for messages, infos and stamps grow, with the bytes that they will take. It may throw to end the run. */
+  /**
+   * Called before the typed arrays for messages, infos and stamps grow, with the bytes that they will take. It may
+   * throw to end the run.
+   */
   readonly onGrowth?: (bytes: number) => void;
   readonly inspection?: Inspection;
 }
@@ -96,7 +105,10 @@ function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scen
   }
 }
 
-/** Whether the run may end: membership has been complete for the settle span, and all faults are over. The result is to be called after each event. */
+/**
+ * Whether the run may end: membership has been complete for the settle span, and all faults are over. The result is to
+ * be called after each event.
+ */
 function stopCondition(
   { scheduler }: World,
   membership: Membership,

@@ -1,8 +1,8 @@
 import type { Random } from "../kernel/random.ts";
 
 /**
- * `Random.sample` of all ids from 1 to `count` but `id`, without writing them down: for all nodes together that took time with the square of
- * them. Only what a draw has moved is remembered.
+ * `Random.sample` of all ids from 1 to `count` but `id`, without writing them down: for all nodes together that took
+ * time with the square of them. Only what a draw has moved is remembered.
  */
 export function sampleOthers(random: Random, options: { id: number; count: number; wanted: number }): number[] {
   const { id, count, wanted } = options;

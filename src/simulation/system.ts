@@ -1,4 +1,5 @@
-// What a shipped protocol may use and declare beyond the public interface. Every node gets the same host; users' modules only see less of it.
+// What a shipped protocol may use and declare beyond the public interface. Every node gets the same host; users'
+// modules only see less of it.
 
 import type { Release } from "../gossip/releases/versions.ts";
 import type { Random } from "../kernel/random.ts";
@@ -9,7 +10,10 @@ import type { Process } from "./process.ts";
 import type { TracedNode } from "./traced.ts";
 import type { Publication, Workload } from "./workload/publishers.ts";
 
-/** The host with its machine in the open: the processor's run queue, raw TCP with flow control, the wall clock, and the trace. */
+/**
+ * The host with its machine in the open: the processor's run queue, raw TCP with flow control, the wall clock, and the
+ * trace.
+ */
 export type SystemHost = Host & SystemAccess;
 
 export type SystemAccess = Pick<
@@ -31,8 +35,8 @@ export type SystemAccess = Pick<
 };
 
 /**
- * A node that manages its own sockets, jobs and records. The simulator calls it at once, not in a job of the processor, and hands it the values that are
- * published together in place of items.
+ * A node that manages its own sockets, jobs and records. The simulator calls it at once, not in a job of the processor,
+ * and hands it the values that are published together in place of items.
  */
 export interface SystemNode extends Node<unknown, readonly Publication[]> {
   /** What probes see of it. */

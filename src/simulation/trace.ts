@@ -15,13 +15,14 @@ import type {
 } from "./traced.ts";
 
 /**
- * Observes a run and never changes it. Nodes are named by their ids. Events are read-only and come in order of time; a probe implements the
- * methods that it needs.
+ * Observes a run and never changes it. Nodes are named by their ids. Events are read-only and come in order of time; a
+ * probe implements the methods that it needs.
  */
 export interface Probe<Of extends Traced = Traced> {
   /**
-   * Set by a probe that keeps no message beyond the call, and reads neither `stamps` nor `identity` of one that is received. If all probes say so, they get views of
-   * the records; otherwise each message is copied to an object, which is the same on its whole way.
+   * Set by a probe that keeps no message beyond the call, and reads neither `stamps` nor `identity` of one that is
+   * received. If all probes say so, they get views of the records; otherwise each message is copied to an object, which
+   * is the same on its whole way.
    */
   readonly borrowsMessages?: true;
   /** Set by a probe that keeps this up to date. The run then does not track membership a second time. */
@@ -49,8 +50,8 @@ export interface Probe<Of extends Traced = Traced> {
   messageSent?(time: Time, node: number, message: Of["message"], to: number, end: Of["end"]): void;
   messageReceived?(time: Time, node: number, message: Of["message"], from: number, end: Of["end"]): void;
   /**
-   * A message that was sent has come to the next point of its way. Only with `counted` messages: encoded ones are other objects at
-   * the receiver. `departed` is reported ahead of time.
+   * A message that was sent has come to the next point of its way. Only with `counted` messages: encoded ones are other
+   * objects at the receiver. `departed` is reported ahead of time.
    */
   messageReached?(time: Time, message: Of["message"], waypoint: MessageWaypoint): void;
   connection?(time: Time, node: number, event: OverlayEvent): void;
@@ -59,11 +60,19 @@ export interface Probe<Of extends Traced = Traced> {
   /** A node has added to one of its protocol's counters. */
   counted?(time: Time, node: number, counter: string, amount: number): void;
   broke?(broken: BrokenInvariant): void;
-  /** A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns. */
+  /**
+   * A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns.
+   */
   wireMessage?(time: Time, node: number, parts: MessageParts): void;
-  /** Bytes that the transport itself sent. The one event that comes late: acknowledgements, with the time at which they left. */
+  /**
+   * Bytes that the transport itself sent. The one event that comes late: acknowledgements, with the time at which they
+   * left.
+   */
   wireControl?(time: Time, node: number, component: TransportComponent, bytes: number): void;
-  /** Packets left, or arrived: see `PacketObserver`. Acknowledgements that travel alone come as late as with `wireControl`. */
+  /**
+   * Packets left, or arrived: see `PacketObserver`. Acknowledgements that travel alone come as late as with
+   * `wireControl`.
+   */
   packetSent?(time: Time, link: PacketLink, content: PacketContent, bytes: number): void;
   packetReceived?(link: PacketLink, bytes: number): void;
   /** A fault began or was over, with the same object both times. `source` is its index among the scenario's faults. */
@@ -72,8 +81,9 @@ export interface Probe<Of extends Traced = Traced> {
 }
 
 /**
- * Those of the network, and those on both hosts: the sender's processor begins to work on it (`begun`), and is done (`processed`); the receiver's end of the
- * stream reads it (`read`), and its processor begins to work on it (`begun`). `messageReceived` says when that is done.
+ * Those of the network, and those on both hosts: the sender's processor begins to work on it (`begun`), and is done
+ * (`processed`); the receiver's end of the stream reads it (`read`), and its processor begins to work on it (`begun`).
+ * `messageReceived` says when that is done.
  */
 export type MessageWaypoint = Waypoint | "begun" | "processed" | "read";
 
@@ -85,8 +95,9 @@ export function fanOut(probes: readonly Probe[]): Trace {
 type Wanting<K extends keyof Probe> = readonly (Probe & Required<Pick<Probe, K>>)[];
 
 /**
- * One probe that stands for all. V8 inlines a call only where it always meets the same function. So there is a method for each event, and those that run for each
- * message have a call of their own for each probe of an ordinary run, which takes 5 % off a small cluster.
+ * One probe that stands for all. V8 inlines a call only where it always meets the same function. So there is a method
+ * for each event, and those that run for each message have a call of their own for each probe of an ordinary run, which
+ * takes 5 % off a small cluster.
  */
 export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membership">> {
   /** Whether anybody needs messages as objects. */

@@ -1,4 +1,5 @@
-// What probes see of infos, messages and nodes, whatever the protocol. CockroachDB's own records have these shapes, so they are traced without copies.
+// What probes see of infos, messages and nodes, whatever the protocol. CockroachDB's own records have these shapes, so
+// they are traced without copies.
 
 /** A time on a node's wall clock. A bigint lies beyond all virtual time. */
 export type ClockTime = number | bigint;

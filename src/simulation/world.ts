@@ -171,7 +171,10 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     return own === undefined ? host : { ...host, processing: own.processing };
   }
 
-  /** Then a processor is idle between any two events, and one can stand for all, which spares a large cluster their memory and cache misses. */
+  /**
+   * Then a processor is idle between any two events, and one can stand for all, which spares a large cluster their
+   * memory and cache misses.
+   */
   #takesNoTime(): boolean {
     const { host, groupHosts = [] } = this.scenario;
     const isFree = ({ processing: { message, info, wakeUp } }: HostSettings | GroupHost) =>

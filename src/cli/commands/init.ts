@@ -81,8 +81,8 @@ function nameFor(file: string, template: string): string {
 }
 
 /**
- * The path of the JSON Schema as seen from a scenario file; null when gossipsim is not installed in the project of that file. Never an absolute path: it
- * would be wrong on every other machine.
+ * The path of the JSON Schema as seen from a scenario file; null when gossipsim is not installed in the project of that
+ * file. Never an absolute path: it would be wrong on every other machine.
  */
 export function schemaFor(path: string): string | null {
   const parent = dirname(packageFolder);

@@ -9,8 +9,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 const maxCandidates = 6;
 
 /**
- * Finds the first event in which the runs of the first diverging seed differ. With both scenarios at hand both are replayed and the exact event
- * is shown; with `after` alone, the candidates; with neither, only the number of the event. Null when no run diverges.
+ * Finds the first event in which the runs of the first diverging seed differ. With both scenarios at hand both are
+ * replayed and the exact event is shown; with `after` alone, the candidates; with neither, only the number of the
+ * event. Null when no run diverges.
  */
 export async function locateDivergence(
   comparison: Comparison,

@@ -15,8 +15,8 @@ const maxSize = 64 * 1024 * 1024;
 const maxUnpacked = 128 * 1024 * 1024;
 
 /**
- * The recording beside the report.json at `path`; null when there is none. `shown` is the report as the user named it. Throws `UserError` for a damaged
- * one, which the page could not show.
+ * The recording beside the report.json at `path`; null when there is none. `shown` is the report as the user named it.
+ * Throws `UserError` for a damaged one, which the page could not show.
  */
 export function readRecording(path: string, shown: string): Uint8Array | null {
   try {

@@ -68,7 +68,9 @@ const minTimeoutMs = 20;
 interface CheckedFile {
   readonly file: string;
   readonly name: string;
-  /** The first invalid point of its sweep or value of its `tune`, or the error of its module; null when there is none. */
+  /**
+   * The first invalid point of its sweep or value of its `tune`, or the error of its module; null when there is none.
+   */
   readonly error: string | null;
   /** In words: nodes, sites, seeds, duration. */
   readonly size: string;
@@ -76,7 +78,10 @@ interface CheckedFile {
   readonly remarks: readonly string[];
 }
 
-/** `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: the module of a protocol or policy may be loaded. */
+/**
+ * `trialTime`: milliseconds for estimating the cost of a run. `runsCode`: the module of a protocol or policy may be
+ * loaded.
+ */
 async function check(
   { file, scenario, study, tuning, readings }: LoadedScenario,
   source: () => ScenarioSource,

@@ -23,8 +23,9 @@ const serverPort = 26_257;
 const clientPorts = { first: 32_768, count: 28_000 } as const;
 
 /**
- * A packet capture in pcapng, as if it had been made on the network cards of all nodes, for Wireshark and tshark. The messages are those of the run, and the IP
- * packets add up to its bytes on the wire. Connections that were open when the export begins have their first packets in it.
+ * A packet capture in pcapng, as if it had been made on the network cards of all nodes, for Wireshark and tshark. The
+ * messages are those of the run, and the IP packets add up to its bytes on the wire. Connections that were open when
+ * the export begins have their first packets in it.
  */
 export function captureFormatter({ from, isCompressed, write }: FormatterOptions): Formatter {
   const buffer = new PacketBuffer();

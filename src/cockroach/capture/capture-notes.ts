@@ -1,5 +1,6 @@
 /**
- * What a capture notes of a run, by its first word. Connections are numbered from 0 in the order in which they are followed; so are streams.
+ * What a capture notes of a run, by its first word. Connections are numbered from 0 in the order in which they are
+ * followed; so are streams.
  *
  *     connection   client | server                                          ids of nodes
  *     packet       connection | side | bytes | time (2 words) | purpose

@@ -10,7 +10,10 @@ export class CapturedDirection {
   /** Bytes that left, and that the other side has. */
   sent = 0;
   received = 0;
-  /** Has the last bytes that left, those that may leave again, from `#begin` to `#end`. `#keptFrom` bytes left before them. */
+  /**
+   * Has the last bytes that left, those that may leave again, from `#begin` to `#end`. `#keptFrom` bytes left before
+   * them.
+   */
   #kept = Buffer.alloc(0);
   #begin = 0;
   #end = 0;
@@ -67,7 +70,10 @@ export class CapturedDirection {
     }
   }
 
-  /** Retransmits that many bytes, beginning with the oldest that the other side lacks; returns them with their sequence number. */
+  /**
+   * Retransmits that many bytes, beginning with the oldest that the other side lacks; returns them with their sequence
+   * number.
+   */
   again(length: number): { readonly sequence: number; readonly payload: Buffer } {
     const from = Math.max(this.#keptFrom, Math.min(this.received, this.sent - length));
     const payload = Buffer.alloc(length);

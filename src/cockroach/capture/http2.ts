@@ -25,7 +25,10 @@ function writeHead(whole: Buffer, { type, flags, stream }: { type: number; flags
 /** Bytes in front of a message: the heads of its frame and of gRPC. */
 export const messageHead = frameHead + 5;
 
-/** A message in as many frames as it needs. It stands in `whole` behind free space for its heads, so that it need not be copied. */
+/**
+ * A message in as many frames as it needs. It stands in `whole` behind free space for its heads, so that it need not be
+ * copied.
+ */
 export function dataFrames(stream: number, whole: Buffer, isCompressed: boolean): Buffer {
   whole[frameHead] = isCompressed ? 1 : 0;
   whole.writeUInt32BE(whole.length - messageHead, frameHead + 1);

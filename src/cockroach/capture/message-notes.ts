@@ -9,12 +9,14 @@ import { messageHead } from "./http2.ts";
 import type { MessageRoom } from "./message-room.ts";
 
 /*
- * Notes of the messages that leave one end of a stream. Where each carries the high-water stamps of all nodes, they are most of its bytes, and nearly all are the
- * same as in the message before: so only those that have changed are noted, and the reader has the others.
+ * Notes of the messages that leave one end of a stream. Where each carries the high-water stamps of all nodes, they are
+ * most of its bytes, and nearly all are the same as in the message before: so only those that have changed are noted,
+ * and the reader has the others.
  *
  *     length | the message without such stamps | field | place | changes | for each: node | isLarge | stamp (2 words)
  *
- * `field`: number of the field with the stamps; 0 when nothing is missing, and nothing follows. `place`: where they belong.
+ * `field`: number of the field with the stamps; 0 when nothing is missing, and nothing follows. `place`: where they
+ * belong.
  */
 
 /** What travels: a message of the run, or its bytes. */

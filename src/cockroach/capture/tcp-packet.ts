@@ -20,13 +20,16 @@ export interface TcpPacket {
 
 export const flag = { fin: 1, syn: 2, reset: 4, push: 8, ack: 16 } as const;
 
-/** Options of the usual segment, and of a SYN: largest segment 1,460, selective acknowledgements, windows in units of 128 bytes. 0 where the time belongs. */
+/**
+ * Options of the usual segment, and of a SYN: largest segment 1,460, selective acknowledgements, windows in units of
+ * 128 bytes. 0 where the time belongs.
+ */
 const usualOptions = Uint32Array.of(0x0101_080a, 0, 0).map(bigEndian);
 const synOptions = Uint32Array.of(0x0204_05b4, 0x0402_080a, 0, 0, 0x0103_0307).map(bigEndian);
 
 /**
- * A block with an IPv4 packet: 52 bytes and its payload, or 60 for a SYN, as Linux sends them. All heads consist of words of four bytes, and all places
- * are counted in them.
+ * A block with an IPv4 packet: 52 bytes and its payload, or 60 for a SYN, as Linux sends them. All heads consist of
+ * words of four bytes, and all places are counted in them.
  */
 export function tcpPacket(buffer: PacketBuffer, packet: TcpPacket): PacketBlock {
   const { from, to, time, sequence, acknowledged, flags, payload } = packet;
@@ -66,7 +69,9 @@ function ipOf(id: number): number {
   return 0x0a000000 + id;
 }
 
-/** RFC 1071, of a sum that `sumOf` has made: sums of 16 bits are the same in either order of bytes, but for that order. */
+/**
+ * RFC 1071, of a sum that `sumOf` has made: sums of 16 bits are the same in either order of bytes, but for that order.
+ */
 function checksum(sum: number): number {
   return ~(sum % 0xffff || 0xffff) & 0xffff;
 }

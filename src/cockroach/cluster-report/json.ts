@@ -3,8 +3,8 @@ import { type ObservedCluster, publishingInterval } from "../import/cluster.ts";
 import { decodedValue } from "../import/decoded-value.ts";
 
 /**
- * All that was observed of a real cluster, for other programs. Durations are in nanoseconds, sizes in bytes, and 64-bit integers texts. `value` is null where it
- * cannot be read.
+ * All that was observed of a real cluster, for other programs. Durations are in nanoseconds, sizes in bytes, and 64-bit
+ * integers texts. `value` is null where it cannot be read.
  */
 export function clusterJson(cluster: ObservedCluster): string {
   const { infos, isContinuous, ...rest } = cluster;

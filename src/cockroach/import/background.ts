@@ -93,8 +93,9 @@ function storeOptions({ cluster, release }: Context): Pick<ObservedBackground, "
 }
 
 /**
- * The mean time from one version of a store's descriptor to the next, infinity where none had a second one. Intervals that had not ended when the observation
- * did count too, or only the short ones would. Nodes publish their stores when they start, whatever their turn is: such a version does not count.
+ * The mean time from one version of a store's descriptor to the next, infinity where none had a second one. Intervals
+ * that had not ended when the observation did count too, or only the short ones would. Nodes publish their stores when
+ * they start, whatever their turn is: such a version does not count.
  */
 function publicationInterval(stores: readonly ObservedInfo[], infos: readonly ObservedInfo[]): Duration {
   const end = infos.reduce((last, { originStamps }) => maxOf(last, originStamps.at(-1) ?? 0n), 0n);
@@ -117,7 +118,10 @@ function maxOf(a: bigint, b: bigint): bigint {
   return a > b ? a : b;
 }
 
-/** The mean time between two changes of a store whose descriptor comes ahead of its turn so often that it is published every `mean`; null where none does. */
+/**
+ * The mean time between two changes of a store whose descriptor comes ahead of its turn so often that it is published
+ * every `mean`; null where none does.
+ */
 function storeChangeInterval(mean: Duration, interval: Duration, release: Release): Duration | null {
   if (!(mean < 0.9 * interval)) return null;
   const random = new Random("store changes");

@@ -26,8 +26,9 @@ export function areClusterColumns(columns: readonly string[]): boolean {
 }
 
 /**
- * Feeds the observer with a row of `cockroach node status`, or of one of these tables of `crdb_internal`: gossip_nodes, gossip_network, gossip_liveness,
- * kv_node_status, kv_node_liveness, kv_store_status. False when its ids are no numbers.
+ * Feeds the observer with a row of `cockroach node status`, or of one of these tables of `crdb_internal`: gossip_nodes,
+ * gossip_network, gossip_liveness, kv_node_status, kv_node_liveness, kv_store_status. False when its ids are no
+ * numbers.
  */
 export function observeRow(row: ClusterRow, observer: ClusterObserver): boolean {
   const cell = (...columns: readonly string[]) =>

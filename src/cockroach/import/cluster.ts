@@ -17,7 +17,10 @@ export interface ObservedCluster {
   readonly rangeReplicas: readonly number[];
   /** How long a renewed liveness record is valid; null if unknown. */
   readonly leaseDuration: Duration | null;
-  /** Whether every version of each info was seen, as by a tap, or only those that were there at the moment of a snapshot. */
+  /**
+   * Whether every version of each info was seen, as by a tap, or only those that were there at the moment of a
+   * snapshot.
+   */
   readonly isContinuous: boolean;
   /** Data that could not be used, and why: one line each. */
   readonly skipped: readonly string[];
@@ -54,7 +57,10 @@ export interface ObservedInfo {
   readonly value: Uint8Array;
   /** How many connections it had crossed when it was first seen. */
   readonly hops: number;
-  /** When the versions that were seen entered the gossip network, in nanoseconds since 1970, ascending; empty where nobody said. */
+  /**
+   * When the versions that were seen entered the gossip network, in nanoseconds since 1970, ascending; empty where
+   * nobody said.
+   */
   readonly originStamps: readonly bigint[];
 }
 
@@ -70,8 +76,9 @@ export interface RoundTrip {
 }
 
 /**
- * How often an info is published; null when no more than one version was seen. Between two snapshots versions are missed: there the interval is the one
- * that nodes usually have for such an info if it fits what was seen, and otherwise the longest that does, which may be too long.
+ * How often an info is published; null when no more than one version was seen. Between two snapshots versions are
+ * missed: there the interval is the one that nodes usually have for such an info if it fits what was seen, and
+ * otherwise the longest that does, which may be too long.
  */
 export function publishingInterval(
   info: ObservedInfo,
@@ -89,7 +96,10 @@ export function publishingInterval(
   return Math.abs(seen / missed - usual) < 0.02 * usual ? seen / missed : seen;
 }
 
-/** The longest interval of which all gaps are multiples, or nearly; where none is, the shortest gap is about one interval. */
+/**
+ * The longest interval of which all gaps are multiples, or nearly; where none is, the shortest gap is about one
+ * interval.
+ */
 function commonInterval(gaps: readonly Duration[]): Duration {
   const total = gaps.reduce((sum, gap) => sum + gap, 0);
   const shortest = gaps.reduce((least, gap) => Math.min(least, gap));
@@ -105,7 +115,10 @@ function commonInterval(gaps: readonly Duration[]): Duration {
 /** With more, any gaps would fit. */
 const maxParts = 6;
 
-/** Infos are published again after half of their time to live; those that live for ever, after half of that which they are about. */
+/**
+ * Infos are published again after half of their time to live; those that live for ever, after half of that which they
+ * are about.
+ */
 function usualInterval(
   { key, ttl }: ObservedInfo,
   { infos, leaseDuration }: Pick<ObservedCluster, "infos" | "leaseDuration">,

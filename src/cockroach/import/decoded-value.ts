@@ -17,7 +17,10 @@ const messages: readonly (readonly [prefix: string, message: MessageName])[] = [
   ["health-alert:", "cockroach.server.HealthCheckResult"],
 ];
 
-/** The decoded value of an info, as plain data with 64-bit integers as bigints: a mapping, a list or a text. Null if it cannot be decoded. */
+/**
+ * The decoded value of an info, as plain data with 64-bit integers as bigints: a mapping, a list or a text. Null if it
+ * cannot be decoded.
+ */
 export function decodedValue({ key, value }: Pick<ObservedInfo, "key" | "value">): unknown {
   if (value.length === 0) return "";
   if (key === "cluster-id" || key === "sentinel") return value.length === 16 ? uuidOf(value) : null;

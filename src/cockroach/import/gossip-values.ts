@@ -12,8 +12,8 @@ const knownKey =
   /^(?:cluster-id|sentinel|first-range|(?:node|store|liveness|gossip-clients|distsql-\w+|health-alert):\d+)$/;
 
 /**
- * Reads lines that `cockroach debug gossip-values` prints: `"node:1": {NodeID:1 Address:…}`. The values are encoded again, so that their sizes are those of the
- * release, or nearly.
+ * Reads lines that `cockroach debug gossip-values` prints: `"node:1": {NodeID:1 Address:…}`. The values are encoded
+ * again, so that their sizes are those of the release, or nearly.
  */
 export class GossipValues {
   readonly #observer: ClusterObserver;
@@ -148,7 +148,10 @@ function bytesIn(text = ""): number {
 
 const units: readonly string[] = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
 
-/** `{NodeID:1 Epoch:7 Expiration:1600000000.5,0 Draining:true}`, or in short `liveness(nid:1 epo:7 exp:1600000000.5,0 drain:true)` */
+/**
+ * `{NodeID:1 Epoch:7 Expiration:1600000000.5,0 Draining:true}`, or in short `liveness(nid:1 epo:7 exp:1600000000.5,0
+ * drain:true)`
+ */
 function livenessBytes(text: string): Uint8Array {
   const [, seconds = "0", fraction = ""] = /\b(?:Expiration|exp):(\d{1,10})(?:\.(\d{1,9}))?/.exec(text) ?? [];
   const number = (names: string) => numberOf(new RegExp(`\\b(?:${names}):(\\d+)`).exec(text)?.[1] ?? "");

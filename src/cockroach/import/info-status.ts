@@ -2,8 +2,9 @@ import { bytesIn, idIn, isRecord, listIn, numberIn, recordIn, stampIn, textIn } 
 import type { ClusterObserver } from "./observer.ts";
 
 /**
- * Feeds the observer with an `InfoStatus`: what a node answers to `/_status/gossip/local`, as plain JSON. Field names may be those of the protobuf
- * files (`orig_stamp`), as in a debug zip, and 64-bit integers numbers or texts. Returns how many infos it has; null when it is something else.
+ * Feeds the observer with an `InfoStatus`: what a node answers to `/_status/gossip/local`, as plain JSON. Field names
+ * may be those of the protobuf files (`orig_stamp`), as in a debug zip, and 64-bit integers numbers or texts. Returns
+ * how many infos it has; null when it is something else.
  */
 export function observeInfoStatus(status: unknown, observer: ClusterObserver): number | null {
   const infos = recordIn(status, "infos");

@@ -1,4 +1,6 @@
-/** Readers of untrusted plain JSON. Fields can have their JSON name or that of the protobuf file: `nodeId`, `node_id`. */
+/**
+ * Readers of untrusted plain JSON. Fields can have their JSON name or that of the protobuf file: `nodeId`, `node_id`.
+ */
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
@@ -68,7 +70,10 @@ function decodeBase64(text: string): Uint8Array | null {
   }
 }
 
-/** Parses JSON in which 64-bit integers may be numbers: those of 16 digits and more become texts, so that none of them is lost. Throws `SyntaxError`. */
+/**
+ * Parses JSON in which 64-bit integers may be numbers: those of 16 digits and more become texts, so that none of them
+ * is lost. Throws `SyntaxError`.
+ */
 export function parseExactJson(text: string): unknown {
   const token = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
   return JSON.parse(text.replace(token, (found) => (/^-?\d{16,}$/.test(found) ? `"${found}"` : found)));

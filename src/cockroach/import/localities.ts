@@ -44,7 +44,10 @@ function levelOf({ key }: Tier): number {
   return level < 0 ? centreLevel : level;
 }
 
-/** What the localities of one region have in common. Without a tier called region, it is the widest tier below cloud and country that can be one. */
+/**
+ * What the localities of one region have in common. Without a tier called region, it is the widest tier below cloud and
+ * country that can be one.
+ */
 export function regionOf(locality: readonly Tier[]): string {
   const named = locality.findIndex((tier) => levelOf(tier) === regionLevel);
   const index = named >= 0 ? named : locality.findIndex((tier) => levelOf(tier) > regionLevel);

@@ -5,8 +5,8 @@ import { tierOf } from "./localities.ts";
 import type { ClusterObserver } from "./observer.ts";
 
 /**
- * Feeds the observer with a `NodeStatus`, or a list of them as `/_status/nodes` answers: nodes, stores, and the round trips that they measured.
- * Returns how many nodes there are; null when it is something else.
+ * Feeds the observer with a `NodeStatus`, or a list of them as `/_status/nodes` answers: nodes, stores, and the round
+ * trips that they measured. Returns how many nodes there are; null when it is something else.
  */
 export function observeNodeStatus(status: unknown, observer: ClusterObserver): number | null {
   const states = observeLiveness(status, observer);
@@ -32,7 +32,10 @@ export function observeNodeStatus(status: unknown, observer: ClusterObserver): n
   return 1;
 }
 
-/** `NodeLivenessStatus`, by name or by number, as `/_status/nodes` and `/_admin/v1/liveness` have it for each node. Returns of how many nodes. */
+/**
+ * `NodeLivenessStatus`, by name or by number, as `/_status/nodes` and `/_admin/v1/liveness` have it for each node.
+ * Returns of how many nodes.
+ */
 function observeLiveness(status: unknown, observer: ClusterObserver): number {
   const ofAdmin = listIn(status, "livenesses").length > 0 ? recordIn(status, "statuses") : null;
   const states = Object.entries(recordIn(status, "livenessByNodeId") ?? ofAdmin ?? {});
@@ -52,7 +55,10 @@ const absences = new Map<string, Absence>([
   ["DECOMMISSIONED", "decommissioned"],
 ]);
 
-/** What node `from` has measured, in nanoseconds by the id of the other: `{"2": 30000000}`, or since 2.1 `{"2": {"latency": 30000000, …}}`. */
+/**
+ * What node `from` has measured, in nanoseconds by the id of the other: `{"2": 30000000}`, or since 2.1
+ * `{"2": {"latency": 30000000, …}}`.
+ */
 export function observeRoundTrips(from: number, measured: unknown, observer: ClusterObserver): void {
   if (!isRecord(measured)) return;
   for (const [peer, activity] of Object.entries(measured)) {

@@ -5,8 +5,8 @@ import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
 import type { ClusterObserver } from "./observer.ts";
 
 /**
- * Finds tables about the nodes of a cluster among other lines, as the SQL shell, debug zips and spreadsheets have them: with any usual separator, or as
- * records of one field a line.
+ * Finds tables about the nodes of a cluster among other lines, as the SQL shell, debug zips and spreadsheets have them:
+ * with any usual separator, or as records of one field a line.
  */
 export class NodeTable {
   readonly #observer: ClusterObserver;
@@ -83,7 +83,8 @@ export class NodeTable {
       ? fields.map(({ text }) => text)
       : line.split(separator).map((cell) => cell.trim());
     if (observeRow(rowOf(columns, cells), this.#observer)) return 1;
-    // A row without an id goes on with a long cell of the row above, or is empty. What has other cells, or no digit, is no row.
+    // A row without an id goes on with a long cell of the row above, or is empty. What has other cells, or no digit, is
+    // no row.
     const id = cells[columns.findIndex((name) => /^(?:node_|source_)?id$/.test(name))];
     if (cells.length > 1 && id === "") return 0;
     if (cells.length === columns.length && /\d/.test(line) && separator !== " ")

@@ -39,7 +39,8 @@ interface Entry {
  *     for (const info of delta) observer.info(info);
  *     const cluster = observer.cluster();
  *
- * Keeps the last version of each info, and the stamps of all. What cannot be decoded is noted in `skipped` and never throws.
+ * Keeps the last version of each info, and the stamps of all. What cannot be decoded is noted in `skipped` and never
+ * throws.
  */
 export class ClusterObserver {
   readonly logs = new LoggedGossip();
@@ -93,7 +94,10 @@ export class ClusterObserver {
     this.#expirations.set(id, Math.max(expiration, this.#expirations.get(id) ?? 0));
   }
 
-  /** The build that a log names; `id` is 0 where it does not say whose log it is. What nodes say of themselves takes precedence. */
+  /**
+   * The build that a log names; `id` is 0 where it does not say whose log it is. What nodes say of themselves takes
+   * precedence.
+   */
   release(id: number, buildTag: string): void {
     this.#buildTags.set(id, buildTag);
   }

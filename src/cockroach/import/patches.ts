@@ -12,7 +12,10 @@ interface Patch extends Partial<Patched> {
   readonly builds: Readonly<Record<string, readonly [from: number, until?: number]>>;
 }
 
-/** The notes of `versions.ts`. The patches with the shorter stall interval are those whose release notes list it (#134600 to #134603, #134480). */
+/**
+ * The notes of `versions.ts`. The patches with the shorter stall interval are those whose release notes list it
+ * (#134600 to #134603, #134480).
+ */
 const patches: readonly Patch[] = [
   { builds: { "2.1": [5] }, background: { livenessTakeover: "all" } },
   { builds: { "22.2": [2] }, protocol: { clientsInterval: "off" } },
@@ -26,7 +29,10 @@ const patches: readonly Patch[] = [
   { builds: { "25.2": [6] }, protocol: { batchDelay: "10 ms" } },
 ];
 
-/** How the build with this tag, such as "v25.2.9", differs from its preset. A tag without a patch gets what all patches of its release have. */
+/**
+ * How the build with this tag, such as "v25.2.9", differs from its preset. A tag without a patch gets what all patches
+ * of its release have.
+ */
 export function patchedIn(buildTag: string): Patched {
   const { release, patch } = numbersOf(buildTag);
   const own = patches.filter(({ builds }) => {

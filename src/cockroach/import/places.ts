@@ -47,7 +47,10 @@ export function placesOf(nodes: readonly ObservedNode[]): Places {
   };
 }
 
-/** Puts each node on the site that is called like it, or like its tiers, the narrowest first. Returns the ids of those that fit nowhere. */
+/**
+ * Puts each node on the site that is called like it, or like its tiers, the narrowest first. Returns the ids of those
+ * that fit nowhere.
+ */
 export function measuredPlacesOf(
   nodes: readonly ObservedNode[],
   { names }: MeasuredSites,

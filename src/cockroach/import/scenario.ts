@@ -18,8 +18,9 @@ export interface ScenarioTextOptions {
 }
 
 /**
- * The text of a scenario that runs as it is and behaves like the cluster that was observed: its nodes, sites, releases, stores and connections, and what
- * they publish. What the observation does not say is assumed, and named in a comment that begins with "assumed". Throws `ObservationError`.
+ * The text of a scenario that runs as it is and behaves like the cluster that was observed: its nodes, sites, releases,
+ * stores and connections, and what they publish. What the observation does not say is assumed, and named in a comment
+ * that begins with "assumed". Throws `ObservationError`.
  */
 export function scenarioText(cluster: ObservedCluster, { name, source, rtt }: ScenarioTextOptions): string {
   const { nodes, skipped, assumed } = cluster;

@@ -82,7 +82,10 @@ export function protocolLines({ infos }: ObservedCluster, { usual, assumptions }
   ];
 }
 
-/** The `protocol` of a group; undefined where it is the cluster's. A group inherits the options of the usual build, unless it sets them back. */
+/**
+ * The `protocol` of a group; undefined where it is the cluster's. A group inherits the options of the usual build,
+ * unless it sets them back.
+ */
 export function groupProtocol(build: Build, usual: Build): string | undefined {
   if (build === usual) return undefined;
   const preset = presetOptions(build.release);

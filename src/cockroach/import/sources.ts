@@ -10,9 +10,9 @@ import type { ClusterObserver } from "./observer.ts";
 import { StatusLog } from "./status-log.ts";
 
 /**
- * Feeds the observer with all gossip data found in a text: JSON of `/_status/gossip/N` and `/_status/nodes`, the lines of
- * `debug gossip-values`, logs, tables of nodes, and all of these in one. Returns what it found, in words; null for nothing. Throws `ObservationError` for
- * JSON that is broken, unless there is something else to use.
+ * Feeds the observer with all gossip data found in a text: JSON of `/_status/gossip/N` and `/_status/nodes`, the lines
+ * of `debug gossip-values`, logs, tables of nodes, and all of these in one. Returns what it found, in words; null for
+ * nothing. Throws `ObservationError` for JSON that is broken, unless there is something else to use.
  */
 export function observeText(text: string, observer: ClusterObserver): string | null {
   if (text.slice(0, 4096).includes("\0")) return null;
@@ -31,7 +31,10 @@ export function observeText(text: string, observer: ClusterObserver): string | n
   return words;
 }
 
-/** Without the quote marks of mails and issues, the colours of terminals, and what kubectl, Docker and journalctl put before the lines of a log in JSON. */
+/**
+ * Without the quote marks of mails and issues, the colours of terminals, and what kubectl, Docker and journalctl put
+ * before the lines of a log in JSON.
+ */
 function unwrapped(text: string): string {
   const unquoted = /^> ?[{["\d]/m.test(text) ? text.replace(/^(?:> ?)+/gm, "") : text;
   return unquoted.replace(colours, "").replace(/^[^\s{"][^\n{"]{0,300}\s(?=\{"(?:[^\n]*")?message": ?")/gm, "");
@@ -82,7 +85,10 @@ function observeJson(json: unknown, reading: Reading, depth = 0): void {
   else if (isRecord(json) && depth < maxDepth) observeJson(Object.values(json), reading, depth + 1);
 }
 
-/** An entry of a log in JSON, the compact one too, or a line as Docker keeps it: as the text of a plain log. Empty for other JSON. */
+/**
+ * An entry of a log in JSON, the compact one too, or a line as Docker keeps it: as the text of a plain log. Empty for
+ * other JSON.
+ */
 function logLineIn(json: unknown): string {
   const message = textIn(json, "message");
   if (message === "") return textIn(json, "stream") === "" ? "" : textIn(json, "log");
@@ -137,7 +143,10 @@ class LineReader {
 /** The connectivity of thousands of nodes is one line. */
 const maxLine = 1_000_000;
 
-/** JSON documents, and the text between them. A document begins a line; what people paste has prompts, headers and fences around it. */
+/**
+ * JSON documents, and the text between them. A document begins a line; what people paste has prompts, headers and
+ * fences around it.
+ */
 function* partsOf(text: string): Generator<string | Document> {
   const begin = /^[\t \uFEFF]*(?=[{[]\s*(?:["{[\]}]|$))/gm;
   let from = 0;

@@ -5,8 +5,8 @@ import type { ClusterObserver } from "./observer.ts";
 type Section = "client" | "server" | "connectivity";
 
 /**
- * Reads what nodes log about their gossip, in whatever log it stands: the status once a minute, the connectivity when it changes, and refusals; and the
- * release that they name when they start.
+ * Reads what nodes log about their gossip, in whatever log it stands: the status once a minute, the connectivity when
+ * it changes, and refusals; and the release that they name when they start.
  *
  *     I261219 00:00:01.000001 57 gossip/gossip.go:567  [n1] gossip status (ok, 3 nodes)
  *     gossip client (1/3 cur/max conns)
@@ -107,7 +107,10 @@ export class StatusLog {
     return true;
   }
 
-  /** `refusing gossip from n4 (max 3 conns); forwarding to n2 (10.0.0.2:26257)`: older releases write "node 4" and `{tcp 10.0.0.2:26257}`. */
+  /**
+   * `refusing gossip from n4 (max 3 conns); forwarding to n2 (10.0.0.2:26257)`: older releases write "node 4" and `{tcp
+   * 10.0.0.2:26257}`.
+   */
   #readRefusal(text: string): boolean {
     const pattern =
       /refusing gossip from (?:node |n)(\d{1,9}) .*forwarding to (?:node |n)?(\d{1,9}) \(\{?(?:tcp )?([^\s{}()]+)/;

@@ -1,6 +1,9 @@
 import { decodeMessage, fromInt64, type Int64 } from "../../gossip/wire/proto.ts";
 
-/** The parts of gossiped values that are needed for a scenario. All decoders throw `WireError` when the bytes are something else. */
+/**
+ * The parts of gossiped values that are needed for a scenario. All decoders throw `WireError` when the bytes are
+ * something else.
+ */
 
 /** The value of a `store:` key. */
 export function decodeStore(value: Uint8Array): { readonly storeId: number; readonly nodeId: number } {

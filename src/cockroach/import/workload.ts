@@ -18,7 +18,10 @@ export interface WorkloadContext {
   readonly idOf: ReadonlyMap<number, number>;
 }
 
-/** The lines below `workload:`. Every info that was seen is either published by `use`, has an item of its own, or is named in a comment. */
+/**
+ * The lines below `workload:`. Every info that was seen is either published by `use`, has an item of its own, or is
+ * named in a comment.
+ */
 export function workloadLines(context: WorkloadContext): string[] {
   const { cluster, release, idOf } = context;
   const background = observedBackground({ cluster, release, hasNode: (id) => idOf.has(id) });

@@ -9,10 +9,11 @@ import { Violation } from "./violation.ts";
 const pause = 500_000_000;
 
 /**
- * Demands that at some moment from `from` on everything is as it should be: streams connect all live nodes, each of them holds the
- * descriptor of each, and of every key the newest value that was published `spread` ago or earlier, unless a slow connection still carries it.
- * It need not last: a cull may part the cluster again, and that heals too, within `wayBack` (M4, #133381). Another policy may part it
- * at any time and for good, so there the run must not end apart for longer than that.
+ * Demands that at some moment from `from` on everything is as it should be: streams connect all live nodes, each of
+ * them holds the descriptor of each, and of every key the newest value that was published `spread` ago or earlier,
+ * unless a slow connection still carries it. It need not last: a cull may part the cluster again, and that heals too,
+ * within `wayBack` (M4, #133381). Another policy may part it at any time and for good, so there the run must not end
+ * apart for longer than that.
  */
 export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline): CockroachProbe {
   const culls: { readonly time: number; readonly from: number; readonly to: number }[] = [];
@@ -96,8 +97,9 @@ function hasSeen(node: NodeRecord, { info }: LedgerEntry): boolean {
 }
 
 /**
- * Whether the network delays a version: a node that has it is sending to one that lacks it, and no delta that could contain it has arrived yet. An overloaded
- * connection, such as one with high latency and loss, can delay it without limit.
+ * Whether the network delays a version: a node that has it is sending to one that lacks it, and no delta that could
+ * contain it has arrived yet. An overloaded connection, such as one with high latency and loss, can delay it without
+ * limit.
  */
 function isUnderWay({ nodes, streams }: Ledger, version: LedgerEntry): boolean {
   const carries = (from: number, to: number, { inFlight, deliveredUntil }: StreamDirection) => {
@@ -113,8 +115,8 @@ function isUnderWay({ nodes, streams }: Ledger, version: LedgerEntry): boolean {
 }
 
 /**
- * Exceptions: a value need not survive its expiry or a restart of its origin (the exceptions of the prefix property, for this version
- * or for one that replaced it: those who hold or held the replacement do not send this one).
+ * Exceptions: a value need not survive its expiry or a restart of its origin (the exceptions of the prefix property,
+ * for this version or for one that replaced it: those who hold or held the replacement do not send this one).
  */
 function mayLack(
   ledger: Ledger,

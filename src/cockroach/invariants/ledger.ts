@@ -7,7 +7,10 @@ import type { TracedGossip } from "../probe.ts";
 
 export type Message = Request | Response;
 
-/** A node's clock runs ahead of the true time by one nanosecond for each look at it within one moment (C1, C3); never by more than this. */
+/**
+ * A node's clock runs ahead of the true time by one nanosecond for each look at it within one moment (C1, C3); never by
+ * more than this.
+ */
 export const clockLead = 10_000;
 
 /** A processor that keeps up finishes any job in much less time. */
@@ -39,7 +42,10 @@ export class NodeRecord {
   lastDescribed = 0;
   /** The latest known life of each origin. */
   readonly heardLife = new Map<number, number>();
-  /** The messages that it may be dealing with: the one it took last, and Requests without an ack yet, which may wait for a first pass (V2). */
+  /**
+   * The messages that it may be dealing with: the one it took last, and Requests without an ack yet, which may wait for
+   * a first pass (V2).
+   */
   readonly handling = new Set<Handling>();
 
   constructor(options: {

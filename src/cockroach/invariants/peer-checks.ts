@@ -6,8 +6,8 @@ import { maxFlight } from "./stream-checks.ts";
 import { must, seconds } from "./violation.ts";
 
 /**
- * Checks a node's connections: N1 to N5, V4.1, L2, M2 to M4, T1. The limits, and whom a node dials, refuses and culls, are the rules of the shipped policy
- * alone: one with a name makes its own.
+ * Checks a node's connections: N1 to N5, V4.1, L2, M2 to M4, T1. The limits, and whom a node dials, refuses and culls,
+ * are the rules of the shipped policy alone: one with a name makes its own.
  */
 export class PeerChecks {
   /** Ids admitted and not yet gone, as the events say. */
@@ -142,7 +142,9 @@ export class PeerChecks {
     must(isAlive, "the manage loop keeps running", () => `no clients key since ${seconds(last)} ${at} (M6)`);
   }
 
-  /** Places and streams at the end of a run: each place has its stream, or its node is about to hear that it has ended. */
+  /**
+   * Places and streams at the end of a run: each place has its stream, or its node is about to hear that it has ended.
+   */
   ended(time: number, nodes: ReadonlyMap<number, NodeRecord>, streams: Iterable<StreamRecord>): void {
     const open = new Set<string>();
     for (const stream of streams) {
@@ -159,7 +161,10 @@ export class PeerChecks {
     }
   }
 
-  /** N4, N5: the limit follows from the descriptors that the node has ever had, once the callback has run that tells of the last (K4). */
+  /**
+   * N4, N5: the limit follows from the descriptors that the node has ever had, once the callback has run that tells of
+   * the last (K4).
+   */
   #checkLimits(time: number, { described, lastDescribed, resumedAt, state, grace }: NodeRecord, at: string): void {
     const { minPeers, peersRoot, incomingSlack } = state.options;
     const { outgoing } = state;
@@ -242,7 +247,10 @@ export class PeerChecks {
   }
 }
 
-/** `n/root` at which the original's ceil(exp(log(n) / root)) comes out one too high. Stated again here, to check the core's own table. */
+/**
+ * `n/root` at which the original's ceil(exp(log(n) / root)) comes out one too high. Stated again here, to check the
+ * core's own table.
+ */
 const roundedUp = new Set(["27/3", "125/3", "216/3", "343/3", "729/3", "81/4"]);
 
 /** The smallest k whose `root`th power is at least n, as the original computes it. */

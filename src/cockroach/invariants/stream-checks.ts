@@ -137,7 +137,9 @@ export class StreamChecks {
     }
   }
 
-  /** A refused client's last batch (L6) may have to wait for the write quota, until its earlier Requests have arrived. */
+  /**
+   * A refused client's last batch (L6) may have to wait for the write quota, until its earlier Requests have arrived.
+   */
   #heldUntil(time: number, stream: StreamRecord, node: NodeRecord | undefined): number {
     const { mustEnd, directions } = stream;
     if (mustEnd?.why !== aForward || (node?.state.options.batchDelay ?? 0) === 0) return 0;
@@ -224,8 +226,8 @@ export class StreamChecks {
   }
 
   /**
-   * A simple model of V3 and L4: the unexpired infos that the receiver lacks to the sender's knowledge, and markers in the first delta. After that
-   * one, a policy may hold back whole origins, but no part of one (P2).
+   * A simple model of V3 and L4: the unexpired infos that the receiver lacks to the sender's knowledge, and markers in
+   * the first delta. After that one, a policy may hold back whole origins, but no part of one (P2).
    */
   #checkDelta(time: number, node: NodeRecord, stream: StreamRecord, side: 0 | 1, message: Message): void {
     if (message.kind === "request-first" || message.kind === "response-ack" || message.kind === "response-forward")
@@ -260,7 +262,10 @@ export class StreamChecks {
     if (ratchet) raise(direction.view, stampsOf(message.delta));
   }
 
-  /** Told so far on this stream: all the sender's stamps. In full mode each message tells all. A shared link may omit any (P4). */
+  /**
+   * Told so far on this stream: all the sender's stamps. In full mode each message tells all. A shared link may omit
+   * any (P4).
+   */
   #checkStamps(node: NodeRecord, stream: StreamRecord, side: 0 | 1, { message, stamps }: Sent): void {
     if (message.kind === "response-forward") return;
     const { told } = stream.directions[side];

@@ -8,8 +8,9 @@ import { StreamChecks } from "./stream-checks.ts";
 import { must, seconds } from "./violation.ts";
 
 /**
- * Watches a run and throws a `Violation` at the first invariant of the protocol that does not hold. It replays each node's state from the trace
- * and compares; everything that a node does in one step is checked at its next message, and at the end.
+ * Watches a run and throws a `Violation` at the first invariant of the protocol that does not hold. It replays each
+ * node's state from the trace and compares; everything that a node does in one step is checked at its next message, and
+ * at the end.
  */
 export function watch(ledger: Ledger, overlay: OverlayChecks | null = null): CockroachProbe {
   const streams = new StreamChecks(ledger);

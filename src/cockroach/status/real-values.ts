@@ -11,9 +11,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 const settled = new Set([clusterIdKey, sentinelKey, systemConfigKey]);
 
 /**
- * The values that the infos of a simulated cluster would have in a real one. In a run, only the lengths of most values matter; for external
- * readers, the contents and the versions in descriptors are filled in here. The lengths stay the same, except for liveness records of nodes
- * above 127, whose ids take one more byte.
+ * The values that the infos of a simulated cluster would have in a real one. In a run, only the lengths of most values
+ * matter; for external readers, the contents and the versions in descriptors are filled in here. The lengths stay the
+ * same, except for liveness records of nodes above 127, whose ids take one more byte.
  */
 export class RealValues {
   readonly #scenario: Scenario;

@@ -6,12 +6,16 @@ import type { Inspection } from "../../simulation/inspection.ts";
 import type { InspectedNode } from "../cluster.ts";
 import { RealValues } from "./real-values.ts";
 
-/** Only so that the archive is the same everywhere: it has no time of its own. Without a time zone, since zip archives have none. */
+/**
+ * Only so that the archive is the same everywhere: it has no time of its own. Without a time zone, since zip archives
+ * have none.
+ */
 const fileTime = "2018-07-01T00:00:00";
 
 /**
- * Collects what nodes know at some moments of a run, in a zip archive that is laid out like CockroachDB's debug zips, with a folder for each moment:
- * `10s/nodes/1/gossip.json`. Each status is compressed at once, so that large clusters fit into memory.
+ * Collects what nodes know at some moments of a run, in a zip archive that is laid out like CockroachDB's debug zips,
+ * with a folder for each moment: `10s/nodes/1/gossip.json`. Each status is compressed at once, so that large clusters
+ * fit into memory.
  */
 export class StatusArchive implements Inspection<InspectedNode> {
   readonly interval: Duration;

@@ -19,8 +19,9 @@ const sizes = {
 };
 
 /**
- * What the nodes of a release publish by themselves. The first nodes of each cluster hold range 1 and the range of the liveness records; the first of
- * them that has not been silent for the length of a lease holds both leases. Left out: health alerts.
+ * What the nodes of a release publish by themselves. The first nodes of each cluster hold range 1 and the range of the
+ * liveness records; the first of them that has not been silent for the length of a lease holds both leases. Left out:
+ * health alerts.
  *
  * Rules: B.12.
  */
@@ -70,7 +71,9 @@ export class Background implements Workload {
     this.#publish(node, [this.#info(`distsql-draining:${node}`, sizes.distsqlDraining)]);
   }
 
-  /** Each replica of range 1 publishes the cluster id, its lease holder also the sentinel and the range's descriptor. */
+  /**
+   * Each replica of range 1 publishes the cluster id, its lease holder also the sentinel and the range's descriptor.
+   */
   #publishRange(node: number): void {
     const { sentinelTtl } = this.#publishers.background(node);
     const data = filledValue(sizes.clusterId, 1 + this.#publishers.clusterOf(node));

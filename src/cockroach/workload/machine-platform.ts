@@ -23,7 +23,10 @@ export interface MachinePlatformOptions {
   readonly failure: (error: Error) => unknown;
 }
 
-/** The application layer's platform on a simulated machine, for one life of its process. Its timers are jobs of that process: they wait while it is paused. */
+/**
+ * The application layer's platform on a simulated machine, for one life of its process. Its timers are jobs of that
+ * process: they wait while it is paused.
+ */
 export class MachinePlatform implements Platform {
   readonly gossip: Gossip;
   readonly id: number;

@@ -23,8 +23,8 @@ interface Store {
 }
 
 /**
- * The stores of one life of a node. All of them publish their descriptors together once in an interval, and each alone ahead of its turn when enough
- * of its ranges or leases have changed, or its load has.
+ * The stores of one life of a node. All of them publish their descriptors together once in an interval, and each alone
+ * ahead of its turn when enough of its ranges or leases have changed, or its load has.
  *
  * Rules: B.12.
  */

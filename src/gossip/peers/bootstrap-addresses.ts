@@ -10,8 +10,8 @@ export interface BootstrapStorage {
 }
 
 /**
- * The addresses at which a node could find the network again, with the id of the node behind each (D5), and their copy in storage. The own
- * address is never among them (H5).
+ * The addresses at which a node could find the network again, with the id of the node behind each (D5), and their copy
+ * in storage. The own address is never among them (H5).
  *
  * Rules: H1 to H3, H5; what they mean for the order of the next dials is in node-services.ts.
  */
@@ -98,7 +98,10 @@ export class BootstrapAddresses {
   }
 }
 
-/** The part of a growing list that is there now, without a copy: one for each new address would cost a large cluster gigabytes. */
+/**
+ * The part of a growing list that is there now, without a copy: one for each new address would cost a large cluster
+ * gigabytes.
+ */
 class Beginning implements Iterable<string> {
   readonly #list: readonly string[];
   readonly #length: number;

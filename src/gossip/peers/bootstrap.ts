@@ -49,7 +49,10 @@ export class Bootstrap implements Loops {
     this.turnToLast();
   }
 
-  /** D3: for an address that the node has learned of; false if it has learned of it before. What it was given at its start may come twice so. */
+  /**
+   * D3: for an address that the node has learned of; false if it has learned of it before. What it was given at its
+   * start may come twice so.
+   */
   addResolver(address: string): boolean {
     const index = this.#addresses.of(address);
     if (this.#learned.get(index)) return false;

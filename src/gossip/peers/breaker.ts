@@ -3,7 +3,8 @@ const backOffFactor = 1.5;
 const backOffMost = 1_000_000_000;
 
 /**
- * The circuit breakers of a node, one for each address (L1). A closed breaker is like a new one, so only tripped ones are stored.
+ * The circuit breakers of a node, one for each address (L1). A closed breaker is like a new one, so only tripped ones
+ * are stored.
  *
  * Rules: L1.
  */
@@ -30,7 +31,10 @@ export class Breakers {
   }
 }
 
-/** Guards the dials to one address: it trips after one failure and allows the next dial after 0.5 s, growing by half up to 1 s, each ±50 %. */
+/**
+ * Guards the dials to one address: it trips after one failure and allows the next dial after 0.5 s, growing by half up
+ * to 1 s, each ±50 %.
+ */
 class Breaker {
   #backOff = backOffFirst;
   #retryAt = Number.NEGATIVE_INFINITY;

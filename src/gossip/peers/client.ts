@@ -27,15 +27,18 @@ export interface ClientNode extends NodeView {
 /** The client sends after this long even without a Response (L3: servers before v2.1 may stay silent). */
 const firstSendAtLatest = 1_000_000_000;
 
-/** Why a client hangs up that has reached its own node, or so it seems: nodes without an id take each other for themselves. */
+/**
+ * Why a client hangs up that has reached its own node, or so it seems: nodes without an id take each other for
+ * themselves.
+ */
 export const loopback = "loopback";
 
 /**
  * A stream that this node opens to another one.
  *
- * The original's loop follows the first signal that wakes it, and one at random of those that came while it was busy (B.15). Here a close comes before a send that
- * was still to come. Only whether a client sends before it learns that it is refused is up to the environment; one that is already waiting for its
- * batch always does (L6).
+ * The original's loop follows the first signal that wakes it, and one at random of those that came while it was busy
+ * (B.15). Here a close comes before a send that was still to come. Only whether a client sends before it learns that it
+ * is refused is up to the environment; one that is already waiting for its batch always does (L6).
  *
  * Rules: L1 to L7.
  */
@@ -161,7 +164,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     return `forwarded to node ${nodeId}`;
   }
 
-  /** A Response without infos acknowledges the Request. Before that, the client may send without knowing that it is refused. */
+  /**
+   * A Response without infos acknowledges the Request. Before that, the client may send without knowing that it is
+   * refused.
+   */
   #maySend(hasInfos: boolean): boolean {
     if (this.#sendsAhead !== undefined || !hasInfos) return true;
     this.#sendsAhead = this.#node.environment.scheduling?.sendsAhead() ?? null;
@@ -192,7 +198,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#unregister = store.registerSleeper(this);
   }
 
-  /** An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send again. Only a sender that repeats infos then has any to send. */
+  /**
+   * An info has entered the store. A signal that comes after the sender was woken, but before it runs, makes it send
+   * again. Only a sender that repeats infos then has any to send.
+   */
   wake(): void {
     if (this.#link.wake()) return;
     const { batchDelay, resend } = this.#node.options;

@@ -18,8 +18,8 @@ const defaultInterval = 1_000_000_000;
 const leastInterval = 10_000_000;
 
 /**
- * The links of a node whose policy has a name, and the loop that asks that policy whom to dial and whom to hang up on: at intervals, and whenever a
- * link comes or goes.
+ * The links of a node whose policy has a name, and the loop that asks that policy whom to dial and whom to hang up on:
+ * at intervals, and whenever a link comes or goes.
  *
  * Rules: P5.
  */

@@ -24,8 +24,8 @@ type Timer = "cull" | "stall" | "clients";
 type Signal = Timer | "tighten";
 
 /**
- * The loop that looks after a node's outgoing connections. It reacts to one event at a time; where several are ready, which one comes first is
- * drawn (B.15). The node's policy decides whom it dials and drops; with the shipped one:
+ * The loop that looks after a node's outgoing connections. It reacts to one event at a time; where several are ready,
+ * which one comes first is drawn (B.15). The node's policy decides whom it dials and drops; with the shipped one:
  *
  * - A client has ended: the loop follows the forward, if the server gave one, and checks whether the node is cut off.
  * - `tighten`: a node more than `maxHops` away is dialled directly.

@@ -1,6 +1,6 @@
 /**
- * The nodes on one side of a node's connections (N1 to N3). A connection whose other node is not known yet takes a place as a placeholder. The
- * maximum is not enforced: callers can exceed it.
+ * The nodes on one side of a node's connections (N1 to N3). A connection whose other node is not known yet takes a
+ * place as a placeholder. The maximum is not enforced: callers can exceed it.
  *
  * Rules: N1 to N3, N5.
  */
@@ -37,7 +37,9 @@ export class NodeSet {
     else this.#ids = this.#ids.concat(nodeId);
   }
 
-  /** N2, with its known defect: after add, add, remove of one node the set has a place taken and does not know the node. */
+  /**
+   * N2, with its known defect: after add, add, remove of one node the set has a place taken and does not know the node.
+   */
   remove(nodeId: number): void {
     const index = this.#ids.indexOf(nodeId);
     if (index < 0) this.#releasePlaceholder();
@@ -61,8 +63,9 @@ export class NodeSet {
 }
 
 /**
- * How many connections each way a node may have in a cluster of `nodes` (N5): the smallest k with k^root >= nodes, at least `minPeers`.
- * The original computes it with exp and log and comes out one higher at some perfect powers; those are carried over.
+ * How many connections each way a node may have in a cluster of `nodes` (N5): the smallest k with k^root >= nodes, at
+ * least `minPeers`. The original computes it with exp and log and comes out one higher at some perfect powers; those
+ * are carried over.
  */
 export function maxPeers(nodes: number, { minPeers, peersRoot }: { minPeers: number; peersRoot: number }): number {
   let k = 1;

@@ -1,9 +1,10 @@
 import type { ClientStream, Environment } from "../environment.ts";
 
 /**
- * The circuit breakers of the RPC layer, through which gossip dials since 23.2 (`dialBreaker: probe`). A failed dial or a lost connection trips
- * the breaker of its address, and dials then fail at once until a probe has connected. Gossip dials without a node id, and such an address is
- * probed only on demand: by a dial, which itself still fails. So after an outage each address takes two dials.
+ * The circuit breakers of the RPC layer, through which gossip dials since 23.2 (`dialBreaker: probe`). A failed dial or
+ * a lost connection trips the breaker of its address, and dials then fail at once until a probe has connected. Gossip
+ * dials without a node id, and such an address is probed only on demand: by a dial, which itself still fails. So after
+ * an outage each address takes two dials.
  *
  * Rules: L1.
  */

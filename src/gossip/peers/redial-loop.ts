@@ -16,8 +16,9 @@ export interface RedialNode {
 const leastPause = 100_000_000;
 
 /**
- * Keeps a node connected to the peers that its policy names. It is paced like the bootstrap loop: a lost connection is redialled at once, but
- * rounds of dials are at least `bootstrapInterval` apart. A peer that the policy has only just named need not wait for the next round.
+ * Keeps a node connected to the peers that its policy names. It is paced like the bootstrap loop: a lost connection is
+ * redialled at once, but rounds of dials are at least `bootstrapInterval` apart. A peer that the policy has only just
+ * named need not wait for the next round.
  *
  * Rules: T1 (its pace), P5.
  */
@@ -51,7 +52,10 @@ export class RedialLoop implements Loops {
     }
   }
 
-  /** A stream carries infos both ways. Of two between the same nodes one would be closed as redundant, and dialled again for ever. */
+  /**
+   * A stream carries infos both ways. Of two between the same nodes one would be closed as redundant, and dialled again
+   * for ever.
+   */
   #isMissing(address: string): boolean {
     const node = this.#node;
     return address !== node.address && !node.isDialled(address) && !node.server.isConnected(address);

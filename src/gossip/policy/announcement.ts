@@ -2,8 +2,9 @@ import type { Stamp } from "../stamp.ts";
 import type { NodeDescriptor } from "../wire/descriptors.ts";
 
 /**
- * The node id under which the first message of a stream, each way, names the sender's policy among its stamps. No info has this origin, and the
- * original ignores its stamp (S8). Unlike a descriptor, it cannot be left over from before a rollback.
+ * The node id under which the first message of a stream, each way, names the sender's policy among its stamps. No info
+ * has this origin, and the original ignores its stamp (S8). Unlike a descriptor, it cannot be left over from before a
+ * rollback.
  *
  * Rules: P1.
  */

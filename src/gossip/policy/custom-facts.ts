@@ -2,7 +2,8 @@ import type { LinkFacts } from "./link-policy.ts";
 import type { KnownNode, NodeFacts } from "./policy.ts";
 
 /**
- * What a user's policy is handed: copies and read-only views, so that sorting a list or noting something on a link cannot change the node.
+ * What a user's policy is handed: copies and read-only views, so that sorting a list or noting something on a link
+ * cannot change the node.
  *
  * Rules: P5.
  */

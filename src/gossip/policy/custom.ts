@@ -9,9 +9,15 @@ import { shippedPolicy } from "./shipped.ts";
  * Rules: P1, P5.
  */
 export interface GossipPolicy<Options = PolicyOptions> {
-  /** Announced to other nodes: letters, digits, dots and hyphens. Change it when the meaning of its stamps or heartbeats changes. */
+  /**
+   * Announced to other nodes: letters, digits, dots and hyphens. Change it when the meaning of its stamps or heartbeats
+   * changes.
+   */
   readonly name: string;
-  /** Called for each life of each node, while only `node.options`, `elapsed` and `uniform` can be read. What the result leaves out is decided as shipped. */
+  /**
+   * Called for each life of each node, while only `node.options`, `elapsed` and `uniform` can be read. What the result
+   * leaves out is decided as shipped.
+   */
   start(node: NodeFacts, options: Options): Partial<Omit<Policy, "name">>;
 }
 
@@ -28,7 +34,10 @@ export function checkedPolicy(value: unknown): GossipPolicy {
   return value as GossipPolicy;
 }
 
-/** Takes what a policy throws, or what is wrong with its answer. If it returns, the node goes on with the shipped answer. */
+/**
+ * Takes what a policy throws, or what is wrong with its answer. If it returns, the node goes on with the shipped
+ * answer.
+ */
 export type PolicyFailure = (error: unknown, node: NodeFacts) => void;
 
 /** What a member may be, or a method may answer. */
@@ -98,7 +107,10 @@ export function customPolicy(given: GossipPolicy, options: PolicyOptions, failed
 
 const shortcutPause = 100_000_000;
 
-/** Every dial brings messages, and every message asks for a shortcut: an answer that stays the same would dial without end. */
+/**
+ * Every dial brings messages, and every message asks for a shortcut: an answer that stays the same would dial without
+ * end.
+ */
 function paced(shortcut: Policy["shortcut"], node: NodeFacts): Policy["shortcut"] {
   let notBefore = Number.NEGATIVE_INFINITY;
   return () => {
@@ -147,7 +159,10 @@ class Guard {
     }
   }
 
-  /** The methods of `own`, checked; and where it has none or one fails, those of `usual`. Their arguments go through `handed`. */
+  /**
+   * The methods of `own`, checked; and where it has none or one fails, those of `usual`. Their arguments go through
+   * `handed`.
+   */
   over<Methods extends object>(
     usual: Methods,
     own: object,
@@ -173,7 +188,10 @@ class Guard {
   }
 }
 
-/** A misspelt method would silently leave the decision to the shipped policy. Those of a class are not listed, and may be its own business. */
+/**
+ * A misspelt method would silently leave the decision to the shipped policy. Those of a class are not listed, and may
+ * be its own business.
+ */
 function checkNames(own: object, known: readonly string[]): void {
   for (const [name, value] of Object.entries(own)) {
     const isMethod = typeof value === "function";

@@ -1,8 +1,9 @@
 /**
  * Decides when infos leave on one link, and which stamps go with them. Times are `NodeFacts.elapsed`.
  *
- * Whatever it answers, no info is lost. A stamp covers all older infos of its origin, so the core sends an info together with all that waits of
- * the same origin; and nothing waits longer than `Policy.longestWait`. The first delta of a stream does not wait.
+ * Whatever it answers, no info is lost. A stamp covers all older infos of its origin, so the core sends an info
+ * together with all that waits of the same origin; and nothing waits longer than `Policy.longestWait`. The first delta
+ * of a stream does not wait.
  *
  * Rules: P2 to P4.
  */
@@ -15,11 +16,17 @@ export interface LinkPolicy {
   overdue?(info: WaitingInfo): void;
   /** The stamps for a message that leaves now; by default `changed`. Asked on shared links alone. */
   stamps?(): StampChoice;
-  /** When a message leaves even without infos, to carry stamps or as a heartbeat; by default never. Asked on shared links alone. */
+  /**
+   * When a message leaves even without infos, to carry stamps or as a heartbeat; by default never. Asked on shared
+   * links alone.
+   */
   heartbeatAt?(): number;
 }
 
-/** `changed`: all that have changed since they were last sent. `unimplied`: those of these that no info on the link has implied. */
+/**
+ * `changed`: all that have changed since they were last sent. `unimplied`: those of these that no info on the link has
+ * implied.
+ */
 export type StampChoice = "changed" | "unimplied" | "none";
 
 export interface WaitingInfo {
@@ -38,7 +45,10 @@ export interface LinkFacts {
   readonly address: string;
   /** Whether this node dialled. */
   readonly isOutgoing: boolean;
-  /** Whether both ends have announced the same policy. Only then may its stamps and heartbeats differ from the release's. */
+  /**
+   * Whether both ends have announced the same policy. Only then may its stamps and heartbeats differ from the
+   * release's.
+   */
   readonly isShared: boolean;
   readonly since: number;
   /** When the last message came. */

@@ -3,20 +3,26 @@ import type { Tier } from "../wire/descriptors.ts";
 import type { LinkFacts, LinkPolicy } from "./link-policy.ts";
 
 /**
- * Decides whom a node connects to, whom it admits, and when an info is due on a link. The core does the rest: it dials and redials, keeps the
- * streams, and sends what each peer lacks, so a policy can make a cluster slow or split it, but cannot corrupt it. Each node has a policy object
- * of its own. Times and durations are nanoseconds.
+ * Decides whom a node connects to, whom it admits, and when an info is due on a link. The core does the rest: it dials
+ * and redials, keeps the streams, and sends what each peer lacks, so a policy can make a cluster slow or split it, but
+ * cannot corrupt it. Each node has a policy object of its own. Times and durations are nanoseconds.
  *
  * Rules: T1, M2 to M4, N4, V4.1 (the decisions that they leave to a policy), P1 to P5.
  */
 export interface Policy {
   /** What the node announces. Only a policy with a name has reviews and links. */
   readonly name?: string;
-  /** How often `peers` and `keeps` are asked, besides when a link comes or goes; by default every second, and at most every 10 ms. */
+  /**
+   * How often `peers` and `keeps` are asked, besides when a link comes or goes; by default every second, and at most
+   * every 10 ms.
+   */
   readonly reviewInterval?: number;
   /** No info waits longer on a link; at most and by default 10 s. */
   readonly longestWait?: number;
-  /** Addresses to stay connected to, by a link in either direction. The core dials a new one at once, and again after each failure. */
+  /**
+   * Addresses to stay connected to, by a link in either direction. The core dials a new one at once, and again after
+   * each failure.
+   */
   peers(): readonly string[];
   /** Whether the bootstrap loop should dial the next of the addresses that the node was given or has learned. */
   bootstraps(): boolean;
@@ -24,7 +30,10 @@ export interface Policy {
   bootstrapsAt?(address: string): boolean;
   /** Whether to dial the address that a full server has named instead of itself. */
   followsForward(address: string): boolean;
-  /** An address to dial once, or null. Asked after nearly every message; a user's policy not within 100 ms of its last dial. */
+  /**
+   * An address to dial once, or null. Asked after nearly every message; a user's policy not within 100 ms of its last
+   * dial.
+   */
   shortcut(): string | null;
   /** The id of a dialled peer to hang up on, or null. Asked once per cull interval. */
   cull(): number | null;
@@ -47,7 +56,10 @@ export function longestWaitOf(policy: Policy): number {
   return policy.link === undefined ? 0 : Math.min(policy.longestWait ?? longestWait, longestWait);
 }
 
-/** Makes the policy of one node. It and `limits` are called while the node is being built, when only `options`, `elapsed` and `uniform` can be read. */
+/**
+ * Makes the policy of one node. It and `limits` are called while the node is being built, when only `options`,
+ * `elapsed` and `uniform` can be read.
+ */
 export type PolicyFactory = (node: NodeFacts) => Policy;
 
 export interface Peer {
@@ -68,7 +80,10 @@ export interface KnownNode {
 /** `reject` ends the stream. `forwardTo` names an admitted peer for the caller to try instead. */
 export type Admission = "accept" | "reject" | { readonly forwardTo: Peer };
 
-/** What a policy may know: one node's own view, as a real node has it. Nothing here reveals the network or another node's state. */
+/**
+ * What a policy may know: one node's own view, as a real node has it. Nothing here reveals the network or another
+ * node's state.
+ */
 export interface NodeFacts {
   readonly options: GossipOptions;
   /** 0 until the cluster has assigned one. */
@@ -86,7 +101,10 @@ export interface NodeFacts {
   isDialled(address: string): boolean;
   /** From the node's descriptor; null while that has not arrived. */
   addressOf(nodeId: number): string | null;
-  /** Ascending by id, this one included: the nodes with an unexpired descriptor, less those that the application knows to be dead. */
+  /**
+   * Ascending by id, this one included: the nodes with an unexpired descriptor, less those that the application knows
+   * to be dead.
+   */
   nodes(): KnownNode[];
   /** One of these; null for any other id. */
   nodeOf(nodeId: number): KnownNode | null;

@@ -2,8 +2,8 @@ import { maxPeers } from "../peers/node-set.ts";
 import type { Admission, NodeFacts, Policy, PolicyFactory } from "./policy.ts";
 
 /**
- * CockroachDB's own policy, by which the overlay organizes itself: bootstrap from any known address, forward callers when full, dial nodes that
- * are too many hops away, and cull the least useful connection.
+ * CockroachDB's own policy, by which the overlay organizes itself: bootstrap from any known address, forward callers
+ * when full, dial nodes that are too many hops away, and cull the least useful connection.
  *
  * Rules: T1, M2 to M4, N4, V4.1, V7.
  */

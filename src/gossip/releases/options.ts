@@ -1,7 +1,10 @@
 import type { Dialect } from "../info.ts";
 import type { DescriptorFields } from "../wire/descriptors.ts";
 
-/** Everything in which the protocols of two nodes can differ: the options that a scenario can set, and those that follow from the release. */
+/**
+ * Everything in which the protocols of two nodes can differ: the options that a scenario can set, and those that follow
+ * from the release.
+ */
 export type GossipOptions = ProtocolOptions & ReleaseRules;
 
 /**
@@ -17,7 +20,9 @@ export interface ProtocolOptions {
   readonly minPeers: number;
   /** Which root of the cluster size limits the connections in each direction (N5). */
   readonly peersRoot: number;
-  /** Whether what was sent over a stream counts as known there, or only what the peer's last message says (V3, V6, L4). */
+  /**
+   * Whether what was sent over a stream counts as known there, or only what the peer's last message says (V3, V6, L4).
+   */
   readonly resend: "ratchet" | "replace";
   /** Whether each message carries all stamps or those that changed since the last one on its stream. */
   readonly highWaterStamps: "full" | "delta";
@@ -50,7 +55,9 @@ export interface ProtocolOptions {
   readonly callbacks: "changed-or-redundant" | "all";
   /** Whether all callbacks of a node wait for one worker, or each registration has its own (K4). */
   readonly callbackWorkers: "one" | "per-registration";
-  /** What follows a failed dial (L1). True: a pause. `probe`: dials fail until a probe has connected. False: nothing. */
+  /**
+   * What follows a failed dial (L1). True: a pause. `probe`: dials fail until a probe has connected. False: nothing.
+   */
   readonly dialBreaker: boolean | "probe";
 }
 

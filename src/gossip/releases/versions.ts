@@ -7,12 +7,15 @@ const hour = 60 * minute;
 const off = Number.POSITIVE_INFINITY;
 
 /**
- * How sure a difference between releases is. A: read in the code of that time. B: stated by the change that made it. C: inferred, as from dates or
- * from the releases before and after.
+ * How sure a difference between releases is. A: read in the code of that time. B: stated by the change that made it. C:
+ * inferred, as from dates or from the releases before and after.
  */
 export type Certainty = "A" | "B" | "C";
 
-/** A new value, how sure it is that this release brought it, and the source: a change of cockroachdb/cockroach where it has a number. */
+/**
+ * A new value, how sure it is that this release brought it, and the source: a change of cockroachdb/cockroach where it
+ * has a number.
+ */
 export type ReleaseChange<Value> = readonly [to: Value, sure: Certainty, source: string];
 
 type Changes<Options> = { readonly [Name in keyof Options]?: ReleaseChange<Options[Name]> };
@@ -27,7 +30,10 @@ interface Step {
   readonly connections?: Changes<ConnectionTimers>;
 }
 
-/** The timers of the RPC layer, in nanoseconds. In a scenario they are the defaults of the network, by the cluster's preset. */
+/**
+ * The timers of the RPC layer, in nanoseconds. In a scenario they are the defaults of the network, by the cluster's
+ * preset.
+ */
 export interface ConnectionTimers {
   /** How often the side that dialled pings the other. */
   readonly heartbeat: number;
@@ -95,8 +101,8 @@ const firstBackground: BackgroundOptions = {
 };
 
 /**
- * The releases, oldest first, each as what it changed over the one before. Nothing else in the program asks for a version: what differs between
- * releases is an option. docs/releases.md lists this table.
+ * The releases, oldest first, each as what it changed over the one before. Nothing else in the program asks for a
+ * version: what differs between releases is an option. docs/releases.md lists this table.
  *
  * Rules: F.
  */

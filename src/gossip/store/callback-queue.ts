@@ -4,7 +4,10 @@ import type { Info } from "../info.ts";
 
 export type InfoCallback = (key: string, rawBytes: Uint8Array) => void;
 
-/** A callback that only wakes the senders of streams. Calls after the second change nothing until a sender has run, so that they can be left out. */
+/**
+ * A callback that only wakes the senders of streams. Calls after the second change nothing until a sender has run, so
+ * that they can be left out.
+ */
 export interface Sleeper {
   wake(): void;
 }
@@ -33,8 +36,8 @@ interface Entry {
 }
 
 /**
- * The calls that wait, and the worker that makes them one after the other. A call that takes time holds up those behind it, but not the node: the
- * original runs the worker in a goroutine of its own.
+ * The calls that wait, and the worker that makes them one after the other. A call that takes time holds up those behind
+ * it, but not the node: the original runs the worker in a goroutine of its own.
  *
  * Rules: K4.
  */

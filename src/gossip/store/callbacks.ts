@@ -43,7 +43,10 @@ export class Callbacks {
   #registrations: Registration[] = [];
   /** Those of registrations that have a worker of their own. */
   #ownQueues: readonly CallbackQueue[] = none;
-  /** What #callsFor answers, by the match class of the key and `all` (the lowest bit), until a registration comes or goes. */
+  /**
+   * What #callsFor answers, by the match class of the key and `all` (the lowest bit), until a registration comes or
+   * goes.
+   */
   #byMatch: (Calls | undefined)[] = [];
 
   constructor(options: {

@@ -11,8 +11,9 @@ const foresight = 1_000_000_000;
  * The expiry times of a store's infos. Finds expired ones without a scan of all keys at each visit.
  *
  * Nearly every info is renewed long before it expires. So only those that expire within the next second
- * are in a binary heap; when one of the others may have expired, the heap is refilled by one pass over the store. Heap entries of infos that were renewed or
- * removed in the meantime are recognized by their outdated expiry time, and skipped.
+ * are in a binary heap; when one of the others may have expired, the heap is refilled by one pass over the store. Heap
+ * entries of infos that were renewed or removed in the meantime are recognized by their outdated expiry time, and
+ * skipped.
  *
  * Rules: S2, S11.
  */
@@ -41,7 +42,10 @@ export class ExpiryQueue {
     if (end < this.#quietUntil) this.#quietUntil = end;
   }
 
-  /** The index of a key whose info has ended by `now`, or -1. The same index may come again until the caller drops the info. `now` does not go back. */
+  /**
+   * The index of a key whose info has ended by `now`, or -1. The same index may come again until the caller drops the
+   * info. `now` does not go back.
+   */
   popEnded(now: Stamp): number {
     return now < this.#quietUntil ? -1 : this.#popHeap(now);
   }

@@ -7,10 +7,12 @@ import { type StampMapId, StampMaps } from "./records/stamp-maps.ts";
 const changed = new IntList();
 
 /**
- * A node's own high-water stamps: for each origin, the highest stamp of an info that the node has stored (S4.4, S8). They never decrease.
+ * A node's own high-water stamps: for each origin, the highest stamp of an info that the node has stored (S4.4, S8).
+ * They never decrease.
  *
- * Nearly every message carries all of them, and nearly all are the same as in the message before. So changes are numbered and logged, and the record of a
- * message holds only those since the one before: the receiver has the others already.
+ * Nearly every message carries all of them, and nearly all are the same as in the message before. So changes are
+ * numbered and logged, and the record of a message holds only those since the one before: the receiver has the others
+ * already.
  *
  * Rules: S4.4, S8, V4.4, V4.6.
  */
@@ -63,7 +65,10 @@ export class HighWater {
     this.#maps.ratchet(this.#versions, nodeId, this.version);
   }
 
-  /** The ids of the nodes whose stamps have changed since that version, each once. The next call, on any node, overwrites the list. */
+  /**
+   * The ids of the nodes whose stamps have changed since that version, each once. The next call, on any node,
+   * overwrites the list.
+   */
   changedSince(version: number): IntList {
     const changes = this.#changes;
     changed.length = 0;

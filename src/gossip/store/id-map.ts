@@ -5,8 +5,8 @@ import { lengthened } from "./short-list.ts";
 const sparseFrom = 16;
 
 /**
- * A map with the ids of nodes or stores as keys. Ids count from 1, so nearly all entries are in an array, which takes an eighth of the memory of a `Map`:
- * every node keeps several of these with an entry for every other node.
+ * A map with the ids of nodes or stores as keys. Ids count from 1, so nearly all entries are in an array, which takes
+ * an eighth of the memory of a `Map`: every node keeps several of these with an entry for every other node.
  *
  * Rules: D6, K6 (what they keep by id).
  */

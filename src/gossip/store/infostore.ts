@@ -52,9 +52,9 @@ const lacked = new InfoTable();
 /**
  * The infos that a node holds, by key, and the rules by which they replace each other.
  *
- * A table holds them by the index of their key (key-table.ts), since most infos that arrive are duplicates and one lookup decides it. Three indices keep
- * messages from scanning that table: the log of arrivals, from which a stream reads what is new since its last message; the expiry queue; and the `node:`
- * keys by their hops.
+ * A table holds them by the index of their key (key-table.ts), since most infos that arrive are duplicates and one
+ * lookup decides it. Three indices keep messages from scanning that table: the log of arrivals, from which a stream
+ * reads what is new since its last message; the expiry queue; and the `node:` keys by their hops.
  *
  * Rules: S1 to S7, S9 to S11, B.15.
  */
@@ -112,7 +112,10 @@ export class InfoStore {
     return this.#size;
   }
 
-  /** S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires. `time`: that of its value, if not now. */
+  /**
+   * S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires.
+   * `time`: that of its value, if not now.
+   */
   newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp): Info {
     const { nodeId } = this;
     const { dialect } = this.#options;
@@ -217,7 +220,10 @@ export class InfoStore {
     return undefined;
   }
 
-  /** The unexpired info of a key, for those who watch a node: unlike `get`, this drops nothing and does not tick the clock (C3). */
+  /**
+   * The unexpired info of a key, for those who watch a node: unlike `get`, this drops nothing and does not tick the
+   * clock (C3).
+   */
   peek(key: string, now: Stamp): Info | undefined {
     const info = this.#find(key);
     return info?.isExpired(now) ? undefined : info;
@@ -239,7 +245,10 @@ export class InfoStore {
     return unregister;
   }
 
-  /** All infos in the store, expired ones included. Unlike a visit, this drops nothing and does not tick the clock (C3, S11). */
+  /**
+   * All infos in the store, expired ones included. Unlike a visit, this drops nothing and does not tick the clock (C3,
+   * S11).
+   */
   held(): Info[] {
     const held = new Array<Info>(this.#size);
     for (let place = 0; place < held.length; place++) held[place] = this.#read(this.#keys[place]!);
@@ -263,7 +272,10 @@ export class InfoStore {
     return withMarkers ? this.#withMarkers() : this.#collect(found, lacked);
   }
 
-  /** The original collects the markers by a second look at the store, which is another tick (C3). What it has `found` before is sent even if it expires with that tick. */
+  /**
+   * The original collects the markers by a second look at the store, which is another tick (C3). What it has `found`
+   * before is sent even if it expires with that tick.
+   */
   #withMarkers(): Delta {
     const infos = this.#infos;
     const now = this.#clock.now();
@@ -275,7 +287,10 @@ export class InfoStore {
     return delta;
   }
 
-  /** S6 for a peer that can lack only the infos from `position` on in `arrivals`, and those of the keys that were sent but are `unconfirmed`. */
+  /**
+   * S6 for a peer that can lack only the infos from `position` on in `arrivals`, and those of the keys that were sent
+   * but are `unconfirmed`.
+   */
   deltaSince(position: number, remote: StampMapId, unconfirmed: IntList | undefined): Delta {
     if (!this.arrivals.reaches(position, this.#size)) return this.delta(remote);
     this.#visit();
@@ -320,8 +335,8 @@ export class InfoStore {
   }
 
   /**
-   * Those of the last `arrivals` infos that are still in the store. An arrival wakes all streams, and they ask for the same one after the other: so the last
-   * answer is kept until the store changes.
+   * Those of the last `arrivals` infos that are still in the store. An arrival wakes all streams, and they ask for the
+   * same one after the other: so the last answer is kept until the store changes.
    */
   #newsOf(arrivals: number): Delta {
     if (arrivals === 0) return emptyDelta;
@@ -437,7 +452,8 @@ export class InfoStore {
     if (index < 0) return;
     const ended = new Set<number>();
     for (; index >= 0; index = this.#expiry.popEnded(now)) ended.add(index);
-    // The order of drops decides later draws (S9), so it must not depend on the indices of keys or on the state of the heap.
+    // The order of drops decides later draws (S9), so it must not depend on the indices of keys or on the state of the
+    // heap.
     for (const key of [...ended].sort((a, b) => this.keyTable.compare(a, b))) this.#drop(key);
     this.#forgetDropped();
   }
@@ -462,7 +478,10 @@ export class InfoStore {
   }
 }
 
-/** Whether nothing is lost when the first is kept instead of the second, as when several nodes publish the same cluster id. */
+/**
+ * Whether nothing is lost when the first is kept instead of the second, as when several nodes publish the same cluster
+ * id.
+ */
 function covers(held: InfoRecord, refused: InfoRecord): boolean {
   return held.ttlStamp >= refused.ttlStamp && sameBytes(held.value.bytes, refused.value.bytes);
 }

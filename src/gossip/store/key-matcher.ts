@@ -1,6 +1,8 @@
 import type { Key } from "../keys.ts";
 
-/** A pattern over keys, as `registerCallback` takes it: everything, a prefix, or an unanchored regular expression (K1). */
+/**
+ * A pattern over keys, as `registerCallback` takes it: everything, a prefix, or an unanchored regular expression (K1).
+ */
 export type KeyPattern = ".*" | { readonly prefix: string } | RegExp;
 
 type Matcher = (key: Key) => boolean;
@@ -8,8 +10,8 @@ type Matcher = (key: Key) => boolean;
 const everything: Matcher = () => true;
 
 /**
- * The patterns of callbacks. The nodes of a simulation share them, so a key is compared with them once, and not each time that an info enters a
- * store.
+ * The patterns of callbacks. The nodes of a simulation share them, so a key is compared with them once, and not each
+ * time that an info enters a store.
  *
  * Rules: K1.
  */

@@ -10,9 +10,9 @@ const unranked = -1;
 const fewKeys = 24;
 
 /**
- * Numbers the keys of the infos in one `Records`, so that stores can use arrays instead of maps. A table lives as long as its simulation or its
- * real node. It counts the references to each key, and by default forgets a key with its last info and reuses the index: a node that runs for
- * months sees keys come and go.
+ * Numbers the keys of the infos in one `Records`, so that stores can use arrays instead of maps. A table lives as long
+ * as its simulation or its real node. It counts the references to each key, and by default forgets a key with its last
+ * info and reuses the index: a node that runs for months sees keys come and go.
  *
  * Rules: B.12, D.1 16.
  */
@@ -90,8 +90,8 @@ export class KeyTable {
   }
 
   /**
-   * Keys of one prefix get neighbouring indices, in blocks of up to 16. They are renewed equally often, so what changes all the time shares few
-   * cache lines in the arrays by key.
+   * Keys of one prefix get neighbouring indices, in blocks of up to 16. They are renewed equally often, so what changes
+   * all the time shares few cache lines in the arrays by key.
    */
   #indexInBlock(text: string): number {
     const prefix = text.slice(0, text.indexOf(":") + 1);

@@ -23,8 +23,8 @@ interface Sink<Message> {
 }
 
 /**
- * One end of a gossip stream, for client and server alike: what the peer is known to have, and the one path on which messages leave and enter the store. It
- * holds and releases their records, so that its owner need not.
+ * One end of a gossip stream, for client and server alike: what the peer is known to have, and the one path on which
+ * messages leave and enter the store. It holds and releases their records, so that its owner need not.
  *
  * Rules: V3, V4, L2, L4 (what they send, and learn from a message).
  */

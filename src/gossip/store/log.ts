@@ -4,8 +4,9 @@
 export const beforeAll = -1;
 
 /**
- * The latest changes of a table, by the keys or node ids that they concern. A reader is just a position: the number of changes that it has read. One that has fallen
- * too far behind reads the whole table instead, so a stream that is stuck holds no memory.
+ * The latest changes of a table, by the keys or node ids that they concern. A reader is just a position: the number of
+ * changes that it has read. One that has fallen too far behind reads the whole table instead, so a stream that is stuck
+ * holds no memory.
  *
  * Rules: S6, S8 (how a stream finds what is new).
  */
@@ -23,7 +24,10 @@ export class ChangeLog {
     if (this.end - this.#start > ring.length) this.#start++;
   }
 
-  /** Whether all changes from this position on can be read. If not, the log keeps more of them from now on, until it has as many as the table has rows. */
+  /**
+   * Whether all changes from this position on can be read. If not, the log keeps more of them from now on, until it has
+   * as many as the table has rows.
+   */
   reaches(position: number, rows: number): boolean {
     if (position >= this.#start) return true;
     if (position !== beforeAll && this.#ring.length < Math.min(rows, this.end - position)) this.#grow();

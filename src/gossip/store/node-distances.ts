@@ -10,8 +10,9 @@ interface Level {
 }
 
 /**
- * The `node:` keys of a store, grouped by the hops of their infos. While a cluster forms, nearly every message triggers a search for distant
- * nodes. With this grouping, the most distant node is drawn from the last group, however many nodes there are.
+ * The `node:` keys of a store, grouped by the hops of their infos. While a cluster forms, nearly every message triggers
+ * a search for distant nodes. With this grouping, the most distant node is drawn from the last group, however many
+ * nodes there are.
  *
  * Rules: S7, S9, M3 (what they look at).
  */
@@ -52,8 +53,8 @@ export class NodeDistances {
   }
 
   /**
-   * The most distant key accepted by `isWanted` that is at least one hop away, chosen at random among equals; null if there is none. Calls
-   * `isWanted` at most once more than there are keys that it rejects.
+   * The most distant key accepted by `isWanted` that is at least one hop away, chosen at random among equals; null if
+   * there is none. Calls `isWanted` at most once more than there are keys that it rejects.
    */
   farthest(isWanted: (key: Key) => boolean, uniform: () => number): Key | null {
     for (let index = this.#levels.length - 1; index >= 0 && this.#levels[index]!.hops > 0; index--) {
@@ -98,7 +99,9 @@ export class NodeDistances {
     return level;
   }
 
-  /** The first level that is not nearer. A search by halves: a peer may tell of as many distances as there are nodes. */
+  /**
+   * The first level that is not nearer. A search by halves: a peer may tell of as many distances as there are nodes.
+   */
   #levelIndex(hops: number): number {
     let [from, to] = [0, this.#levels.length];
     while (from < to) {

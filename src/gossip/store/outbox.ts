@@ -13,8 +13,8 @@ interface Version {
 }
 
 /**
- * The infos that wait on one link. They leave by origin, all of an origin or none: an info that overtook an older one would raise the peer's stamp
- * above that, and nobody would ever send it.
+ * The infos that wait on one link. They leave by origin, all of an origin or none: an info that overtook an older one
+ * would raise the peer's stamp above that, and nobody would ever send it.
  *
  * Rules: P2, P3.
  */
@@ -27,8 +27,8 @@ export class Outbox {
   readonly #policy: LinkPolicy;
   readonly #longestWait: number;
   /**
-   * By the index of the key: its versions, oldest and most urgent first. Only the newest can be sent, but it is due when the oldest is that the
-   * peer lacks: or a key that changes often would wait for ever.
+   * By the index of the key: its versions, oldest and most urgent first. Only the newest can be sent, but it is due
+   * when the oldest is that the peer lacks: or a key that changes often would wait for ever.
    */
   readonly #waiting = new Map<number, Version[]>();
 
@@ -91,7 +91,10 @@ export class Outbox {
     return this.#store.deltaOf(keys);
   }
 
-  /** Forgets what the peer has got meanwhile, and what has expired. `origin` is that of the version which the store holds. */
+  /**
+   * Forgets what the peer has got meanwhile, and what has expired. `origin` is that of the version which the store
+   * holds.
+   */
   #stillLacked(): { readonly key: number; readonly origin: number; readonly oldest: Version }[] {
     const { infos, stampMaps } = this.#records;
     const isCovered = ({ info, stamp }: Version) => !stampMaps.lacks(this.#view, info.origin, stamp);

@@ -22,8 +22,9 @@ import type { StampMapId } from "./records/stamp-maps.ts";
 export type PeerView = StampMapId;
 
 /**
- * What a node knows about the other end of each of its streams, and the messages that follow from that. A view is a map of the peer's stamps (the "remote stamps" of
- * V2 and L2), with how far the stream has come in the store's arrivals and in the changes of the node's stamps. Both are `beforeAll` until their first use.
+ * What a node knows about the other end of each of its streams, and the messages that follow from that. A view is a map
+ * of the peer's stamps (the "remote stamps" of V2 and L2), with how far the stream has come in the store's arrivals and
+ * in the changes of the node's stamps. Both are `beforeAll` until their first use.
  *
  * Rules: V2, V3, V4.6, V6, L2, L4, L7, S7, A.4.
  */
@@ -34,7 +35,9 @@ export class PeerViews implements MessageSender {
   readonly #options: GossipOptions;
   readonly #store: InfoStore;
   readonly #records: Records;
-  /** With `resend: replace`: the keys that were sent last, and are sent again until the peer's stamps cover them (V6). */
+  /**
+   * With `resend: replace`: the keys that were sent last, and are sent again until the peer's stamps cover them (V6).
+   */
   readonly #unconfirmed: Map<PeerView, IntList> | null;
 
   constructor(node: { options: GossipOptions; store: InfoStore; records: Records; identity: Identity }) {
@@ -63,8 +66,8 @@ export class PeerViews implements MessageSender {
   }
 
   /**
-   * Learns from the stamps of a message. Since a peer's stamps only grow while a stream lasts, merging them is the same as replacing those of its last
-   * message; the versions differ in whether stamps of sent infos are added (`resend`).
+   * Learns from the stamps of a message. Since a peer's stamps only grow while a stream lasts, merging them is the same
+   * as replacing those of its last message; the versions differ in whether stamps of sent infos are added (`resend`).
    */
   learn(view: PeerView, message: MessageId): void {
     const { messages, stampMaps } = this.#records;
@@ -94,7 +97,10 @@ export class PeerViews implements MessageSender {
     return this.#records.stampMaps.infoPositionOf(view) !== beforeAll;
   }
 
-  /** The infos that have arrived since the last call or delta, and that the peer lacks. The caller has to see that it gets them. */
+  /**
+   * The infos that have arrived since the last call or delta, and that the peer lacks. The caller has to see that it
+   * gets them.
+   */
   news(view: PeerView): Delta {
     const { stampMaps } = this.#records;
     const news = this.#store.deltaSince(stampMaps.infoPositionOf(view), view, undefined);

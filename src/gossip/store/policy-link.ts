@@ -41,8 +41,8 @@ const leastHeartbeat = 10_000_000;
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * One end of a stream under a policy with a name. It announces the policy and, once the peer is known and the first delta has left, takes over
- * from the stream's own sender.
+ * One end of a stream under a policy with a name. It announces the policy and, once the peer is known and the first
+ * delta has left, takes over from the stream's own sender.
  *
  * Rules: P1 to P4.
  */

@@ -7,8 +7,8 @@ import { IntList } from "./records/int-list.ts";
 export type Rng = Pick<Environment, "uniform">;
 
 /**
- * The items in an order drawn at random (Fisher and Yates), for what the original leaves to the order of a Go map (B.15). The list
- * itself is left as it is.
+ * The items in an order drawn at random (Fisher and Yates), for what the original leaves to the order of a Go map
+ * (B.15). The list itself is left as it is.
  *
  * Rules: B.15.
  */

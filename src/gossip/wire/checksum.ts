@@ -16,8 +16,8 @@ export function encodeValue(key: string, data: Uint8Array): Uint8Array {
 }
 
 /**
- * Whether the checksum matches the key and the data. True if no checksum is set or the array is empty; false if there are fewer bytes than a
- * header has.
+ * Whether the checksum matches the key and the data. True if no checksum is set or the array is empty; false if there
+ * are fewer bytes than a header has.
  */
 export function verifyValue(key: string, rawBytes: Uint8Array): boolean {
   if (rawBytes.length === 0) return true;

@@ -27,8 +27,8 @@ interface Envelope {
 }
 
 /**
- * Reads the messages of a stream into records. It accepts everything that protobuf allows: fields in any order, unknown fields, the last of several, and
- * a nested message in several parts.
+ * Reads the messages of a stream into records. It accepts everything that protobuf allows: fields in any order, unknown
+ * fields, the last of several, and a nested message in several parts.
  *
  * Rules: A.1, A.4.
  */
@@ -158,7 +158,10 @@ export class Decoder {
   }
 }
 
-/** The entries of a protobuf map, sorted by key. The last entry for a key wins. Entries that arrive in order need no sorting. */
+/**
+ * The entries of a protobuf map, sorted by key. The last entry for a key wins. Entries that arrive in order need no
+ * sorting.
+ */
 class SortedEntries<Name, Value> {
   count = 0;
   readonly keys: Name[] = [];

@@ -45,8 +45,9 @@ export interface LocalityAddress {
 export type DescriptorFields = "2.0" | "2.1" | "19.2" | "22.1";
 
 /**
- * The descriptor's bytes, to the byte as the original of that release writes them. Build tag, start time and locality addresses came with 2.1,
- * cluster name and SQL address with 19.2, the HTTP address with 22.1. Both addresses are the node's own here.
+ * The descriptor's bytes, to the byte as the original of that release writes them. Build tag, start time and locality
+ * addresses came with 2.1, cluster name and SQL address with 19.2, the HTTP address with 22.1. Both addresses are the
+ * node's own here.
  *
  * @throws RangeError if `startedAt` does not fit in 64 bits
  */
@@ -91,8 +92,9 @@ export interface StoreCapacity {
 }
 
 /**
- * The value of a `store:` key, of `size` bytes or, where the real fields take more, as many as these. What releases since 2.1 added (file system,
- * I/O thresholds, CPU) is filled up with text that compresses like them. `changes` makes successive descriptors of a store differ.
+ * The value of a `store:` key, of `size` bytes or, where the real fields take more, as many as these. What releases
+ * since 2.1 added (file system, I/O thresholds, CPU) is filled up with text that compresses like them. `changes` makes
+ * successive descriptors of a store differ.
  */
 export function encodeStoreDescriptor(store: {
   readonly storeId: number;

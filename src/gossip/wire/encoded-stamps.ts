@@ -5,7 +5,10 @@ import { varintLength } from "./varint.ts";
 
 type Entries = readonly (readonly [nodeId: number, stamp: Stamp])[];
 
-/** High-water stamps as fields of a message, one for each node, which take `length` bytes. Key and value are written even when they are 0 (A.1). */
+/**
+ * High-water stamps as fields of a message, one for each node, which take `length` bytes. Key and value are written
+ * even when they are 0 (A.1).
+ */
 export function encodeStamps(field: number, entries: Entries, length: number): Uint8Array {
   const writer = new FieldWriter(new Uint8Array(length));
   for (const [nodeId, stamp] of entries) {
@@ -17,8 +20,8 @@ export function encodeStamps(field: number, entries: Entries, length: number): U
 }
 
 /**
- * All stamps of a node, encoded. Most of its messages carry them, and few have changed since the message before: so a stamp is written over the one that it
- * replaces.
+ * All stamps of a node, encoded. Most of its messages carry them, and few have changed since the message before: so a
+ * stamp is written over the one that it replaces.
  *
  * Rules: A.1, S8.
  */

@@ -3,7 +3,8 @@ import protobuf from "protobufjs/light.js";
 import { type Stamp, stampOfHalves } from "../stamp.ts";
 
 /**
- * Adds to the reader of protobufjs what reading field by field needs: nested messages and stamps. Malformed input throws.
+ * Adds to the reader of protobufjs what reading field by field needs: nested messages and stamps. Malformed input
+ * throws.
  *
  * Rules: A.1.
  */

@@ -8,7 +8,8 @@ const epochMiddle = Number((epoch >> 28n) % BigInt(two28));
 const epochHigh = Number(epoch >> 56n);
 
 /**
- * Writes protobuf fields one after the other into `bytes`, which have the length of the message. Fields have numbers below 16, so tags take a byte.
+ * Writes protobuf fields one after the other into `bytes`, which have the length of the message. Fields have numbers
+ * below 16, so tags take a byte.
  *
  * Rules: A.1, A.4.
  */
@@ -93,7 +94,10 @@ export class FieldWriter {
     this.#bytes[this.#at++] = 0x7f;
   }
 
-  /** Nearly all stamps are numbers. They take nine bytes: two times four of seven bits, and one, which is the same for 104 days around the epoch. */
+  /**
+   * Nearly all stamps are numbers. They take nine bytes: two times four of seven bits, and one, which is the same for
+   * 104 days around the epoch.
+   */
   #nearEpoch(stamp: number): void {
     const stampMiddle = Math.floor(stamp / two28);
     const low = epochLow + (stamp - stampMiddle * two28);

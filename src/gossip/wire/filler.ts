@@ -7,8 +7,8 @@ const typical =
 const varyingShare = 0.15;
 
 /**
- * ASCII text that stands in for the fields of a descriptor that are not modelled, and compresses about like them: it does not repeat within
- * itself, most of it is the same in all descriptors, and the rest depends on `variant`.
+ * ASCII text that stands in for the fields of a descriptor that are not modelled, and compresses about like them: it
+ * does not repeat within itself, most of it is the same in all descriptors, and the rest depends on `variant`.
  *
  * Rules: A.1 (sizes of descriptors).
  */

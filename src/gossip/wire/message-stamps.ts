@@ -13,7 +13,10 @@ export interface Stamps {
   readonly count: number;
   /** Encoded bytes of all entries. */
   readonly length: number;
-  /** Those that have changed since the previous message of the stream, in no particular order; all of them if that is unknown. */
+  /**
+   * Those that have changed since the previous message of the stream, in no particular order; all of them if that is
+   * unknown.
+   */
   readonly changes: StampEntries;
   /** Ascending by node id. */
   entries(): StampEntries;

@@ -40,7 +40,8 @@ export function decodeMessage<T>(name: MessageName, bytes: Uint8Array): T {
 }
 
 /**
- * The message as plain data, for people to look at: 64-bit integers are bigints, bytes are base64, enums have their names, and fields that are not there are left out.
+ * The message as plain data, for people to look at: 64-bit integers are bigints, bytes are base64, enums have their
+ * names, and fields that are not there are left out.
  *
  * @throws WireError if the bytes are no such message
  */

@@ -15,8 +15,8 @@ export interface ValueContext {
 }
 
 /**
- * The value of a key that nodes publish by themselves, as real nodes can read it. In a simulation only its length counts, and such values are noise;
- * `made` is that noise, and the answer for all other keys.
+ * The value of a key that nodes publish by themselves, as real nodes can read it. In a simulation only its length
+ * counts, and such values are noise; `made` is that noise, and the answer for all other keys.
  *
  * Rules: B.12.
  */

@@ -7,8 +7,8 @@ export interface ConfigEntry {
 }
 
 /**
- * Finds the entries of the system configuration that are new or changed since the previous call. Removed entries are not reported. With a
- * prefix, only entries whose keys start with it count.
+ * Finds the entries of the system configuration that are new or changed since the previous call. Removed entries are
+ * not reported. With a prefix, only entries whose keys start with it count.
  *
  * Rules: D.1 18.
  */

@@ -18,10 +18,10 @@ import {
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
 /**
- * Encodes and decodes the messages of a stream: which fields are written, and in which order (A.1). The lengths of all parts are known (A.4), so they are
- * written straight into their places, several times as fast as by protobufjs. Decoding accepts everything that protobuf allows (fields
- * in any order, unknown fields, the last of several) and throws a WireError for anything else. A decoded message can be encoded again, in as many bytes as
- * its `length` says.
+ * Encodes and decodes the messages of a stream: which fields are written, and in which order (A.1). The lengths of all
+ * parts are known (A.4), so they are written straight into their places, several times as fast as by protobufjs.
+ * Decoding accepts everything that protobuf allows (fields in any order, unknown fields, the last of several) and
+ * throws a WireError for anything else. A decoded message can be encoded again, in as many bytes as its `length` says.
  *
  * Rules: A.1 to A.4.
  */
@@ -32,7 +32,8 @@ export class Codec {
   #scratch: Records | null = null;
 
   /**
-   * `dialect`: that of the infos that it decodes; an info is encoded in its own. `keys`: the table of the keys in messages that it returns as objects.
+   * `dialect`: that of the infos that it decodes; an info is encoded in its own. `keys`: the table of the keys in
+   * messages that it returns as objects.
    */
   constructor(dialect: Dialect, keys = new KeyTable()) {
     this.#keys = keys;
@@ -67,7 +68,8 @@ export class Codec {
   }
 
   /**
-   * Reads a message into a new record, which the caller has to release. `kind` is what the sender calls the message; it is not encoded.
+   * Reads a message into a new record, which the caller has to release. `kind` is what the sender calls the message; it
+   * is not encoded.
    *
    * @throws WireError if the bytes are no message of that kind
    * @internal

@@ -1,7 +1,10 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 
-/** What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection or a view. Plain data. */
+/**
+ * What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection or a
+ * view. Plain data.
+ */
 export interface Case {
   readonly time: Time;
   /** How long it took; null where only the moment counts. */

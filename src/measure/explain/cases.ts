@@ -38,7 +38,10 @@ function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
   return connectionCases;
 }
 
-/** Finds the case that gives a metric its value. Null when it has none, or was decided by something else, such as the end of a node. */
+/**
+ * Finds the case that gives a metric its value. Null when it has none, or was decided by something else, such as the
+ * end of a node.
+ */
 export function decidingCaseProbe(
   driver: Driver,
   metric: MetricName,

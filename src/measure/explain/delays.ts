@@ -51,7 +51,10 @@ export interface MessageWay {
   readonly receivedAt: Time;
 }
 
-/** Splits the delay from `storedAt` to `receivedAt` into parts that add up exactly. `latency` is the mean between the two hosts. */
+/**
+ * Splits the delay from `storedAt` to `receivedAt` into parts that add up exactly. `latency` is the mean between the
+ * two hosts.
+ */
 export function delaysOf(
   { storedAt, upAt, connectedAt, sentAt, waypoints, receivedAt }: MessageWay,
   latency: Duration,

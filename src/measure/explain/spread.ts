@@ -16,13 +16,21 @@ export interface Spread {
   readonly publishedAt: Time;
   /** The first arrival at each node, in order of time; the publisher itself is not among them. */
   readonly arrivals: readonly Arrival[];
-  /** Its arrival at the node that was asked for, after that had restarted with empty memory; null: it did not, or nobody asked. */
+  /**
+   * Its arrival at the node that was asked for, after that had restarted with empty memory; null: it did not, or nobody
+   * asked.
+   */
   readonly afterRestart: Arrival | null;
   /** All messages that carried it, in the order in which they were sent. */
   readonly copies: readonly Copy[];
-  /** Nodes that ran at the end of the run and never had it, with the time at which they got a newer version instead; null: they have none. */
+  /**
+   * Nodes that ran at the end of the run and never had it, with the time at which they got a newer version instead;
+   * null: they have none.
+   */
   readonly missing: readonly { readonly node: number; readonly newerAt: Time | null }[];
-  /** Faults that were active between the publication and the last arrival; `to` is null for one that outlasted the run. */
+  /**
+   * Faults that were active between the publication and the last arrival; `to` is null for one that outlasted the run.
+   */
   readonly faults: readonly { readonly what: string; readonly from: Time; readonly to: Time | null }[];
 }
 
@@ -34,7 +42,10 @@ export interface Arrival {
   readonly from: number;
   /** Of this hop: from its arrival at `from` until `time`. */
   readonly delays: Delays;
-  /** Mean latency of the shortest path from the publisher, over any number of relays: nothing can be faster without jitter. */
+  /**
+   * Mean latency of the shortest path from the publisher, over any number of relays: nothing can be faster without
+   * jitter.
+   */
   readonly bound: Duration;
 }
 
@@ -102,7 +113,9 @@ export function spreadProbe(
   const upAt = new Map<number, Time>();
   const faults: { readonly effect: object; readonly what: string; readonly from: Time; to: Time | null }[] = [];
   const inWords = faultWords(scenario);
-  /** When each end of a stream first received something: a client sends infos only then (L3), a server exists only then. */
+  /**
+   * When each end of a stream first received something: a client sends infos only then (L3), a server exists only then.
+   */
   const heardAt = new Map<TracedStreamEnd, Time>();
   let version: Version | null = null;
   /** What the node that stores something at this moment has just received. */

@@ -10,7 +10,10 @@ interface Spell {
   readonly base: number;
 }
 
-/** For how long running nodes are outside the largest component of `graph`. A split is charged to the faults that began or ended last before it. */
+/**
+ * For how long running nodes are outside the largest component of `graph`. A split is charged to the faults that began
+ * or ended last before it.
+ */
 export class CutOffWatch {
   readonly graph = new Components();
   readonly #spells = new Map<ActiveFault, Spell>();

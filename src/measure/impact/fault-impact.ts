@@ -9,7 +9,10 @@ export interface FaultImpact {
   readonly detection: FaultDetection;
   /** Null: the live nodes stayed connected. */
   readonly cutOff: CutOff | null;
-  /** Protobuf bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin fits. */
+  /**
+   * Protobuf bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin
+   * fits.
+   */
   readonly traffic: BeforeAndAfter;
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;
@@ -30,7 +33,10 @@ export interface FaultDetection {
   readonly severs: boolean;
   /** The open connections that it hit. */
   readonly connections: number;
-  /** Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the fault lasted. */
+  /**
+   * Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the
+   * fault lasted.
+   */
   readonly time: Duration | null;
   /** Only without an overlay, and then `cutOff` is not measured. By `views`, `time` is as `ViewWatch` defines it. */
   readonly by?: "views" | "nothing";
@@ -46,7 +52,10 @@ export interface CutOff {
   readonly atEnd: readonly number[];
 }
 
-/** Dissemination has recovered if it takes at most this factor longer; a new overlay alone may add a hop to two or three. */
+/**
+ * Dissemination has recovered if it takes at most this factor longer; a new overlay alone may add a hop to two or
+ * three.
+ */
 export const timeTolerance = 1.5;
 
 /** Traffic has recovered if it is within this factor, either way. */

@@ -70,8 +70,8 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
 }
 
 /**
- * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one only if it settled; the first
- * and the last are those of `recovery.bytes`.
+ * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one
+ * only if it settled; the first and the last are those of `recovery.bytes`.
  */
 function steadyStates(strikes: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
   const [first = 0, ...later] = new Set(strikes.map(({ from }) => from));
@@ -115,7 +115,10 @@ class SpreadLog {
     this.#completed.took.push(took);
   }
 
-  /** Versions that never arrived count as the slowest, unless they were published too late in `after` to be overdue at its end. */
+  /**
+   * Versions that never arrived count as the slowest, unless they were published too late in `after` to be overdue at
+   * its end.
+   */
   compare(before: Span | null, after: Span | null): FaultImpact["spread"] {
     const earlier = before === null ? [] : this.#times(before).filter(({ end }) => end <= before.to);
     const usual = upperQuartile(earlier, earlier.length);
@@ -142,7 +145,10 @@ function isIn({ from, to }: Span, time: Time): boolean {
   return time >= from && time < to;
 }
 
-/** Of `count` versions, of which these arrived. The median jumps between numbers of hops, and the tail of a few seconds is noise. */
+/**
+ * Of `count` versions, of which these arrived. The median jumps between numbers of hops, and the tail of a few seconds
+ * is noise.
+ */
 function upperQuartile(arrived: readonly { readonly took: Duration }[], count: number): Duration | null {
   return count === 0 ? null : (arrived.map(({ took }) => took).sort((a, b) => a - b)[rankOf(75, count) - 1] ?? null);
 }

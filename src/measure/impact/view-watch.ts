@@ -5,8 +5,9 @@ import type { FaultImpact } from "./fault-impact.ts";
 import type { ActiveFault } from "./strike.ts";
 
 /**
- * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no running node takes a peer
- * that it has lost for a member; any other with the first suspicion across it. Its probe must come after `views`.
+ * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no
+ * running node takes a peer that it has lost for a member; any other with the first suspicion across it. Its probe must
+ * come after `views`.
  */
 export class ViewWatch {
   readonly probe: Probe = {
@@ -71,7 +72,10 @@ export class ViewWatch {
 
 type Pair = readonly [observer: number, peer: number];
 
-/** Whether some node still takes a peer beyond a fault for a member. A partition has too many pairs to store, so this follows one at a time. */
+/**
+ * Whether some node still takes a peer beyond a fault for a member. A partition has too many pairs to store, so this
+ * follows one at a time.
+ */
 class StaleViews {
   readonly #strike: ActiveFault;
   readonly #views: ViewsProbe;

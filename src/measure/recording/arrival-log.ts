@@ -30,8 +30,8 @@ interface RecordedVersion {
 }
 
 /**
- * Who took in which version of a key, from whom and when. When there are more than `maxArrivals`, every other version of each key is dropped, or
- * every other key of each prefix, depending on which keeps more.
+ * Who took in which version of a key, from whom and when. When there are more than `maxArrivals`, every other version
+ * of each key is dropped, or every other key of each prefix, depending on which keeps more.
  */
 export class ArrivalLog {
   readonly #maxArrivals: number;

@@ -4,7 +4,8 @@
  *     length of the header | header: JSON | column | column | …
  *     varint               | ASCII        | varints, each zigzag encoded
  *
- * The header names the columns with their lengths. A column holds its values, or their differences where that takes less.
+ * The header names the columns with their lengths. A column holds its values, or their differences where that takes
+ * less.
  */
 export interface PackedColumns<Header> {
   readonly header: Header;
@@ -43,7 +44,10 @@ export function packColumns(header: object, columns: Readonly<Record<string, Arr
   return bytes;
 }
 
-/** The inverse of `packColumns`; throws for bytes that are none of its. A column is unpacked when it is first read: there may be many, and most are needed later or never. */
+/**
+ * The inverse of `packColumns`; throws for bytes that are none of its. A column is unpacked when it is first read:
+ * there may be many, and most are needed later or never.
+ */
 export function unpackColumns<Header>(bytes: Uint8Array): PackedColumns<Header> {
   const prefix = readVarint(bytes, 0);
   let at = prefix.end;

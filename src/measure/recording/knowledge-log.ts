@@ -3,8 +3,9 @@ import type { TracedInfo } from "../../simulation/traced.ts";
 import { NumberLog } from "../number-log.ts";
 
 /**
- * How many live nodes each live node knows: of how many it holds the unexpired `node:` info. When there are more than `maxChanges` of these
- * counts, they are kept for each step of time only, and steps become twice as long until there are few enough.
+ * How many live nodes each live node knows: of how many it holds the unexpired `node:` info. When there are more than
+ * `maxChanges` of these counts, they are kept for each step of time only, and steps become twice as long until there
+ * are few enough.
  */
 export class KnowledgeLog {
   readonly #nodes: number;

@@ -9,8 +9,8 @@ import { linkCauses, linkEnds } from "./recording.ts";
 type LinkEnd = (typeof linkEnds)[number];
 
 /**
- * Every attempt of a node to connect to another, open for as long as `openConnections` says. When there are more than `maxLinks`, those that were
- * over soonest are dropped.
+ * Every attempt of a node to connect to another, open for as long as `openConnections` says. When there are more than
+ * `maxLinks`, those that were over soonest are dropped.
  */
 export class LinkLog {
   readonly #maxLinks: number;

@@ -28,10 +28,11 @@ const maxLinks = 100_000;
 const maxKnowledgeChanges = 250_000;
 
 /**
- * Records what an interactive report shows of a run: who is connected to whom, what each node knows and sends, and the path of each info.
- * Observes the run and never changes it.
+ * Records what an interactive report shows of a run: who is connected to whom, what each node knows and sends, and the
+ * path of each info. Observes the run and never changes it.
  *
- * `recording` packs it, with the mean ages that `measure` found (see `recording.ts`); the same run gives the same bytes on every machine.
+ * `recording` packs it, with the mean ages that `measure` found (see `recording.ts`); the same run gives the same bytes
+ * on every machine.
  */
 export function recorder(
   { scenario, kinds, hasOverlay }: Driver,

@@ -14,7 +14,9 @@ export interface RecordingHeader {
   /** Keys of which versions were recorded, by index. */
   readonly keys: readonly string[];
   readonly faults: readonly RecordedFault[];
-  /** Width of the frames over which traffic is summed up: that of nodes and message kinds, and that of pairs of nodes. */
+  /**
+   * Width of the frames over which traffic is summed up: that of nodes and message kinds, and that of pairs of nodes.
+   */
   readonly frame: Duration;
   readonly pairFrame: Duration;
   /** What was left out to keep the recording small. */

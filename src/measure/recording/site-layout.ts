@@ -10,8 +10,8 @@ interface Place {
 }
 
 /**
- * A map of the sites: where they are on the globe if that is known, otherwise so that distances are about as their latencies. Uses exact operations
- * only, so that every machine draws the same one.
+ * A map of the sites: where they are on the globe if that is known, otherwise so that distances are about as their
+ * latencies. Uses exact operations only, so that every machine draws the same one.
  */
 export function siteLayout({ sites, latency, positions }: Scenario["network"]): readonly Place[] {
   const [first, ...others] = positions ?? [];

@@ -1,7 +1,10 @@
 import type { Time } from "../../kernel/time.ts";
 import type { SpreadVersion } from "./version.ts";
 
-/** Which nodes are live, and since when. An info is meant for the nodes of its origin's cluster; of those, only the nodes of the part count. */
+/**
+ * Which nodes are live, and since when. An info is meant for the nodes of its origin's cluster; of those, only the
+ * nodes of the part count.
+ */
 export class Audience {
   /** These are by node id. Infinity while it is down. */
   readonly #upSince: Float64Array;

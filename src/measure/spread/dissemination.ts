@@ -18,7 +18,10 @@ import { crosses, type GroupSamples, isComplete, type SpreadVersion, type Thresh
 /** What is known of a key. */
 interface Followed {
   readonly key: TracedKey;
-  /** It becomes a sample only when the next one is published or the run ends, since nodes that start later are owed it too. */
+  /**
+   * It becomes a sample only when the next one is published or the run ends, since nodes that start later are owed it
+   * too.
+   */
   latest: SpreadVersion | null;
   /** The version whose value is the newest, which wrong clocks can make another than the latest. */
   newest: SpreadVersion | null;
@@ -39,13 +42,17 @@ export interface DisseminationOptions {
   readonly part?: Part;
   /** Called when a version, of the window or not, has reached every node. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
-  /** Called when a version of the window has reached so many nodes by an arrival, and by `samples` for each that is censored there. */
+  /**
+   * Called when a version of the window has reached so many nodes by an arrival, and by `samples` for each that is
+   * censored there.
+   */
   readonly onReached?: (threshold: Threshold, found: Case) => void;
 }
 
 /**
- * How fast published versions spread, from arrivals alone: each is looked at once, and a key's open versions are few. Of a part of a run:
- * versions of its keys that were published in its window, among its nodes; hops are those of arrivals in its window.
+ * How fast published versions spread, from arrivals alone: each is looked at once, and a key's open versions are few.
+ * Of a part of a run: versions of its keys that were published in its window, among its nodes; hops are those of
+ * arrivals in its window.
  */
 export class DisseminationProbe implements Probe {
   readonly #options: DisseminationOptions;
@@ -197,7 +204,10 @@ export class DisseminationProbe implements Probe {
     if (isDone) this.#close(key);
   }
 
-  /** `info` has the value time of the version (`isExact`) or a newer one; a peer has sent it, or the node has published it. */
+  /**
+   * `info` has the value time of the version (`isExact`) or a newer one; a peer has sent it, or the node has published
+   * it.
+   */
   #reach(time: Time, node: number, version: SpreadVersion, isExact: boolean, info: TracedInfo): void {
     const { origin, publishedAt } = version;
     const writer = info.nodeId;
@@ -286,7 +296,10 @@ export class DisseminationProbe implements Probe {
 
 // The open versions are ascending by index, and nearly always one of the newest arrives.
 
-/** Where the version with this value is; -1 when it is not open. Of several that were published at the same moment it is the first. */
+/**
+ * Where the version with this value is; -1 when it is not open. Of several that were published at the same moment it is
+ * the first.
+ */
 function placeOf(valueTimes: readonly ClockTime[], valueTime: ClockTime): number {
   let place = valueTimes.length - 1;
   while (place >= 0 && valueTimes[place] !== valueTime) place--;

@@ -11,8 +11,9 @@ const detour = 8;
 export const margin = 2;
 
 /**
- * Tells the versions that are overdue at the end of a run from those that are merely under way. What is usual is learned from versions that no fault
- * can have held up: those that were complete before the first fault, and those published since the last one began or ended.
+ * Tells the versions that are overdue at the end of a run from those that are merely under way. What is usual is
+ * learned from versions that no fault can have held up: those that were complete before the first fault, and those
+ * published since the last one began or ended.
  */
 export class Patience {
   readonly #bound: PathBound;

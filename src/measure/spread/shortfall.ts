@@ -16,8 +16,9 @@ export interface Ending {
 }
 
 /**
- * The live nodes that lack a version; null for none. `held`: by node id, the index of the version of that key that it holds. A node that started
- * after the publication is owed the version only if it is the latest of its key, has not expired and is still held somewhere, and only from its start.
+ * The live nodes that lack a version; null for none. `held`: by node id, the index of the version of that key that it
+ * holds. A node that started after the publication is owed the version only if it is the latest of its key, has not
+ * expired and is still held somewhere, and only from its start.
  */
 export function shortfallOf(
   version: SpreadVersion,

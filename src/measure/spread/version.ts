@@ -6,7 +6,9 @@ import type { Sample } from "../sample.ts";
 export const thresholds = [500, 900, 990, 999, 1000] as const;
 export type Threshold = (typeof thresholds)[number];
 
-/** Versions of the keys of one prefix: how many there were, and how long they took to reach half and 99 % of the nodes. */
+/**
+ * Versions of the keys of one prefix: how many there were, and how long they took to reach half and 99 % of the nodes.
+ */
 export interface GroupSamples {
   readonly key: string;
   published: number;
@@ -14,7 +16,10 @@ export interface GroupSamples {
   readonly t99: Sample;
 }
 
-/** One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the publication. */
+/**
+ * One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the
+ * publication.
+ */
 export interface SpreadVersion {
   /** Position among the versions of its key, from 1. */
   readonly index: number;
@@ -36,11 +41,16 @@ export interface SpreadVersion {
   exact: number;
   /** How long it took to each of `thresholds` that it has crossed. */
   readonly times: Duration[];
-  /** Whether a node other than its origin got it, or lacked it for a while. Otherwise it had nobody to reach, and is no sample. */
+  /**
+   * Whether a node other than its origin got it, or lacked it for a while. Otherwise it had nobody to reach, and is no
+   * sample.
+   */
   wasAwaited: boolean;
   /** Whether a node got it that started after the publication. */
   reachedLateNode: boolean;
-  /** The least time in which it could have reached the nodes that it did, and those that went down when it could have. */
+  /**
+   * The least time in which it could have reached the nodes that it did, and those that went down when it could have.
+   */
   bound: Duration;
 }
 

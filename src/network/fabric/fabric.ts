@@ -31,7 +31,10 @@ export interface AttachedHost {
   readonly down: HostQueue;
 }
 
-/** What lies between hosts, whatever the transport: latencies, links, queues, and the rules that decide what happens to packets. */
+/**
+ * What lies between hosts, whatever the transport: latencies, links, queues, and the rules that decide what happens to
+ * packets.
+ */
 export class Fabric {
   readonly scheduler: Scheduler;
   readonly observer: NetworkObserver | null;

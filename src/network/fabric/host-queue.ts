@@ -1,8 +1,8 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 
 /**
- * One direction of a host's network card, or of a link between sites: a FIFO that all its connections share, emptied at a fixed rate. Its whole state is the
- * moment at which it will be empty.
+ * One direction of a host's network card, or of a link between sites: a FIFO that all its connections share, emptied at
+ * a fixed rate. Its whole state is the moment at which it will be empty.
  */
 export class HostQueue {
   /** Nothing ever waits. */
@@ -24,8 +24,9 @@ export class HostQueue {
   }
 
   /**
-   * Receives `bytes` whose last bit reached the host at `time`, and whose first bit `spread` before that; returns when all have been received. An idle card
-   * receives bits as they arrive, or at its own rate if that is lower; a busy one first finishes what arrived before.
+   * Receives `bytes` whose last bit reached the host at `time`, and whose first bit `spread` before that; returns when
+   * all have been received. An idle card receives bits as they arrive, or at its own rate if that is lower; a busy one
+   * first finishes what arrived before.
    */
   receive(time: Time, bytes: number, spread: Duration): Time {
     const start = Math.max(this.#emptyAt, time - spread);
@@ -34,8 +35,8 @@ export class HostQueue {
   }
 
   /**
-   * Forwards `bytes` in segments, of which the first has arrived completely `spread` before `time`, and the last, of `last` bytes, at `time`; returns when
-   * the last bit has left.
+   * Forwards `bytes` in segments, of which the first has arrived completely `spread` before `time`, and the last, of
+   * `last` bytes, at `time`; returns when the last bit has left.
    */
   forward(time: Time, { bytes, spread, last }: { bytes: number; spread: Duration; last: number }): Time {
     const start = Math.max(this.#emptyAt, time - spread);

@@ -36,8 +36,8 @@ export type Route = (from: number, to: number) => readonly number[];
 type QueuedLink = SiteLink & { readonly queue: HostQueue };
 
 /**
- * The links between sites that are more than a latency which never changes. A link with a limit is one FIFO, shared by all connections over it, which
- * never overflows.
+ * The links between sites that are more than a latency which never changes. A link with a limit is one FIFO, shared by
+ * all connections over it, which never overflows.
  */
 export class Links {
   readonly #links: QueuedLink[];
@@ -127,7 +127,10 @@ function latencyOf(links: readonly SiteLink[]): Duration {
   return links.reduce((sum, { latency }) => sum + latency, 0);
 }
 
-/** How the latency of several links in a row varies: those that say nothing of it vary together, each of the others by itself. */
+/**
+ * How the latency of several links in a row varies: those that say nothing of it vary together, each of the others by
+ * itself.
+ */
 function jitterAlong(links: readonly SiteLink[], general: Jitter | null): Jitter | null {
   const own = links.filter(({ jitter }) => jitter !== undefined);
   const [first] = own;

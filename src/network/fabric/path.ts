@@ -26,10 +26,11 @@ export interface LatencyChanges {
 }
 
 /**
- * The way from one host to another where it is more than a latency: links of limited rate with a queue before each, losses, and rules that change what
- * passes. A packet is stored in a link's queue, sent over the link at its rate and forwarded, segment by segment: of a long message the first segments
- * are on the next link while the last are still on this one (Kurose and Ross, Computer Networking, 1.3.1). Each connection has a path of its own in each
- * direction; the queues are shared.
+ * The way from one host to another where it is more than a latency: links of limited rate with a queue before each,
+ * losses, and rules that change what passes. A packet is stored in a link's queue, sent over the link at its rate and
+ * forwarded, segment by segment: of a long message the first segments are on the next link while the last are still on
+ * this one (Kurose and Ross, Computer Networking, 1.3.1). Each connection has a path of its own in each direction; the
+ * queues are shared.
  */
 export class Path {
   readonly #up: HostQueue;
@@ -46,8 +47,8 @@ export class Path {
   readonly #arrivals: Time[];
 
   /**
-   * `mean` is the whole latency; `up` is the queue of the sender's host; `rules` are those that may change what passes; `mayChange` says that another path
-   * may take the place of this one.
+   * `mean` is the whole latency; `up` is the queue of the sender's host; `rules` are those that may change what passes;
+   * `mayChange` says that another path may take the place of this one.
    */
   constructor(options: {
     mean: Duration;
@@ -122,7 +123,10 @@ export class Path {
     return active.length === 0 ? others : combinedShare([others, ...active.map(({ verdict }) => verdict[share])]);
   }
 
-  /** When a packet that leaves at `time` comes to queue number `hop`, or to the end: never before the one that left before it. */
+  /**
+   * When a packet that leaves at `time` comes to queue number `hop`, or to the end: never before the one that left
+   * before it.
+   */
   arrival(hop: number, time: Time, random: Random | null): Time {
     const arrival = Math.max(assertDefined(this.#arrivals[hop]), time + this.transit(hop, random));
     this.#arrivals[hop] = arrival;

@@ -24,8 +24,8 @@ export class Routes {
   }
 
   /**
-   * Indices of the links from site to site, in the order in which a packet takes them; none from a site to itself. Where several paths are shortest, the
-   * link with the lowest index is taken at each fork.
+   * Indices of the links from site to site, in the order in which a packet takes them; none from a site to itself.
+   * Where several paths are shortest, the link with the lowest index is taken at each fork.
    */
   links(from: number, to: number): number[] {
     const path: number[] = [];
@@ -50,7 +50,8 @@ function firstLinks(options: {
     assert(link.latency > 0, "a link takes time");
     for (let to = 0; to < siteCount; to++) {
       const slot = link.from * siteCount + to;
-      // Latencies are whole numbers, so a link is on a shortest path when its latency and the rest add up to exactly the length of the path.
+      // Latencies are whole numbers, so a link is on a shortest path when its latency and the rest add up to exactly
+      // the length of the path.
       const fits = link.from !== to && link.latency + between(link.to, to) === between(link.from, to);
       if (fits && first[slot] === -1) first[slot] = index;
     }

@@ -42,7 +42,10 @@ export function incidentTo(hosts: Iterable<number>): LinkSelector {
   };
 }
 
-/** All pairs whose route leads over the link between two sites, in its direction, and in the other one unless it is `oneWay`. */
+/**
+ * All pairs whose route leads over the link between two sites, in its direction, and in the other one unless it is
+ * `oneWay`.
+ */
 export function viaLink(
   links: Links,
   siteOf: (host: number) => number,

@@ -2,8 +2,8 @@ import { HostQueue } from "../fabric/host-queue.ts";
 import type { LinkSelector } from "./link-selector.ts";
 
 /**
- * What the network does to the packets between two hosts. Where several rules hold, a packet is dropped if one of them drops it, factors multiply,
- * shares combine, and it passes every limit.
+ * What the network does to the packets between two hosts. Where several rules hold, a packet is dropped if one of them
+ * drops it, factors multiply, shares combine, and it passes every limit.
  */
 export interface PacketVerdict {
   /** No packet gets through. */

@@ -22,7 +22,10 @@ export interface BlockedLink {
   unblocked(): void;
 }
 
-/** Packets that wait because a rule of the network drops everything: TCP retransmits the first until it gets through, and then sends the others. */
+/**
+ * Packets that wait because a rule of the network drops everything: TCP retransmits the first until it gets through,
+ * and then sends the others.
+ */
 export class Backlog {
   readonly #scheduler: Scheduler;
   readonly #link: BlockedLink;

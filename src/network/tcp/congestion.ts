@@ -29,13 +29,15 @@ export interface WindowedLink {
 }
 
 /**
- * Limits how many bytes of one direction of a connection are in flight: slow start, congestion avoidance and the reaction to losses of Reno (RFC 5681),
- * with selective acknowledgements. Reno and not CUBIC, Linux's default, because the two differ only in windows of hundreds of segments, where CUBIC grows
- * faster; below that CUBIC follows Reno (RFC 9438 4.3).
+ * Limits how many bytes of one direction of a connection are in flight: slow start, congestion avoidance and the
+ * reaction to losses of Reno (RFC 5681), with selective acknowledgements. Reno and not CUBIC, Linux's default, because
+ * the two differ only in windows of hundreds of segments, where CUBIC grows faster; below that CUBIC follows Reno (RFC
+ * 9438 4.3).
  *
- * What fits into the window leaves at once and as a whole, and costs no event. Anything longer leaves in parts of two segments as acknowledgements make room.
- * As in Linux, a window grows only while at least half of it is used, and shrinks towards the initial one after a pause of more than a retransmission
- * timeout (tcp_is_cwnd_limited, tcp_cwnd_restart). The window counts bytes, as the RFC does, where Linux counts segments, however short.
+ * What fits into the window leaves at once and as a whole, and costs no event. Anything longer leaves in parts of two
+ * segments as acknowledgements make room. As in Linux, a window grows only while at least half of it is used, and
+ * shrinks towards the initial one after a pause of more than a retransmission timeout (tcp_is_cwnd_limited,
+ * tcp_cwnd_restart). The window counts bytes, as the RFC does, where Linux counts segments, however short.
  */
 export class CongestionWindow implements Alarmed {
   readonly #scheduler: Scheduler;

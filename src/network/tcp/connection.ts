@@ -9,9 +9,9 @@ import { other, type Side, Stream, type StreamConnection, type StreamEnd, type S
 import type { Transport } from "./transport.ts";
 
 /**
- * A TCP connection from one host to another with the streams on it: handshake, heartbeats from the side that dialled, and the keepalive timeout,
- * which each side detects by itself. It outlives its streams, as the original's connections do. What travels in each direction is up to half-
- * connection.ts.
+ * A TCP connection from one host to another with the streams on it: handshake, heartbeats from the side that dialled,
+ * and the keepalive timeout, which each side detects by itself. It outlives its streams, as the original's connections
+ * do. What travels in each direction is up to half- connection.ts.
  *
  * Rules: B.14.
  */
@@ -58,7 +58,10 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
 
   // Streams
 
-  /** Returns the dialling side's end of a new stream; `handler.opened` is called once the connection is up, never before this returns. */
+  /**
+   * Returns the dialling side's end of a new stream; `handler.opened` is called once the connection is up, never before
+   * this returns.
+   */
   open(handler: StreamHandler): StreamEnd {
     const stream = new Stream(this);
     stream.ends[0].handler = handler;
@@ -233,8 +236,9 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
 }
 
 /**
- * gRPC's keepalive looks at a connection twice in the silence time, counted from when it was established: at the first tick after which nothing has come
- * in it sends a ping, and at the next one it gives up. So silence is noticed after 1 to 1.5 times that time.
+ * gRPC's keepalive looks at a connection twice in the silence time, counted from when it was established: at the first
+ * tick after which nothing has come in it sends a ping, and at the next one it gives up. So silence is noticed after 1
+ * to 1.5 times that time.
  */
 function silenceNoticedAt({ establishedAt, lastReceived }: HalfConnection, silence: Duration): Time {
   const interval = silence / 2;

@@ -41,11 +41,11 @@ export interface WholeConnection extends HostedConnection {
 }
 
 /**
- * One direction of a connection, from the queue of the sender's host to the receiver: packets arrive in the order in which they left, what is lost is
- * sent again (recovery.ts, backlog.ts), and what arrives is acknowledged.
+ * One direction of a connection, from the queue of the sender's host to the receiver: packets arrive in the order in
+ * which they left, what is lost is sent again (recovery.ts, backlog.ts), and what arrives is acknowledged.
  *
- * Each message passes through here twice. So all that this needs is in one object, and what never changes, such as a latency without jitter, is looked up
- * once.
+ * Each message passes through here twice. So all that this needs is in one object, and what never changes, such as a
+ * latency without jitter, is looked up once.
  */
 export class HalfConnection implements StreamCarrier, Socket, LossyLink, BlockedLink, WindowedLink, Alarmed {
   readonly connection: WholeConnection;
@@ -229,7 +229,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     return this.#path;
   }
 
-  /** The same over a path. What its queues have not let through counts as not having left, since TCP's window would keep it back. */
+  /**
+   * The same over a path. What its queues have not let through counts as not having left, since TCP's window would keep
+   * it back.
+   */
   #setOut(packet: Packet, path: Path): void {
     const { now } = this.#network.scheduler;
     const departure = this.#queuesUp ? this.from.up.send(now, packet.bytes) : now;
@@ -248,7 +251,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     this.#underWay++;
   }
 
-  /** From the point that it leaves at `time`, through the queues that it reaches at once, to the next queue or to the receiver. */
+  /**
+   * From the point that it leaves at `time`, through the queues that it reaches at once, to the next queue or to the
+   * receiver.
+   */
   #travel(packet: Packet, path: Path, time: Time): void {
     const { scheduler } = this.#network;
     let departure = time;
@@ -294,7 +300,9 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   // Receiving
 
-  /** First the last bit reaches the receiver's host; then, when the queue there has taken it in, the packet has arrived. */
+  /**
+   * First the last bit reaches the receiver's host; then, when the queue there has taken it in, the packet has arrived.
+   */
   arrived(packet: Packet): void {
     if (packet.isWaiting) {
       packet.isWaiting = false;
@@ -322,7 +330,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     else this.#recovery.received(packet);
   }
 
-  /** Draws which of these bytes arrive twice, by segment; returns how many. TCP discards the second copy and acknowledges it at once (RFC 9293 3.10.7.4). */
+  /**
+   * Draws which of these bytes arrive twice, by segment; returns how many. TCP discards the second copy and
+   * acknowledges it at once (RFC 9293 3.10.7.4).
+   */
   #duplicate(bytes: number, random: Random): number {
     const share = notNull(this.#path).share("duplication");
     let copied = 0;
@@ -335,7 +346,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     return copied;
   }
 
-  /** The receiver's queue takes in this many bytes of the packet; returns when it has them all. Until then the packet waits. */
+  /**
+   * The receiver's queue takes in this many bytes of the packet; returns when it has them all. Until then the packet
+   * waits.
+   */
   #takeIn(packet: Packet, bytes: number): Time {
     const { from, to } = this;
     const { scheduler } = this.#network;
@@ -488,12 +502,14 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   }
 
   /**
-   * The sender has received a packet, which the next one that it sends acknowledges, or a packet of its own. As in Linux, a side that is not known to
-   * answer quickly acknowledges as soon as its program has read; one that is waits 40 ms for its answer, but not with a second packet
-   * (__tcp_cleanup_rbuf), and at least every second full segment is acknowledged at once (RFC 5681 4.2).
+   * The sender has received a packet, which the next one that it sends acknowledges, or a packet of its own. As in
+   * Linux, a side that is not known to answer quickly acknowledges as soon as its program has read; one that is waits
+   * 40 ms for its answer, but not with a second packet (__tcp_cleanup_rbuf), and at least every second full segment is
+   * acknowledged at once (RFC 5681 4.2).
    *
-   * This takes no event: what leaves after 40 ms is counted, with that time, by the next thing that happens on the connection or by the end of the run. It
-   * takes no time in the host's queue: it is the smallest packet there is, and nobody waits for it.
+   * This takes no event: what leaves after 40 ms is counted, with that time, by the next thing that happens on the
+   * connection or by the end of the run. It takes no time in the host's queue: it is the smallest packet there is, and
+   * nobody waits for it.
    */
   #owe(bytes: number): void {
     if (this.#network.overhead.acknowledgement === 0) return;
@@ -507,7 +523,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     else this.#ackPending = true;
   }
 
-  /** A packet leaves, and the acknowledgement with it. A side that sends so soon after it received something answers quickly (tcp_event_data_sent). */
+  /**
+   * A packet leaves, and the acknowledgement with it. A side that sends so soon after it received something answers
+   * quickly (tcp_event_data_sent).
+   */
   #carryAcknowledgement(): void {
     if (this.#network.overhead.acknowledgement === 0) return;
     this.settle();
@@ -525,7 +544,10 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     return due <= this.#network.scheduler.now ? due : null;
   }
 
-  /** Counts the acknowledgement that has left by now, if one has. There was no answer in time: the next one will not wait (tcp_delack_timer_handler). */
+  /**
+   * Counts the acknowledgement that has left by now, if one has. There was no answer in time: the next one will not
+   * wait (tcp_delack_timer_handler).
+   */
   settle(): void {
     const due = this.unreportedAcknowledgement;
     if (due === null) return;

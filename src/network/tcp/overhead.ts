@@ -1,12 +1,13 @@
 import { mtu } from "../fabric/mtu.ts";
 
 /**
- * What a transport adds to a message, in bytes at the IP layer, and what its handshakes, heartbeats and acknowledgements cost.
+ * What a transport adds to a message, in bytes at the IP layer, and what its handshakes, heartbeats and
+ * acknowledgements cost.
  *
- * Sources: gRPC over HTTP/2 (5-byte message prefix; 9-byte DATA frame header, frames of at most 16,384 bytes, RFC 9113 4.1 and 4.2;
- * RST_STREAM 13 bytes); TCP over IPv4 with the timestamp option, 52 bytes a segment, 60 for SYN, 1,448 bytes of payload in a 1,500-byte packet;
- * TLS 1.3 records, 22 bytes each, of at most 16,384 bytes (RFC 8446 5.1 and 5.2). A heartbeat of about 80 bytes each way is what captures of the
- * original show. Ethernet headers are not counted.
+ * Sources: gRPC over HTTP/2 (5-byte message prefix; 9-byte DATA frame header, frames of at most 16,384 bytes, RFC 9113
+ * 4.1 and 4.2; RST_STREAM 13 bytes); TCP over IPv4 with the timestamp option, 52 bytes a segment, 60 for SYN, 1,448
+ * bytes of payload in a 1,500-byte packet; TLS 1.3 records, 22 bytes each, of at most 16,384 bytes (RFC 8446 5.1 and
+ * 5.2). A heartbeat of about 80 bytes each way is what captures of the original show. Ethernet headers are not counted.
  */
 export interface Overhead {
   /** gRPC and HTTP/2 around a message of this many bytes. */

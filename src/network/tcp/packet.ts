@@ -37,7 +37,10 @@ const waitingBit = 8;
 const openingBit = 16;
 const flagBits = 5;
 
-/** What travels in one go: a message with its framing, or a packet of the transport's own. It is the event of its own arrival. */
+/**
+ * What travels in one go: a message with its framing, or a packet of the transport's own. It is the event of its own
+ * arrival.
+ */
 export abstract class Packet extends Event {
   abstract readonly carrier: Carrier;
   /** On the wire, everything counted. */
@@ -47,7 +50,10 @@ export abstract class Packet extends Event {
   /** The way that it takes; null where there is nothing but a latency. */
   path: Path | null = null;
 
-  /** Says that the connection is gone: it overtakes packets that wait for a retransmission, and is not retransmitted itself. */
+  /**
+   * Says that the connection is gone: it overtakes packets that wait for a retransmission, and is not retransmitted
+   * itself.
+   */
   abstract readonly isReset: boolean;
 
   override fire(): void {
@@ -101,8 +107,8 @@ export abstract class Packet extends Event {
 }
 
 /**
- * A message with what the transport adds to it. The sender's host makes it before it is known when it leaves, and the receiver's host may go on using it:
- * one object serves a message from the first to the last.
+ * A message with what the transport adds to it. The sender's host makes it before it is known when it leaves, and the
+ * receiver's host may go on using it: one object serves a message from the first to the last.
  */
 export class MessagePacket extends Packet {
   // Known once it is sent.
@@ -144,7 +150,10 @@ export class MessagePacket extends Packet {
     this.hasPayload = headers > 0;
   }
 
-  /** What its bytes are for, until the next call on any packet. `opening`: bytes that open the stream, which its first message does. */
+  /**
+   * What its bytes are for, until the next call on any packet. `opening`: bytes that open the stream, which its first
+   * message does.
+   */
   parts(overhead: Overhead): MessageParts & { readonly opening: number } {
     const { messageBytes, compressedBytes } = this;
     parts.messageBytes = messageBytes;

@@ -8,7 +8,10 @@ import type { Transport } from "./transport.ts";
 /** How long a socket that its process has closed waits for the other side (Linux's tcp_fin_timeout). */
 const orphanTimeout: Duration = 60 * second;
 
-/** A TCP connection that is its one stream: it has no heartbeats, so silence goes unnoticed, and it ends with a FIN from each side. */
+/**
+ * A TCP connection that is its one stream: it has no heartbeats, so silence goes unnoticed, and it ends with a FIN from
+ * each side.
+ */
 export class PlainConnection extends Connection {
   readonly #network: Transport;
   /** The sides that have sent their FIN. */

@@ -5,7 +5,10 @@ import { type Duration, millisecond, second, type Time } from "../../kernel/time
 import { fullSegment } from "./overhead.ts";
 import type { Packet } from "./packet.ts";
 
-/** A retransmission timeout is a round trip and this, Linux's minimum of the variation (RFC 6298 2.3); before a round trip was measured it is one second (2.1). */
+/**
+ * A retransmission timeout is a round trip and this, Linux's minimum of the variation (RFC 6298 2.3); before a round
+ * trip was measured it is one second (2.1).
+ */
 const minVariation: Duration = 200 * millisecond;
 const handshakeTimeout: Duration = 1 * second;
 const maxTimeout: Duration = 60 * second;
@@ -40,15 +43,17 @@ export interface LossyLink {
 }
 
 /**
- * Loses segments of one direction of a connection, and retransmits them as TCP does. Each segment is lost independently, with the same probability, at the
- * end of its way: it has passed all queues except that of the receiver's host. The receiver keeps what follows until the gap is filled, and hands it over in
- * order.
+ * Loses segments of one direction of a connection, and retransmits them as TCP does. Each segment is lost
+ * independently, with the same probability, at the end of its way: it has passed all queues except that of the
+ * receiver's host. The receiver keeps what follows until the gap is filled, and hands it over in order.
  *
- * The sender fills a gap when three segments that follow it have been acknowledged (RFC 5681 3.2; all missing segments of a packet are sent together, as
- * with selective acknowledgements, RFC 6675), and otherwise after a timeout, which doubles each time (RFC 6298 5.5); a retransmission that is lost again
- * waits for the timeout. The round-trip time is known from the start. Acknowledgements are not lost, since the next one covers the same segments. What a
- * loss does to the congestion window is up to congestion.ts. A reset is not retransmitted (RFC 9293 3.5.2): the next packet that reaches the closed side
- * leads to another one. Heartbeats wait like all other packets, so that a gap that outlasts the allowed silence ends the connection.
+ * The sender fills a gap when three segments that follow it have been acknowledged (RFC 5681 3.2; all missing segments
+ * of a packet are sent together, as with selective acknowledgements, RFC 6675), and otherwise after a timeout, which
+ * doubles each time (RFC 6298 5.5); a retransmission that is lost again waits for the timeout. The round-trip time is
+ * known from the start. Acknowledgements are not lost, since the next one covers the same segments. What a loss does to
+ * the congestion window is up to congestion.ts. A reset is not retransmitted (RFC 9293 3.5.2): the next packet that
+ * reaches the closed side leads to another one. Heartbeats wait like all other packets, so that a gap that outlasts the
+ * allowed silence ends the connection.
  */
 export class Recovery {
   readonly #scheduler: Scheduler;

@@ -36,6 +36,9 @@ export interface Transport extends TransportParts {
   hasCongestionWindow(from: Endpoint, to: Endpoint): boolean;
   /** What latencies of one direction are drawn from; null when they do not vary. */
   jitterStream(from: Endpoint, to: Endpoint): Random | null;
-  /** What else is drawn for the packets of one direction, such as "loss": one stream for a pair of hosts, whatever connections come and go. */
+  /**
+   * What else is drawn for the packets of one direction, such as "loss": one stream for a pair of hosts, whatever
+   * connections come and go.
+   */
   stream(purpose: string, from: Endpoint, to: Endpoint): Random;
 }

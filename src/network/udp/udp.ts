@@ -12,8 +12,9 @@ import { fragmentsOf, maxDatagramBytes, udpHeadersOf } from "./headers.ts";
 const receiveBuffer = 212_992;
 
 /**
- * Datagrams over the same queues, latencies and rules as TCP's segments. Nothing is acknowledged, sent again or put in order: with jitter they overtake
- * each other. One that exceeds the MTU travels in fragments, and is lost if any of them is.
+ * Datagrams over the same queues, latencies and rules as TCP's segments. Nothing is acknowledged, sent again or put in
+ * order: with jitter they overtake each other. One that exceeds the MTU travels in fragments, and is lost if any of
+ * them is.
  */
 export class Udp implements DatagramCarrier {
   readonly #fabric: Fabric;

@@ -28,8 +28,8 @@ interface ReadOptions<Read> {
 }
 
 /**
- * The node that applications use, over a core that runs on a `Platform`. The same code serves real and simulated nodes. interface.ts has the contract of
- * its methods.
+ * The node that applications use, over a core that runs on a `Platform`. The same code serves real and simulated nodes.
+ * interface.ts has the contract of its methods.
  */
 export class AppNode implements GossipNode {
   readonly address: string;

@@ -30,7 +30,10 @@ export interface NodeEvents {
   join: (member: Member) => void;
   /** `left`: it called `stop`. `failed`: it has been silent for the failure timeout, or was restarted. */
   leave: (member: Member, reason: "left" | "failed") => void;
-  /** A callback threw, a value could not be decoded, or another node has this one's id. Without a listener it is a process warning. */
+  /**
+   * A callback threw, a value could not be decoded, or another node has this one's id. Without a listener it is a
+   * process warning.
+   */
   error: (error: Error) => void;
 }
 
@@ -43,7 +46,8 @@ export interface GossipNode {
   readonly address: string;
 
   /**
-   * Publishes a value under a key. The last write wins, on whichever node it was made. Before the node is ready, the value is visible here only.
+   * Publishes a value under a key. The last write wins, on whichever node it was made. Before the node is ready, the
+   * value is visible here only.
    *
    * @throws TypeError or RangeError for a key or value that cannot be published (see `limits`); Error after `stop`
    */
@@ -61,8 +65,9 @@ export interface GossipNode {
   /** All values whose keys begin with `prefix`, in the order of their keys. */
   getInfos<Read = InfoValue>(prefix: string, options?: { readonly codec?: ValueCodec<Read, never> }): Map<string, Read>;
   /**
-   * Calls back for each key that begins with `prefix`: with its present value, then whenever that changes, and with undefined when it is removed or
-   * expires. Never before this returns. Of changes in quick succession only the last may be seen.
+   * Calls back for each key that begins with `prefix`: with its present value, then whenever that changes, and with
+   * undefined when it is removed or expires. Never before this returns. Of changes in quick succession only the last
+   * may be seen.
    */
   subscribe<Read = InfoValue>(
     prefix: string,
@@ -75,8 +80,9 @@ export interface GossipNode {
   on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
 
   /**
-   * Resolves when the node has founded a cluster, or has received what its first peer knows. Rejects when it stops before that, or after `timeout`; it
-   * goes on trying then. In a simulation use `then`: `await` would resume after the run.
+   * Resolves when the node has founded a cluster, or has received what its first peer knows. Rejects when it stops
+   * before that, or after `timeout`; it goes on trying then. In a simulation use `then`: `await` would resume after the
+   * run.
    */
   ready(options?: { readonly timeout?: TimeSpan }): PromiseLike<void>;
   /** All infos and connections, with the field names of CockroachDB's `/_status/gossip/local`. Throws after `stop`. */
@@ -85,13 +91,18 @@ export interface GossipNode {
   stop(): PromiseLike<void>;
 }
 
-/** An application: runs on a real node with `node.run(app)`, and on simulated ones with `simulate(scenario, { app })`. It may return what to do at `stop`. */
+/**
+ * An application: runs on a real node with `node.run(app)`, and on simulated ones with `simulate(scenario, { app })`.
+ * It may return what to do at `stop`.
+ */
 // biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.
 export type App<Options = AppOptions> = (node: GossipNode, host: AppHost<Options>) => void | (() => void);
 
 export type AppOptions = Readonly<Record<string, string | number | boolean>>;
 
-/** The clock, timers and random numbers of an application: virtual and seeded in a simulation. Timers end with the node. */
+/**
+ * The clock, timers and random numbers of an application: virtual and seeded in a simulation. Timers end with the node.
+ */
 export interface AppHost<Options = AppOptions> {
   readonly options: Options;
   /** Milliseconds since 1970. */

@@ -1,8 +1,8 @@
 type Outcome<T> = { readonly value: T } | { readonly error: unknown };
 
 /**
- * A promise whose callbacks run at the moment it settles. Those of a `Promise` wait for the engine's microtasks, which do not run before a simulation
- * has ended.
+ * A promise whose callbacks run at the moment it settles. Those of a `Promise` wait for the engine's microtasks, which
+ * do not run before a simulation has ended.
  */
 export class Latch<T> implements PromiseLike<T> {
   readonly #unhandled: (error: unknown) => void;

@@ -9,8 +9,9 @@ import type { NodeTimers } from "./timers.ts";
 import { isOfApplication } from "./values.ts";
 
 /**
- * Rescues the infos of a restarted node's earlier life. A stamp covers everything older from its origin, so once that node has published again, nobody
- * sends them to it, nor to those that join through it. Some other node therefore publishes them under its own id: the first whose random wait ends.
+ * Rescues the infos of a restarted node's earlier life. A stamp covers everything older from its origin, so once that
+ * node has published again, nobody sends them to it, nor to those that join through it. Some other node therefore
+ * publishes them under its own id: the first whose random wait ends.
  */
 export class Orphans {
   readonly #platform: Platform;

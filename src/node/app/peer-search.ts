@@ -19,9 +19,9 @@ const longestPause = 60;
 const patience = { left: 600, failed: 24 * 3600 } as const;
 
 /**
- * Looks for nodes that ought to be members. After a long partition each side has a sentinel of its own, and the core would be content: so the holder
- * dials former members and join addresses, ever more rarely. It also gives the core the live members to dial first when the node is cut off, in place
- * of every address that was ever heard of.
+ * Looks for nodes that ought to be members. After a long partition each side has a sentinel of its own, and the core
+ * would be content: so the holder dials former members and join addresses, ever more rarely. It also gives the core the
+ * live members to dial first when the node is cut off, in place of every address that was ever heard of.
  */
 export class PeerSearch {
   readonly #platform: Platform;

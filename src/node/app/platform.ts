@@ -4,7 +4,10 @@ import type { Stamp } from "../../gossip/stamp.ts";
 import { type Duration, millisecond, second } from "../../kernel/time.ts";
 import type { Cancel } from "./interface.ts";
 
-/** What the application layer needs of the place where it runs: a process (src/node/process) or a simulated machine (src/simulation/workload). */
+/**
+ * What the application layer needs of the place where it runs: a process (src/node/process) or a simulated machine
+ * (src/simulation/workload).
+ */
 export interface Platform {
   /** The core, started. It may be without an id until `admitted`. */
   readonly gossip: Gossip;

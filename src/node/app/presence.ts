@@ -28,8 +28,9 @@ export const descriptorInterval = 4 * minute;
 /**
  * A node's part in the cluster, from its start until it leaves.
  *
- * A node that joins publishes nothing until it has a peer's infos and has found its id free in them, so a wrong id does no harm. From then on it renews
- * its member record, and takes its turn with the sentinel, the search for lost peers and the infos of restarted nodes.
+ * A node that joins publishes nothing until it has a peer's infos and has found its id free in them, so a wrong id does
+ * no harm. From then on it renews its member record, and takes its turn with the sentinel, the search for lost peers
+ * and the infos of restarted nodes.
  */
 export class NodePresence {
   readonly #platform: Platform;
@@ -132,8 +133,8 @@ export class NodePresence {
   }
 
   /**
-   * Looks at the record of this node's id, and reports a collision. One from another address that is older than this process may be that of its own
-   * earlier life: only the next heartbeat, or its absence, tells.
+   * Looks at the record of this node's id, and reports a collision. One from another address that is older than this
+   * process may be that of its own earlier life: only the next heartbeat, or its absence, tells.
    */
   #isIdFree(): boolean {
     const { self } = this;

@@ -7,7 +7,10 @@ export interface ProtobufType<Read, Written> {
   verify?(message: never): string | null;
 }
 
-/** A codec for the messages of a protobufjs type. Encoding throws a `TypeError` for a message that the type's `verify` refuses. */
+/**
+ * A codec for the messages of a protobufjs type. Encoding throws a `TypeError` for a message that the type's `verify`
+ * refuses.
+ */
 export function protobufCodec<Read, Written = Read>(type: ProtobufType<Read, Written>): ValueCodec<Read, Written> {
   return {
     encode(message) {

@@ -14,10 +14,11 @@ export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
 const longestTombstone: Duration = hour;
 
 /**
- * A node's copy of the cluster's infos, as applications read and write it: the core's store, and the node's own writes until it may publish.
+ * A node's copy of the cluster's infos, as applications read and write it: the core's store, and the node's own writes
+ * until it may publish.
  *
- * The core orders versions by the clocks of their origins alone. Here a write is also newer than the version that it replaces, whatever the clocks say,
- * and no two writes have the same time, since nodes would then keep different ones.
+ * The core orders versions by the clocks of their origins alone. Here a write is also newer than the version that it
+ * replaces, whatever the clocks say, and no two writes have the same time, since nodes would then keep different ones.
  */
 export class Replica {
   readonly #platform: Platform;
@@ -74,7 +75,10 @@ export class Replica {
     this.write(key, new Uint8Array(), Math.max(least, Math.min(lifetime, longestTombstone)));
   }
 
-  /** Publishes a version once more, under this node's id. It replaces the original everywhere, and no write that was made after that. */
+  /**
+   * Publishes a version once more, under this node's id. It replaces the original everywhere, and no write that was
+   * made after that.
+   */
   republish(key: string, { value, ttlStamp }: KeyVersion): void {
     this.#publish(key, { value: { bytes: value.bytes, time: later(value.time, 1) }, ttlStamp });
   }

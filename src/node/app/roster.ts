@@ -5,8 +5,8 @@ import type { Replica } from "./replica.ts";
 import { dataOf, valueFrom } from "./values.ts";
 
 /**
- * The other members of the cluster. Each renews a record of its own, `gossip-member:ID`, which expires after the failure timeout, and removes it when it
- * leaves.
+ * The other members of the cluster. Each renews a record of its own, `gossip-member:ID`, which expires after the
+ * failure timeout, and removes it when it leaves.
  */
 export class Roster {
   readonly #replica: Replica;

@@ -16,7 +16,9 @@ interface Subscription {
   readonly told: Map<string, Uint8Array>;
 }
 
-/** Tells subscribers of changes. The core reports arrivals only, so expiry is watched here, with one timer for all keys. */
+/**
+ * Tells subscribers of changes. The core reports arrivals only, so expiry is watched here, with one timer for all keys.
+ */
 export class Subscriptions {
   readonly #replica: Replica;
   readonly #platform: Platform;

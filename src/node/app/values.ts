@@ -5,8 +5,9 @@ import { isWellFormed, quoted } from "./keys.ts";
 import { limits } from "./limits.ts";
 
 /**
- * The first byte of a value says what the rest is; no data at all is a tombstone. No protobuf message begins with one of these, so the core cannot
- * mistake a value for a descriptor, and CockroachDB's own values are told apart and read as bytes.
+ * The first byte of a value says what the rest is; no data at all is a tombstone. No protobuf message begins with one
+ * of these, so the core cannot mistake a value for a descriptor, and CockroachDB's own values are told apart and read
+ * as bytes.
  */
 const tags = { bytes: 4, text: 6, json: 7 } as const;
 
@@ -24,7 +25,10 @@ export function dataOf(key: string, value: unknown, codec?: ValueCodec<unknown, 
   return data;
 }
 
-/** A value of the caller's own: it shares no memory with the store. Throws if it is damaged, or not what the codec reads. */
+/**
+ * A value of the caller's own: it shares no memory with the store. Throws if it is damaged, or not what the codec
+ * reads.
+ */
 export function valueFrom(key: string, data: Uint8Array, codec?: ValueCodec<unknown, never>): unknown {
   const [tag] = data;
   try {

@@ -5,8 +5,8 @@ type Snappy = typeof import("snappy");
 let library: Snappy | null | undefined;
 
 /**
- * The native library, or null where this machine has none. Loaded on first use, and not by a top-level `await`: Node.js aborts when a worker
- * thread is terminated while it starts such a module.
+ * The native library, or null where this machine has none. Loaded on first use, and not by a top-level `await`: Node.js
+ * aborts when a worker thread is terminated while it starts such a module.
  */
 export function snappy(): Snappy | null {
   if (library === undefined) {

@@ -6,8 +6,8 @@ export class UnsuitableFile extends Error {
 }
 
 /**
- * Turns the error of a file operation into a `UserError` that begins with `what`, or a `SystemError` when it is not the user's mistake.
- * `UserError`s pass through. Rethrows anything that is not an error of the operating system.
+ * Turns the error of a file operation into a `UserError` that begins with `what`, or a `SystemError` when it is not the
+ * user's mistake. `UserError`s pass through. Rethrows anything that is not an error of the operating system.
  */
 export function fileError(error: unknown, what: string): UserError {
   if (error instanceof UserError) return error;
@@ -17,8 +17,8 @@ export function fileError(error: unknown, what: string): UserError {
 }
 
 /**
- * Why a file operation failed, in plain words, without the path and the system call. Rethrows anything that is not an error of the operating
- * system.
+ * Why a file operation failed, in plain words, without the path and the system call. Rethrows anything that is not an
+ * error of the operating system.
  */
 export function fileProblem(error: unknown): string {
   const { code, syscall } = (error ?? {}) as NodeJS.ErrnoException;

@@ -2,7 +2,10 @@ import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
 import { SystemError } from "../../kernel/user-error.ts";
 import { fileProblem, isMistake, UnsuitableFile } from "./file-error.ts";
 
-/** Size limits in bytes for everything that is read from outside: far above what is useful, far below what exhausts the memory. */
+/**
+ * Size limits in bytes for everything that is read from outside: far above what is useful, far below what exhausts the
+ * memory.
+ */
 export const sizeLimit = {
   scenario: 64 * mebibytes(1),
   baseline: 16 * mebibytes(1),
@@ -16,8 +19,9 @@ function mebibytes(count: number): number {
 }
 
 /**
- * Reads a text file that may come from anywhere: a regular file of at most `limit` bytes. Never blocks on a pipe or a device.
- * Throws an `Error` that says what is wrong without the path; a `SystemError` when the operating system refuses.
+ * Reads a text file that may come from anywhere: a regular file of at most `limit` bytes. Never blocks on a pipe or a
+ * device. Throws an `Error` that says what is wrong without the path; a `SystemError` when the operating system
+ * refuses.
  */
 export function readTextFile(path: string, limit: number): string {
   try {
@@ -46,7 +50,10 @@ export function decodedText(bytes: Buffer): string {
   return bytes.toString("utf8");
 }
 
-/** Opens a file for reading and returns its descriptor. Throws for anything but a regular file, without waiting for the writer of a pipe. */
+/**
+ * Opens a file for reading and returns its descriptor. Throws for anything but a regular file, without waiting for the
+ * writer of a pipe.
+ */
 export function openRegularFile(path: string): number {
   const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   try {

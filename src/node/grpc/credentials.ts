@@ -1,6 +1,9 @@
 import type { TLSSocket } from "node:tls";
 
-/** One end of a TLS connection, as PEM texts: its own certificate and key, and the CA by which it verifies the other end. */
+/**
+ * One end of a TLS connection, as PEM texts: its own certificate and key, and the CA by which it verifies the other
+ * end.
+ */
 export interface TlsIdentity {
   readonly ca: string;
   readonly cert: string;
@@ -15,7 +18,10 @@ export interface Credentials {
   readonly users: readonly string[] | null;
 }
 
-/** Why the client of a TLS connection is not authorized to gossip; null if it is. The signature of its certificate has been checked before. */
+/**
+ * Why the client of a TLS connection is not authorized to gossip; null if it is. The signature of its certificate has
+ * been checked before.
+ */
 export function refusalOf(socket: TLSSocket, users: Credentials["users"]): string | null {
   if (users === null) return null;
   const { subject } = socket.getPeerCertificate();

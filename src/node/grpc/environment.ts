@@ -19,7 +19,10 @@ export interface ProcessEnvironmentOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** The environment of a core that runs in a process of its own: the machine's clocks, the timers of Node.js, and streams over gRPC. */
+/**
+ * The environment of a core that runs in a process of its own: the machine's clocks, the timers of Node.js, and streams
+ * over gRPC.
+ */
 export class ProcessEnvironment implements Environment {
   readonly #options: ProcessEnvironmentOptions;
 
@@ -57,7 +60,10 @@ export class ProcessEnvironment implements Environment {
 /** From the monotonic clock to the wall clock. */
 let clockOffset = 0n;
 
-/** Nanoseconds since 1970. `Date` has only milliseconds, within which writes on two nodes would have no order; the monotonic clock fills them in. */
+/**
+ * Nanoseconds since 1970. `Date` has only milliseconds, within which writes on two nodes would have no order; the
+ * monotonic clock fills them in.
+ */
 export function preciseTime(): bigint {
   const fine = process.hrtime.bigint();
   const coarse = BigInt(Date.now()) * 1_000_000n;

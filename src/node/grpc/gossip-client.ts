@@ -22,8 +22,8 @@ export interface GossipClientOptions {
 }
 
 /**
- * The stream that a node opens to another one, on a connection of its own. A first ping has to succeed before the stream opens, and each further one for it
- * to stay, as in CockroachDB.
+ * The stream that a node opens to another one, on a connection of its own. A first ping has to succeed before the
+ * stream opens, and each further one for it to stay, as in CockroachDB.
  */
 export class GossipClient implements ClientStream, GrpcSink {
   readonly #address: string;

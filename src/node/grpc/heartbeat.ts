@@ -40,12 +40,15 @@ export interface Pong {
 }
 
 /**
- * The version that gossipsim gives. CockroachDB refuses a peer whose version is below the cluster's active one, and accepts any that is higher.
- * Development builds add a million to their major version.
+ * The version that gossipsim gives. CockroachDB refuses a peer whose version is below the cluster's active one, and
+ * accepts any that is higher. Development builds add a million to their major version.
  */
 export const announcedVersion: ServerVersion = { major: 2_000_000, minor: 0, patch: 0, unstable: 0 };
 
-/** Any maximum clock offset that differs from its own makes a CockroachDB server of version 2.1 end its process, except this. */
+/**
+ * Any maximum clock offset that differs from its own makes a CockroachDB server of version 2.1 end its process, except
+ * this.
+ */
 export const anyMaxOffset = 0n;
 
 export function encodePing({ offset, address, maxOffset, clusterId, version, text = "", targetId }: Ping): Uint8Array {

@@ -35,9 +35,9 @@ export interface IntakeOptions {
 }
 
 /**
- * Stands between the network and the core. It refuses a message with which the node would hold more than its limits or that would end its process (K6),
- * before the message is decoded; only the peer that sent it is cut off. Infos from the future are let through, as in CockroachDB, and reported once for
- * each origin.
+ * Stands between the network and the core. It refuses a message with which the node would hold more than its limits or
+ * that would end its process (K6), before the message is decoded; only the peer that sent it is cut off. Infos from the
+ * future are let through, as in CockroachDB, and reported once for each origin.
  */
 export class Intake {
   readonly #options: IntakeOptions;

@@ -1,7 +1,10 @@
 import { RpcError, statusCode } from "./rpc-error.ts";
 import { decompressFrames } from "./snappy-frames.ts";
 
-/** Bytes that all streams of a process may hold together: messages that are arriving, and messages that peers do not take. */
+/**
+ * Bytes that all streams of a process may hold together: messages that are arriving, and messages that peers do not
+ * take.
+ */
 export class MemoryBudget {
   readonly #max: number;
   #used = 0;
@@ -29,8 +32,8 @@ export interface StreamLimits {
 }
 
 /**
- * Cuts what arrives on a stream into gRPC's messages: compressed? (1 byte) | length (4, big-endian) | message. Holds no more than the message that is
- * arriving and the chunk behind it.
+ * Cuts what arrives on a stream into gRPC's messages: compressed? (1 byte) | length (4, big-endian) | message. Holds no
+ * more than the message that is arriving and the chunk behind it.
  */
 export class MessageReader {
   readonly #limits: StreamLimits;

@@ -6,9 +6,15 @@ import { compressFrames } from "./snappy-frames.ts";
 export interface MessageStreamOptions {
   readonly limits: StreamLimits;
   readonly compresses: boolean;
-  /** A stream is closed when its peer has neither read pending data nor continued an incomplete message for this many milliseconds. */
+  /**
+   * A stream is closed when its peer has neither read pending data nor continued an incomplete message for this many
+   * milliseconds.
+   */
   readonly timeoutMs: number;
-  /** Whether this is the side that answers: messages then wait while the peer is slow to read, and the peer has to begin. */
+  /**
+   * Whether this is the side that answers: messages then wait while the peer is slow to read, and the peer has to
+   * begin.
+   */
   readonly answers: boolean;
   readonly onMessage: (message: Uint8Array) => void;
   /** The peer sent something that ends the stream, or `onMessage` threw. */
@@ -16,8 +22,8 @@ export interface MessageStreamOptions {
 }
 
 /**
- * gRPC messages over one stream of HTTP/2. It is blocked while more than the write quota waits to leave; the sender should then stop until
- * `whenFree` calls back, so that a slow reader costs at most one message beyond the quota.
+ * gRPC messages over one stream of HTTP/2. It is blocked while more than the write quota waits to leave; the sender
+ * should then stop until `whenFree` calls back, so that a slow reader costs at most one message beyond the quota.
  */
 export class MessageStream {
   readonly #stream: Http2Stream;
@@ -52,7 +58,10 @@ export class MessageStream {
     this.#waiting.push(callback);
   }
 
-  /** Calls back once the loops that the last message has woken have had their turn, and the peer has read what they sent; never when it has closed. */
+  /**
+   * Calls back once the loops that the last message has woken have had their turn, and the peer has read what they
+   * sent; never when it has closed.
+   */
   whenAnswered(callback: () => void): void {
     setImmediate(() => {
       if (this.isBlocked) this.whenFree(() => setImmediate(() => this.whenAnswered(callback)));

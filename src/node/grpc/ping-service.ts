@@ -37,7 +37,10 @@ export class PingService {
     return encodePong({ time, version: announcedVersion, text: ping.text ?? "", isOfAnyCluster: true });
   }
 
-  /** Nodes of CockroachDB with different limits terminate each other. This node has no limit, and only logs the difference. */
+  /**
+   * Nodes of CockroachDB with different limits terminate each other. This node has no limit, and only logs the
+   * difference.
+   */
   #compareOffsets(maxOffset: bigint, peer: string): void {
     if (maxOffset === 0n) return;
     this.#maxOffset ??= maxOffset;

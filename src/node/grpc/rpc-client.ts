@@ -85,7 +85,10 @@ export class RpcClient {
     });
   }
 
-  /** Resolves to the answer. Rejects with the server's message, or when there is no answer within `timeout` milliseconds. */
+  /**
+   * Resolves to the answer. Rejects with the server's message, or when there is no answer within `timeout`
+   * milliseconds.
+   */
   call(path: string, request: Uint8Array, timeout: number): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       const stream = this.#request(path, { "grpc-timeout": `${timeout}m` });

@@ -10,8 +10,8 @@ import { MemoryBudget } from "./message-reader.ts";
 import { answerCall, type CallOptions, type OpenCall, type RpcMethods } from "./rpc-calls.ts";
 
 /**
- * Checks every few seconds that the peer answers HTTP/2 pings, and calls `dead` once when it does not. Answers to the peer's own pings are
- * up to Node.js.
+ * Checks every few seconds that the peer answers HTTP/2 pings, and calls `dead` once when it does not. Answers to the
+ * peer's own pings are up to Node.js.
  */
 function keepAlive(session: Http2Session, dead: (reason: string) => void): void {
   let answered = true;
@@ -64,8 +64,8 @@ export interface ServerOptions {
 }
 
 /**
- * Serves gRPC over HTTP/2, which clients begin without asking ("prior knowledge"), or over TLS. A peer that exceeds a limit is cut off, with one line
- * in the log.
+ * Serves gRPC over HTTP/2, which clients begin without asking ("prior knowledge"), or over TLS. A peer that exceeds a
+ * limit is cut off, with one line in the log.
  */
 export class RpcServer {
   readonly #options: ServerOptions;
@@ -114,10 +114,13 @@ export class RpcServer {
     });
   }
 
-  /** Accepts no connection any more and ends the open ones, their streams with a status. Peers that do not answer are not waited for. */
+  /**
+   * Accepts no connection any more and ends the open ones, their streams with a status. Peers that do not answer are
+   * not waited for.
+   */
   async close(): Promise<void> {
-    // A call that reaches a closed session before its GOAWAY has left is reset by Node.js from within nghttp2, which then uses freed memory
-    // (nodejs/node#64113). Once that frame is out, nghttp2 ignores new calls by itself.
+    // A call that reaches a closed session before its GOAWAY has left is reset by Node.js from within nghttp2, which
+    // then uses freed memory (nodejs/node#64113). Once that frame is out, nghttp2 ignores new calls by itself.
     this.#isClosing = true;
     for (const session of this.#sessions) if (!session.destroyed) session.goaway();
     await nextTurn();

@@ -30,8 +30,8 @@ export function compressFrames(message: Uint8Array): Uint8Array {
 }
 
 /**
- * The message in these frames. Looks at the length that each chunk declares before it makes room for the data, so what is small and claims to be huge
- * costs nothing.
+ * The message in these frames. Looks at the length that each chunk declares before it makes room for the data, so what
+ * is small and claims to be huge costs nothing.
  *
  * @throws RpcError if the frames are damaged, or the message is longer than `maxLength`
  */

@@ -13,16 +13,20 @@ import { defaultClientOptions, RpcClient } from "./rpc-client.ts";
 export interface TapOptions {
   /** Null: without TLS. */
   readonly identity: TlsIdentity | null;
-  /** The infos of one message, in the order of their keys. `isFirst`: those that the node held when the tap connected for the first time. */
+  /**
+   * The infos of one message, in the order of their keys. `isFirst`: those that the node held when the tap connected
+   * for the first time.
+   */
   readonly heard: (infos: readonly Info[], isFirst: boolean) => void;
   /** Called when the connection state changes: null for connected, otherwise the reason. */
   readonly state: (problem: string | null) => void;
 }
 
 /**
- * Receives everything that a node gossips, without joining the cluster. A stream whose client has the id 0 takes no place at the server and is never
- * forwarded; it gets all infos, and then each one that is new to the server. The tap sends one message for each connection, which contains only its
- * high-water stamps, and requests no compression. If the node disappears, the tap waits for it.
+ * Receives everything that a node gossips, without joining the cluster. A stream whose client has the id 0 takes no
+ * place at the server and is never forwarded; it gets all infos, and then each one that is new to the server. The tap
+ * sends one message for each connection, which contains only its high-water stamps, and requests no compression. If the
+ * node disappears, the tap waits for it.
  *
  * After a reconnection the server repeats some infos, which are reported again.
  */

@@ -9,7 +9,10 @@ const format = "gossipsim-addresses/1";
 /** Bytes. */
 const maxSize = 1024 * 1024;
 
-/** The bootstrap addresses that a node keeps for its next life: `{ "format": "gossipsim-addresses/1", "addresses": ["10.0.0.7:7946"] }`. */
+/**
+ * The bootstrap addresses that a node keeps for its next life: `{ "format": "gossipsim-addresses/1", "addresses":
+ * ["10.0.0.7:7946"] }`.
+ */
 export class AddressFile {
   /** What the file had at the start. */
   readonly addresses: readonly string[];

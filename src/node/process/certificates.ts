@@ -6,8 +6,9 @@ import { readTextFile } from "../files/read-file.ts";
 import type { Credentials, TlsIdentity } from "../grpc/credentials.ts";
 
 /**
- * Reads a node's certificates from a folder that `cockroach cert` has written: `ca.crt` and `node.crt`, and where clients have a CA of their own,
- * `ca-client.crt` and `client.node.crt`. Throws `UserError`, which never has any of the content in it.
+ * Reads a node's certificates from a folder that `cockroach cert` has written: `ca.crt` and `node.crt`, and where
+ * clients have a CA of their own, `ca-client.crt` and `client.node.crt`. Throws `UserError`, which never has any of the
+ * content in it.
  */
 export function readNodeCredentials(folder: string, cwd: string): Credentials {
   const files = new CertificateFolder(folder, cwd);

@@ -96,7 +96,10 @@ export class ProcessPlatform implements Platform {
     this.describe();
   }
 
-  /** The core has hung up on what it took for itself. Two nodes without ids always do, and would wait for each other for ever. */
+  /**
+   * The core has hung up on what it took for itself. Two nodes without ids always do, and would wait for each other for
+   * ever.
+   */
   metLoopback(): void {
     this.gossip.assignId(this.id);
   }

@@ -5,7 +5,10 @@ import type { TimeSpan } from "../app/interface.ts";
 import { quoted } from "../app/keys.ts";
 import { durationOfSpan } from "../app/time.ts";
 
-/** The options under a scenario's `protocol` that shape the overlay and the batches, with the same names and ranges. What is left out is the preset's. */
+/**
+ * The options under a scenario's `protocol` that shape the overlay and the batches, with the same names and ranges.
+ * What is left out is the preset's.
+ */
 export interface ProtocolTuning {
   readonly batchDelay?: TimeSpan;
   readonly minPeers?: number;
@@ -62,7 +65,10 @@ export function isWholeOption(name: string): boolean {
   return ["minPeers", "peersRoot", "maxHops", "incomingSlack", "treeFanout"].includes(name);
 }
 
-/** Throws for an unknown option, a wrong value, or an option that `policy` would ignore. Each error begins with `protocol`. */
+/**
+ * Throws for an unknown option, a wrong value, or an option that `policy` would ignore. Each error begins with
+ * `protocol`.
+ */
 export function tuningOf(given: unknown, policy: unknown): TunedOptions {
   const names = Object.keys(readers).join(", ");
   if (typeof given !== "object" || given === null || Array.isArray(given))

@@ -3,11 +3,17 @@ import type { TimeSpan } from "../app/interface.ts";
 import type { ProtocolTuning } from "./protocol-options.ts";
 
 export interface StartOptions {
-  /** `HOST:PORT`; port 0 is any free one. By default `127.0.0.1:0`. Beyond loopback it needs `tls`, `certsDir` or `insecure`. */
+  /**
+   * `HOST:PORT`; port 0 is any free one. By default `127.0.0.1:0`. Beyond loopback it needs `tls`, `certsDir` or
+   * `insecure`.
+   */
   readonly listen?: string;
   /** Where other nodes find this one; by default where it listens. Needed with `0.0.0.0` and `[::]`. */
   readonly advertise?: string;
-  /** Addresses of nodes of the cluster, tried until one answers. A node founds a cluster if there are none, or if its own is among them. */
+  /**
+   * Addresses of nodes of the cluster, tried until one answers. A node founds a cluster if there are none, or if its
+   * own is among them.
+   */
   readonly join?: readonly string[];
   /** From 1 to 2147483647. By default a hash of the advertised address, above a million. */
   readonly id?: number;
@@ -15,19 +21,28 @@ export interface StartOptions {
   readonly cluster?: string;
   /** A file in which the node keeps the addresses of its peers, to find them again after a restart. */
   readonly addressFile?: string;
-  /** For how long a member may be silent; by default 12 s. All other intervals are parts of it, so give all nodes the same. */
+  /**
+   * For how long a member may be silent; by default 12 s. All other intervals are parts of it, so give all nodes the
+   * same.
+   */
   readonly failureTimeout?: TimeSpan;
   /** The release of the protocol, as `protocol.preset` in a scenario; by default `cockroach-25.4`. */
   readonly preset?: string;
   /** Options that differ from the preset's, as `gossipsim tune` finds them: `{ rootDelay: "20 ms", treeFanout: 3 }`. */
   readonly protocol?: ProtocolTuning;
-  /** Whom the node dials and admits, and when it sends; by default `shipped`. What an own policy throws is an `error` event, and the shipped one decides instead. */
+  /**
+   * Whom the node dials and admits, and when it sends; by default `shipped`. What an own policy throws is an `error`
+   * event, and the shipped one decides instead.
+   */
   readonly policy?: "shipped" | "regional" | GossipPolicy;
   /** For the `start` of an own policy. */
   readonly policyOptions?: PolicyOptions;
   /** Where the node is, such as `region=eu,zone=a`. Policies read it. */
   readonly locality?: string;
-  /** Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised host. */
+  /**
+   * Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised
+   * host.
+   */
   readonly tls?: {
     readonly ca: string | Uint8Array;
     readonly cert: string | Uint8Array;

@@ -26,8 +26,8 @@ const detection: Tunable = {
 };
 
 /**
- * Probes and full exchanges vary only where the scenario asks for what they are good for: otherwise fewer would always be better. Of a program's preset,
- * only what its configuration can set varies.
+ * Probes and full exchanges vary only where the scenario asks for what they are good for: otherwise fewer would always
+ * be better. Of a program's preset, only what its configuration can set varies.
  */
 function memberlistTunable({ preset, metrics }: TuningContext): Tunable {
   const isAsked = (names: RegExp) => metrics.some((name) => names.test(name));

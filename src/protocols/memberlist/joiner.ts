@@ -3,7 +3,10 @@ import type { Delegate } from "./delegates/delegate.ts";
 import type { PushPull } from "./push-pull.ts";
 import type { MemberView } from "./view.ts";
 
-/** When the program around the library joins. Nothing else contacts a purged member, so only this heals a long partition. */
+/**
+ * When the program around the library joins. Nothing else contacts a purged member, so only this heals a long
+ * partition.
+ */
 export class Joiner {
   readonly #context: MemberContext;
   readonly #pushPull: PushPull;
@@ -43,7 +46,10 @@ export class Joiner {
       this.#context.host.after(rejoinInterval, () => this.#join(0, false, () => this.#rejoinLater()));
   }
 
-  /** Serf tries with the probability failed / living, so that the cluster as a whole tries each failed member once in an interval. */
+  /**
+   * Serf tries with the probability failed / living, so that the cluster as a whole tries each failed member once in an
+   * interval.
+   */
   #reconnectLater(failed: Map<number, number>): void {
     const { host, options, members } = this.#context;
     this.#context.host.after(options.reconnectInterval, () => {

@@ -7,7 +7,10 @@ import { type MemberTable, standing } from "./wire/messages.ts";
 
 type ListHost = Pick<Host, "id" | "nodes" | "now" | "random">;
 
-/** A node's list of members, itself included, in the order in which it probes them. Each node lists all others, so they are numbers in typed arrays. */
+/**
+ * A node's list of members, itself included, in the order in which it probes them. Each node lists all others, so they
+ * are numbers in typed arrays.
+ */
 export class MemberList {
   /** With the dead that are not purged yet. */
   length = 0;
@@ -65,7 +68,10 @@ export class MemberList {
     else this.#goneSince.set(id, this.#host.now());
   }
 
-  /** Up to `count` different others. Drawing is given up after three times the list's length, so there may be fewer than could be found. */
+  /**
+   * Up to `count` different others. Drawing is given up after three times the list's length, so there may be fewer than
+   * could be found.
+   */
   pick(count: number, isEligible: (id: number) => boolean): number[] {
     const self = this.#host.id;
     if (this.#isRecent && this.length < 3 * count) {

@@ -12,10 +12,12 @@ import { MemberView } from "./view.ts";
 import type { MemberlistMessage, PacketPart } from "./wire/messages.ts";
 
 /**
- * One node of HashiCorp's memberlist: SWIM (Das, Gupta and Motivala 2002) with Lifeguard (Dadgar, Phillips and Currey 2018).
+ * One node of HashiCorp's memberlist: SWIM (Das, Gupta and Motivala 2002) with Lifeguard (Dadgar, Phillips and Currey
+ * 2018).
  *
- * The prober finds members that do not answer, and the view suspects them and declares them dead unless they refute. The disseminator gossips each such
- * change a limited number of times, with the delegate's broadcasts in the room that is left. Push/pull repairs what gossip missed, and is how nodes join.
+ * The prober finds members that do not answer, and the view suspects them and declares them dead unless they refute.
+ * The disseminator gossips each such change a limited number of times, with the delegate's broadcasts in the room that
+ * is left. Push/pull repairs what gossip missed, and is how nodes join.
  */
 export class MemberlistNode implements Node<MemberlistMessage> {
   readonly context: MemberContext;
@@ -43,7 +45,10 @@ export class MemberlistNode implements Node<MemberlistMessage> {
     this.#delegate.publish(item);
   }
 
-  /** The library answers probe messages on arrival, and stacks the rest: it is handled afterwards, last first, and `alive` before all else. */
+  /**
+   * The library answers probe messages on arrival, and stacks the rest: it is handled afterwards, last first, and
+   * `alive` before all else.
+   */
   receive(from: number, message: MemberlistMessage): void {
     if (message.type !== "packet") return;
     const { parts } = message;

@@ -1,7 +1,10 @@
 import { type Duration, millisecond } from "../../kernel/time.ts";
 import type { OptionSpec, OptionSpecs } from "../options.ts";
 
-/** The library's `Config` under its own names, then what the program around the library decides. `memberlistOptions` describes each. */
+/**
+ * The library's `Config` under its own names, then what the program around the library decides. `memberlistOptions`
+ * describes each.
+ */
 export type MemberlistOptions = {
   readonly probeInterval: Duration;
   readonly probeTimeout: Duration;

@@ -3,8 +3,9 @@
 import { compound } from "./wire/envelopes.ts";
 
 /**
- * Each queued message has an entry of numbers, because while 2,000 nodes join, each of them queues a message about every other. Entries are given out
- * in the order of queueing, so that those which leave together are neighbours in memory.
+ * Each queued message has an entry of numbers, because while 2,000 nodes join, each of them queues a message about
+ * every other. Entries are given out in the order of queueing, so that those which leave together are neighbours in
+ * memory.
  *
  *     | offset | meaning                                                        |
  *     | 0      | serial number: higher is newer                                 |
@@ -44,8 +45,8 @@ const noNumbers = new Int32Array(0);
 /**
  * Messages that wait to be gossiped, one in each slot. They leave by fewest transmissions, then longest, then newest.
  *
- * It has the library's defect (hashicorp/memberlist#263): serial numbers start over whenever the queue is empty, even for a moment, and a message
- * evicts another with the same number, length and transmissions.
+ * It has the library's defect (hashicorp/memberlist#263): serial numbers start over whenever the queue is empty, even
+ * for a moment, and a message evicts another with the same number, length and transmissions.
  */
 export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   size = 0;
@@ -83,7 +84,10 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     this.#insert(entry, this.#tierFor(0, message.bytes.length));
   }
 
-  /** Adds to a packet what fits into `room`, and returns the room that is left. A message is dropped with its transmission number `limit`. */
+  /**
+   * Adds to a packet what fits into `room`, and returns the room that is left. A message is dropped with its
+   * transmission number `limit`.
+   */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
     const batches: Batch[] = [];

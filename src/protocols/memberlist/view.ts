@@ -6,7 +6,10 @@ import type { Disseminator } from "./disseminator.ts";
 import { Suspicion } from "./suspicion.ts";
 import { type MemberNews, type MemberTable, standing } from "./wire/messages.ts";
 
-/** The library queues a refutation under the node's address instead of its name, so it replaces no other news about the node. No node has this id. */
+/**
+ * The library queues a refutation under the node's address instead of its name, so it replaces no other news about the
+ * node. No node has this id.
+ */
 const refutationSlot = 0;
 
 /** SWIM's state machine: what news does to a node's view of a member. News that changes the view is passed on. */

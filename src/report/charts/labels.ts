@@ -2,7 +2,9 @@ import type { Chart } from "chart.js";
 import type { Panel, PointLabel } from "./picture.ts";
 import { colours, font } from "./style.ts";
 
-/** Labels of bands and marks are in rows above the panel, labels of points beside their points. No two labels overlap. */
+/**
+ * Labels of bands and marks are in rows above the panel, labels of points beside their points. No two labels overlap.
+ */
 
 type Context = Chart["ctx"];
 
@@ -37,8 +39,9 @@ export interface MarkLabel {
 }
 
 /**
- * A label starts at its place, or ends there where it would leave the panel. Those that start there are put into the highest free row from left
- * to right and the others from right to left, so that no line crosses another's label on its way down.
+ * A label starts at its place, or ends there where it would leave the panel. Those that start there are put into the
+ * highest free row from left to right and the others from right to left, so that no line crosses another's label on its
+ * way down.
  */
 export function markLabels(
   ctx: Context,
@@ -131,7 +134,9 @@ export interface SizedLabel {
   readonly height: number;
 }
 
-/** A box for each label in the area, beside its point and on no point and no other label; null where there is no room. */
+/**
+ * A box for each label in the area, beside its point and on no point and no other label; null where there is no room.
+ */
 export function placeLabels(labels: readonly SizedLabel[], area: Box): (Box | null)[] {
   const taken = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
   return labels.map(({ x, y, radius, width, height }) => {

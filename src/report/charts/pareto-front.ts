@@ -1,6 +1,6 @@
 /**
- * The items that are not dominated: no other one is at least as good in both costs and better in one. Equal items are all on the front or all
- * off it; items without a cost are never on it. Sorted by the first cost.
+ * The items that are not dominated: no other one is at least as good in both costs and better in one. Equal items are
+ * all on the front or all off it; items without a cost are never on it. Sorted by the first cost.
  */
 export function paretoFront<T>(items: readonly T[], costsOf: (item: T) => Costs): T[] {
   const candidates = items

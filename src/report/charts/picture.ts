@@ -1,8 +1,8 @@
 import type { MetricUnit } from "../../scenario/metrics/catalog.ts";
 
 /**
- * What a picture shows, as plain data: panels, each with its curves, bands and marks. Values are in base units (nanoseconds, bytes, fractions
- * of one); axes write them in units for people. `renderPng` and `renderSvg` draw it.
+ * What a picture shows, as plain data: panels, each with its curves, bands and marks. Values are in base units
+ * (nanoseconds, bytes, fractions of one); axes write them in units for people. `renderPng` and `renderSvg` draw it.
  */
 export interface Picture {
   /** Name of the file, without folder and extension. */
@@ -36,7 +36,10 @@ export interface Panel {
 /** What an axis measures, in its base unit: a metric, or a number in a scenario. */
 export type AxisQuantity = MetricUnit | "bit/s";
 
-/** A vertical axis ends at round numbers and, unless it is logarithmic, includes 0. A horizontal one ends where the curves end. */
+/**
+ * A vertical axis ends at round numbers and, unless it is logarithmic, includes 0. A horizontal one ends where the
+ * curves end.
+ */
 export interface ChartAxis {
   readonly title: string;
   readonly quantity: AxisQuantity;

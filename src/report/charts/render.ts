@@ -7,8 +7,8 @@ import type { ChartAxis, Picture } from "./picture.ts";
 import { fontFamily, pictureSize } from "./style.ts";
 
 /**
- * Charts cannot be drawn here: @napi-rs/canvas is not installed or does not load, or the fonts are missing. It is optional, so a run goes on
- * without pictures. `cause` says what was missing.
+ * Charts cannot be drawn here: @napi-rs/canvas is not installed or does not load, or the fonts are missing. It is
+ * optional, so a run goes on without pictures. `cause` says what was missing.
  */
 export class ChartsUnavailable extends Error {
   override name = "ChartsUnavailable";
@@ -36,8 +36,8 @@ export async function renderSvg(picture: Picture): Promise<Uint8Array> {
 }
 
 /**
- * Loads the packages and draws an empty chart, since the first one takes several times as long as the others. What is wrong with them is reported
- * when one is wanted.
+ * Loads the packages and draws an empty chart, since the first one takes several times as long as the others. What is
+ * wrong with them is reported when one is wanted.
  */
 export async function loadCharts(): Promise<void> {
   await renderSvg(rehearsal).catch(() => {});
@@ -52,7 +52,9 @@ const rehearsal: Picture = {
   panels: [{ x: axis, y: axis, curves: [] }],
 };
 
-/** The library numbers clip paths through the whole process: the same chart must not depend on those drawn before it. */
+/**
+ * The library numbers clip paths through the whole process: the same chart must not depend on those drawn before it.
+ */
 function numberClips(svg: string): string {
   const numbers = new Map<string, number>();
   return svg.replace(/(?<=(?:<clipPath id="|url\(#)cl_)[0-9a-f]+/g, (id) => {
@@ -76,7 +78,8 @@ function load(): Promise<Renderer> {
 
 async function loadRenderer(): Promise<Renderer> {
   try {
-    // chartjs-node-canvas asks for `canvas`, and gets @napi-rs/canvas, which needs no install script: see `overrides` in package.json.
+    // chartjs-node-canvas asks for `canvas`, and gets @napi-rs/canvas, which needs no install script: see `overrides`
+    // in package.json.
     const [{ createCanvas, GlobalFonts, SvgExportFlag }, { default: library }] = await Promise.all([
       import("@napi-rs/canvas"),
       import("chartjs-node-canvas"),
@@ -96,7 +99,10 @@ async function loadRenderer(): Promise<Renderer> {
         chartClass = loaded;
       },
     });
-    /** The service cannot get SVG out of this canvas, so its Chart.js draws that directly. It needs no more of a canvas than its context. */
+    /**
+     * The service cannot get SVG out of this canvas, so its Chart.js draws that directly. It needs no more of a canvas
+     * than its context.
+     */
     const draw = (canvas: unknown, config: ChartConfiguration) =>
       new (assertDefined(chartClass))(canvas as ChartItem, config);
     return {

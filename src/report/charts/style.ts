@@ -44,7 +44,10 @@ export function looksOf(count: number): Required<Look>[] {
   }));
 }
 
-/** For alternatives without an order: hues that the colour-blind can tell apart, on a light or a dark page, and dashes for where lines coincide. */
+/**
+ * For alternatives without an order: hues that the colour-blind can tell apart, on a light or a dark page, and dashes
+ * for where lines coincide.
+ */
 export function categoryLooks(count: number): Look[] {
   return Array.from({ length: count }, (_, index) => ({ colour: cycled(hues, index), dash: cycled(dashes, index) }));
 }

@@ -9,9 +9,9 @@ import { baselineHasOldFingerprints, migratedBaseline } from "../migrations/old-
 import type { Recorded, RecordedRun } from "../run/record.ts";
 
 /**
- * A baseline as text: YAML with a line for each metric, the seeds side by side, so that a changed metric is a changed line.
- * A censored value is written as `">55"`. The last line is a digest of all others: truncation, merging and manual changes are detected. `recordedBy` is the command
- * that records it.
+ * A baseline as text: YAML with a line for each metric, the seeds side by side, so that a changed metric is a changed
+ * line. A censored value is written as `">55"`. The last line is a digest of all others: truncation, merging and manual
+ * changes are detected. `recordedBy` is the command that records it.
  */
 export function serializeBaseline({ scenario, settings, runs }: Recorded, recordedBy: string): string {
   const names = [...new Set(runs.flatMap(({ metrics }) => Object.keys(metrics)))];

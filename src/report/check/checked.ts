@@ -34,7 +34,10 @@ export interface CheckedExpectation {
   readonly words: string;
 }
 
-/** `failed`: a run failed. `violated`: an expectation is violated. `changed`: against the baseline, with all expectations met. */
+/**
+ * `failed`: a run failed. `violated`: an expectation is violated. `changed`: against the baseline, with all
+ * expectations met.
+ */
 export type Outcome = "ok" | "changed" | "violated" | "failed";
 
 export function outcomeOf({ expectations, comparison, failed }: CheckedScenario): Outcome {

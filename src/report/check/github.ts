@@ -7,8 +7,8 @@ import { headline, otherSettings } from "./headline.ts";
 import { worstFirst } from "./overview.ts";
 
 /**
- * Workflow commands that make GitHub show an annotation for each scenario that is not ok or, with `--update`, was recorded.
- * `fileOf` names a scenario's file from the root of the repository.
+ * Workflow commands that make GitHub show an annotation for each scenario that is not ok or, with `--update`, was
+ * recorded. `fileOf` names a scenario's file from the root of the repository.
  */
 export function checkedGithub(
   all: readonly CheckedScenario[],

@@ -9,7 +9,8 @@ import { keyMetrics } from "../run/key-metrics.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
 
 /**
- * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: payload bytes
+ * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: payload
+ * bytes
  * -10.1 %, mainly stamps; slower: dissemination.t99.p50 +2338 %`.
  */
 export function headline(checked: CheckedScenario): string {

@@ -8,8 +8,8 @@ import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
 import { formatChange, headline, otherSettings } from "./headline.ts";
 
 /**
- * Checked scenarios as JUnit XML, as Jenkins and GitLab read it: a suite for each scenario, a case for each expectation and for
- * each group of metrics. Names of cases do not depend on results, since GitLab finds new failures by name.
+ * Checked scenarios as JUnit XML, as Jenkins and GitLab read it: a suite for each scenario, a case for each expectation
+ * and for each group of metrics. Names of cases do not depend on results, since GitLab finds new failures by name.
  * There are no times in it: it is the same to the byte for the same runs.
  */
 export function checkedJunit(all: readonly CheckedScenario[], recording: Recording): string {

@@ -23,8 +23,8 @@ export const markdownMarker = "<!-- gossipsim-check -->";
 export const commentLimit = 65_536;
 
 /**
- * Checked scenarios as a comment on a pull request: the effect on bandwidth and the worst scenarios, within one screen; all else folded
- * away. Of at most `limit` bytes: what matters least is left out first, and said to be.
+ * Checked scenarios as a comment on a pull request: the effect on bandwidth and the worst scenarios, within one screen;
+ * all else folded away. Of at most `limit` bytes: what matters least is left out first, and said to be.
  */
 export function checkedMarkdown(
   all: readonly CheckedScenario[],

@@ -7,8 +7,8 @@ import { headline, otherSettings } from "./headline.ts";
 import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
 
 /**
- * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the totals. Ends with a
- * newline.
+ * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the
+ * totals. Ends with a newline.
  */
 export function checkedText(all: readonly CheckedScenario[], recording: Recording, isVerbose = false): string {
   const rows = overviewOf(all, recording);

@@ -13,7 +13,9 @@ export interface Attribution {
   readonly ownParts?: readonly Change[];
 }
 
-/** `bytes`: protobuf by component. `wire`: what the transport adds. `time`: how fast. `overlay`: connections and hops. */
+/**
+ * `bytes`: protobuf by component. `wire`: what the transport adds. `time`: how fast. `overlay`: connections and hops.
+ */
 export type Area = "bytes" | "wire" | "time" | "overlay";
 
 /** The areas of which any part changed. */

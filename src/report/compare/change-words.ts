@@ -13,7 +13,9 @@ export function exactMetric(
   return unit === "B" ? `${formatMean(value)} B` : formatMetric(value, unit, isCensored);
 }
 
-/** `+123 B`, `-1.2 ms`; `new` and `gone` where there was or is no value; the number of seeds where they differ in that. */
+/**
+ * `+123 B`, `-1.2 ms`; `new` and `gone` where there was or is no value; the number of seeds where they differ in that.
+ */
 export function formatDifference(change: Change): string {
   const { metric, difference, pairs } = change;
   const appeared = pairs.filter(({ before, after }) => before === null && after !== null).length;

@@ -12,8 +12,8 @@ import { formatMeasuredSpan } from "../run/rows.ts";
 import { settingsDifferences } from "./settings-difference.ts";
 
 /**
- * Two reports over one another: how membership and infos spread, bytes over time, and what the bytes are for. Of several seeds the median
- * run, and the mean of bytes.
+ * Two reports over one another: how membership and infos spread, bytes over time, and what the bytes are for. Of
+ * several seeds the median run, and the mean of bytes.
  */
 export function comparisonPicture(a: Report, b: Report, names: { readonly a: string; readonly b: string }): Picture {
   const { heading, labels } = formatCompared(a, b, names);

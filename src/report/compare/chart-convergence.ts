@@ -22,7 +22,10 @@ export interface ConvergenceOptions {
   readonly faults?: readonly Band[];
 }
 
-/** Membership, dissemination and bytes over time: the median of each series, in a band from its lowest to its highest seed. Null without runs. */
+/**
+ * Membership, dissemination and bytes over time: the median of each series, in a band from its lowest to its highest
+ * seed. Null without runs.
+ */
 export function convergencePicture(all: readonly ConvergenceSeries[], options: ConvergenceOptions): Picture | null {
   const { faults = [], notes, ...words } = options;
   const looks = categoryLooks(all.length);
@@ -103,7 +106,9 @@ function bytesPanel(series: readonly Drawn[], faults: readonly Band[]): Panel {
 
 type TimeAxis = ChartAxis & { readonly from: number; readonly to: number };
 
-/** Up to the last change of any curve. Logarithmic where the fastest curve would otherwise be a wall at the left edge. */
+/**
+ * Up to the last change of any curve. Logarithmic where the fastest curve would otherwise be a wall at the left edge.
+ */
 function shareTimeAxis(title: string, series: readonly Drawn[], name: "membership" | "dissemination"): TimeAxis {
   const curves = series.flatMap(({ runs }) => runs.map((run) => run[name]));
   const timeAt = (curve: Steps, part: number) => {

@@ -63,7 +63,10 @@ export function warningLines(compared: ComparedReports): string[] {
   return formatWarnings(compared.table).filter((line) => !isSaid(line));
 }
 
-/** Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files are; null for nowhere. */
+/**
+ * Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files
+ * are; null for nowhere.
+ */
 export function comparisonText(compared: ComparedReports, folder: string | null, width: number): string {
   const { table } = compared;
   const pair = onlyPair(compared);
@@ -100,7 +103,10 @@ function differenceLines({ comparison, divergence, settings }: ComparedPair): st
 /** Settings shown where there is no room for all. */
 const maxSettings = 8;
 
-/** `comparison.json`. Of two sides: the fields of `check`'s json reporter, with the settings that differ. Of more: a list of those. */
+/**
+ * `comparison.json`. Of two sides: the fields of `check`'s json reporter, with the settings that differ. Of more: a
+ * list of those.
+ */
 export function comparisonJson(compared: ComparedReports): string {
   const { seeds, columns } = compared.table;
   const sides = compared.table.sides.map(({ name, report, figures, loss }) => ({

@@ -26,8 +26,8 @@ function someNames(names: readonly string[]): string {
 }
 
 /**
- * What differs, for people: plain text of lines without an end of line, the longest about 100 columns. Of more than `maxRows` telling metrics,
- * bytes and time come first.
+ * What differs, for people: plain text of lines without an end of line, the longest about 100 columns. Of more than
+ * `maxRows` telling metrics, bytes and time come first.
  */
 export function comparisonLines(
   comparison: Comparison,

@@ -18,7 +18,9 @@ export interface Comparison {
   readonly changes: readonly Change[];
   /** Metrics that only one of the two has, from another version of the program. */
   readonly unpaired: readonly string[];
-  /** False where one side is from a version that computed fingerprints in another way: then only metrics are compared. */
+  /**
+   * False where one side is from a version that computed fingerprints in another way: then only metrics are compared.
+   */
   readonly fingerprintsCompared: boolean;
   /** Seeds whose events differ, and where the difference begins. */
   readonly divergences: readonly { readonly seed: number; readonly divergence: Divergence | null }[];

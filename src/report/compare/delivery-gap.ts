@@ -5,8 +5,8 @@ import { deliveredLess, formatShortfall } from "../delivery.ts";
 /** How one side delivered less than another. Its savings in time and bytes must never be reported without this. */
 export interface DeliveryGap {
   /**
-   * Live nodes were left without versions or members: whatever the side saved is no gain. False where there was merely less to deliver, as with
-   * fewer nodes or a lighter workload, and where both sides lost about as much.
+   * Live nodes were left without versions or members: whatever the side saved is no gain. False where there was merely
+   * less to deliver, as with fewer nodes or a lighter workload, and where both sides lost about as much.
    */
   readonly isLoss: boolean;
   /** `787 of 902 versions did not reach every node`. */
@@ -54,7 +54,10 @@ export function isDeliveryMetric(name: string): boolean {
   return /^(?:dissemination\.(?:published|complete|incomplete|delivered)|membership\.share|infos\.fresh)$/.test(name);
 }
 
-/** Two runs of a cluster that is split in both differ by a few versions. Up to this factor, neither is the more broken one. */
+/**
+ * Two runs of a cluster that is split in both differ by a few versions. Up to this factor, neither is the more broken
+ * one.
+ */
 const lossNoise = 1.02;
 
 function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
@@ -86,7 +89,10 @@ export function formatShare(share: number): string {
   return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
 }
 
-/** Publications vary with the course of a run, since nodes gossip about their connections. A drop counts only where it explains half of a saving. */
+/**
+ * Publications vary with the course of a run, since nodes gossip about their connections. A drop counts only where it
+ * explains half of a saving.
+ */
 function lessToDeliver(runs: Delivery, others: Delivery): DeliveryGap | null {
   const saving = 1 - (meanOf(runs, "bytes.total") ?? 0) / (meanOf(others, "bytes.total") || 1);
   // Cut-off nodes keep dialling, and publish each new connection.

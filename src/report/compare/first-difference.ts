@@ -25,8 +25,9 @@ export interface ReplayableRun {
 export type Replay = (window: EventWindow) => Promise<ReplayedWindow>;
 
 /**
- * Finds the first event in which two runs differ; null when they do not, or not when they are run again. Both run at most twice, at the
- * same time: once for the digests of all events that come into question, then for the lines, unless these are there already.
+ * Finds the first event in which two runs differ; null when they do not, or not when they are run again. Both run at
+ * most twice, at the same time: once for the digests of all events that come into question, then for the lines, unless
+ * these are there already.
  */
 export async function firstDifference(a: ReplayableRun, b: ReplayableRun): Promise<FirstDifference | null> {
   const divergence = divergenceOf(a.course, b.course);
@@ -66,8 +67,8 @@ const defaultLinesBefore = 3;
 const isOver = "the run is over";
 
 /**
- * Ends where the digest trails show that the runs have diverged. It begins well before that, since event lines have details that the trails
- * omit: which peer a node dials, for example, only shows later in the trail.
+ * Ends where the digest trails show that the runs have diverged. It begins well before that, since event lines have
+ * details that the trails omit: which peer a node dials, for example, only shows later in the trail.
  */
 function windowOf({ after, by }: Divergence, linesBefore: number): EventWindow {
   return { from: Math.max(1, Math.min(after - linesBefore + 1, by - ahead)), to: by };

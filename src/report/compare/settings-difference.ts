@@ -29,7 +29,9 @@ function familyOf(scenario: ReportedScenario): string {
   return shippedIn(scenario)?.protocol.name ?? "module";
 }
 
-/** With the paths of a scenario file. Different protocols have no options in common, so only their names are compared. */
+/**
+ * With the paths of a scenario file. Different protocols have no options in common, so only their names are compared.
+ */
 function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object {
   const { preset } = protocol;
   if (!withOptions) return { preset };

@@ -76,7 +76,10 @@ const contests = [
   { metric: "bytes.total", title: "fewest bytes" },
 ] as const;
 
-/** The sides with the lowest value of a metric, if another has a higher one. A side that delivered less, or has a censored value, does not compete. */
+/**
+ * The sides with the lowest value of a metric, if another has a higher one. A side that delivered less, or has a
+ * censored value, does not compete.
+ */
 export function winnersOf({ columns, sides }: SideBySide, metric: string): SideFigures[] {
   const column = columns.findIndex((column) => column.metric === metric);
   if (column < 0 || metricNamed(metric).worse !== "higher") return [];
@@ -88,7 +91,10 @@ export function winnersOf({ columns, sides }: SideBySide, metric: string): SideF
   return sides.some(isBeaten) ? winners : [];
 }
 
-/** `fewest bytes: tree, 1.2 MiB (ring +40 %)`, for each contest that has a winner; then which winners had less to deliver. */
+/**
+ * `fewest bytes: tree, 1.2 MiB (ring +40 %)`, for each contest that has a winner; then which winners had less to
+ * deliver.
+ */
 export function formatRanking(table: SideBySide): string[] {
   const results = contests.flatMap((contest) => resultOf(table, contest) ?? []);
   return [...results.map(({ words }) => words), ...new Set(results.flatMap(({ caveat }) => caveat ?? []))];

@@ -1,6 +1,8 @@
 import type { Arrival, Spread } from "../../measure/explain/spread.ts";
 
-/** The hops by which a node got an info, the first one first; empty for the publisher, and for a node that never had it. */
+/**
+ * The hops by which a node got an info, the first one first; empty for the publisher, and for a node that never had it.
+ */
 export function pathTo(spread: Spread, node: number): Arrival[] {
   const { afterRestart } = spread;
   const find = pathFinder(spread);

@@ -12,8 +12,9 @@ const maxLanes = 32;
 const maxDuplicates = 3;
 
 /**
- * A space-time diagram (Lamport 1978): a lane for each node, a line for each message that carried the info. With `node`, it shows the path to
- * that node and the next duplicates received there; otherwise the paths to the last nodes that received it.
+ * A space-time diagram (Lamport 1978): a lane for each node, a line for each message that carried the info. With
+ * `node`, it shows the path to that node and the next duplicates received there; otherwise the paths to the last nodes
+ * that received it.
  */
 export function spreadPicture(spread: Spread, node: number | null): Picture {
   const { key, publisher, publishedAt, arrivals, afterRestart } = spread;

@@ -8,7 +8,10 @@ import { formatTypical } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
 import { wrap } from "../text-layout.ts";
 
-/** Why no single arrival or connection decided a metric in the only run of a report: as a rule, because something never happened. */
+/**
+ * Why no single arrival or connection decided a metric in the only run of a report: as a rule, because something never
+ * happened.
+ */
 export function undecidedText(report: Report, metric: MetricName, width: number): string {
   const run = assertDefined(report.runs[0]);
   const value = formatTypical(report, metric);

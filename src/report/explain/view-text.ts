@@ -18,7 +18,10 @@ export function viewText(subject: number, observer: number, history: ViewHistory
 
 const maxOwn = 6;
 
-/** The changes to one state form a wave, until the subject's own state changes, or an observer in the wave takes that state again. */
+/**
+ * The changes to one state form a wave, until the subject's own state changes, or an observer in the wave takes that
+ * state again.
+ */
 function waves(history: ViewHistory): ViewEvent[][] {
   const all: ViewEvent[][] = [];
   const open = new Map<string, { readonly events: ViewEvent[]; readonly observers: Set<number> }>();

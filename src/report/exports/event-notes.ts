@@ -6,7 +6,8 @@ import type { Exporter, ExportOptions, Formatter } from "./export.ts";
 import type { NoteReader, Notes } from "./notes.ts";
 
 /*
- * Notes of events. Most texts come again and again, such as keys: each is noted when it is needed first, and has a number from then on.
+ * Notes of events. Most texts come again and again, such as keys: each is noted when it is needed first, and has a
+ * number from then on.
  *
  *     text    0 | its number | length in bytes | UTF-16
  *     event   number of fields | time (2 words) | for each field: its place in `eventFields` | its value, or the number of its text

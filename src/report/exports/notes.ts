@@ -12,8 +12,9 @@ export const pageSize = 256 * 1024;
 const two32 = 0x1_0000_0000;
 
 /**
- * What an exporter writes down while the run goes on: words of 32 bits, and bytes. It costs the run little, and all else that a file needs can be done by
- * another thread, which gets the notes page by page. What belongs together begins with `begin`, and is never on two pages.
+ * What an exporter writes down while the run goes on: words of 32 bits, and bytes. It costs the run little, and all
+ * else that a file needs can be done by another thread, which gets the notes page by page. What belongs together begins
+ * with `begin`, and is never on two pages.
  */
 export class Notes {
   readonly #turn: (page: NotePage) => ArrayBuffer;

@@ -17,8 +17,9 @@ interface Family {
 }
 
 /**
- * Samples of the whole cluster for each second of virtual time, as OpenMetrics text. `promtool tsdb create-blocks-from openmetrics` makes a
- * Prometheus data folder of it. The format wants all samples of a metric in one place, so they are kept until the end: a few bytes a second.
+ * Samples of the whole cluster for each second of virtual time, as OpenMetrics text.
+ * `promtool tsdb create-blocks-from openmetrics` makes a Prometheus data folder of it. The format wants all samples of
+ * a metric in one place, so they are kept until the end: a few bytes a second.
  */
 export function openMetricsExporter({ scenario, driver, from, to, write }: ContentOptions): Exporter {
   const membership = new Membership(scenario.cluster.nodes.length);

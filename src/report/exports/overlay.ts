@@ -10,7 +10,10 @@ interface Overlay {
   readonly edges: readonly { readonly client: number; readonly server: number; readonly since: Time }[];
 }
 
-/** Both formats have the same content: nodes with their site and group, and an edge from the client to the server of each connection. */
+/**
+ * Both formats have the same content: nodes with their site and group, and an edge from the client to the server of
+ * each connection.
+ */
 export function overlayExporter(format: "graphml" | "dot", { scenario, to, write }: ContentOptions): Exporter {
   const up = new Set<number>();
   const connections = openConnections();

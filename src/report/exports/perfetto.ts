@@ -16,9 +16,10 @@ const type = { begin: 1, end: 2, instant: 3 } as const;
 const chunk = 64 * 1024;
 
 /**
- * A trace for ui.perfetto.dev: a track for each node with the time that its processor spends on messages, an arrow from where a message is sent to where
- * it is received, and a track of faults. Work that overlaps, as on several cores, goes to further tracks below the node's.
- * Field numbers are those of perfetto's `trace_packet.proto`, `track_event.proto` and `track_descriptor.proto`.
+ * A trace for ui.perfetto.dev: a track for each node with the time that its processor spends on messages, an arrow from
+ * where a message is sent to where it is received, and a track of faults. Work that overlaps, as on several cores, goes
+ * to further tracks below the node's. Field numbers are those of perfetto's `trace_packet.proto`, `track_event.proto`
+ * and `track_descriptor.proto`.
  */
 export function perfettoExporter({ scenario, from, to, write }: ContentOptions): Exporter {
   const { cluster, network } = scenario;
@@ -121,7 +122,10 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   return { ...probe, finish: () => write(trace.finish()) };
 }
 
-/** The tracks of each node, the first of which has the node's id. The viewer pairs each end with the latest begin, so the slices of a track must not cross. */
+/**
+ * The tracks of each node, the first of which has the node's id. The viewer pairs each end with the latest begin, so
+ * the slices of a track must not cross.
+ */
 class Lanes {
   readonly #byNode = new Map<number, { readonly track: number; busyUntil: Time }[]>();
   readonly #declare: (track: number, node: number) => void;

@@ -20,7 +20,10 @@ import type { Page } from "./page.ts";
 /** Shows the run of a scenario with this seed. */
 type CommandOf = (checked: CheckedScenario, seed: number) => string;
 
-/** The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and its details folded away. */
+/**
+ * The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and
+ * its details folded away.
+ */
 export function checkPage(
   all: readonly CheckedScenario[],
   { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },

@@ -23,7 +23,10 @@ import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
 import { picturesOf, type RenderedPicture } from "./run-page.ts";
 
-/** A comparison as a page: its verdict, the key figures and the curves of every side; of two recorded sides also both runs in motion. */
+/**
+ * A comparison as a page: its verdict, the key figures and the curves of every side; of two recorded sides also both
+ * runs in motion.
+ */
 export function comparePage(
   compared: ComparedReports,
   options: {

@@ -5,7 +5,10 @@ import { packData } from "./page.ts";
 /** What the script of a page reads to draw them. */
 export type CurvesData = Picture;
 
-/** The place and the data of the convergence curves, which the page's script draws in the size and the theme of the screen. */
+/**
+ * The place and the data of the convergence curves, which the page's script draws in the size and the theme of the
+ * screen.
+ */
 export function convergenceBlock(picture: Picture | null): {
   readonly markup: Markup | null;
   readonly data: [string, Uint8Array][];

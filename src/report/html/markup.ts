@@ -10,8 +10,8 @@ export class Markup {
 type Part = string | number | Markup | null | readonly Part[];
 
 /**
- * A template for HTML in which everything inserted is text, whatever it contains, but for other `Markup`. Arrays are joined; null inserts nothing.
- * Attributes must be in double quotes.
+ * A template for HTML in which everything inserted is text, whatever it contains, but for other `Markup`. Arrays are
+ * joined; null inserts nothing. Attributes must be in double quotes.
  */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
   return new Markup(

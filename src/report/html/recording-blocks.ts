@@ -6,7 +6,10 @@ import { packData } from "./page.ts";
 /** The columns that the first picture of a page does not need: nearly all of its bytes. */
 const later = /^(arrival|load|pair)|^(sentBytes|busyPercent|backlogUs)$/;
 
-/** A recording as two blocks of a page: what its first picture needs, so that it has little to unpack before it shows something, and everything. */
+/**
+ * A recording as two blocks of a page: what its first picture needs, so that it has little to unpack before it shows
+ * something, and everything.
+ */
 export function recordingBlocks(id: string, recording: Uint8Array): [id: string, block: Uint8Array][] {
   // Only the columns that are read are unpacked.
   const { header, columns } = unpackColumns<RecordingHeader>(unzlibSync(recording));

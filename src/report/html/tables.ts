@@ -1,6 +1,8 @@
 import { html, type Markup } from "./markup.ts";
 
-/** A table in a region that scrolls by itself on narrow screens. Cells of columns marked `number` are set to the right. */
+/**
+ * A table in a region that scrolls by itself on narrow screens. Cells of columns marked `number` are set to the right.
+ */
 export function dataTable(options: {
   /** Id of the heading that names it. */
   readonly titleId: string;

@@ -1,6 +1,9 @@
 import { withNewNames } from "../../scenario/compat/renamed.ts";
 
-/** The document of a baseline of any version in today's shape. Version 1 said `figures`; version 2 had no censored values. */
+/**
+ * The document of a baseline of any version in today's shape. Version 1 said `figures`; version 2 had no censored
+ * values.
+ */
 export function migratedBaseline(document: unknown): unknown {
   return withNewNames(document, [["metrics", "figures"]]);
 }

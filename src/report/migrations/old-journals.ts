@@ -1,11 +1,14 @@
 import { metricsOfEarlierBuild, metricsOfLaterBuild } from "../../scenario/compat/old-metrics.ts";
 
-/** Its lines are lists: a key, the fingerprint, milliseconds, and the values of all metrics. They name neither point nor seed. */
+/**
+ * Its lines are lists: a key, the fingerprint, milliseconds, and the values of all metrics. They name neither point nor
+ * seed.
+ */
 export const oldJournalFormat = "gossipsim-journal/1";
 
 /**
- * The engine of commit cbb1cd80. A key is a digest of engine, settings and seed, so the keys of that commit can be computed again and tell the point
- * and seed of a line. Those of 2e5641a cannot: its settings had another shape.
+ * The engine of commit cbb1cd80. A key is a digest of engine, settings and seed, so the keys of that commit can be
+ * computed again and tell the point and seed of a line. Those of 2e5641a cannot: its settings had another shape.
  */
 export const engineOfLaterBuild = "0.1.0+5b75d717f2ab";
 

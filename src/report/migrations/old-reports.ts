@@ -1,15 +1,17 @@
 import { renamedInReport } from "../../scenario/compat/old-names.ts";
 import { changedAt, isMembers, type Members, withNewNames } from "../../scenario/compat/renamed.ts";
 
-/** Both builds of 0.1.0 wrote this version, in two shapes: at commit 2e5641a a run had `figures`, at cbb1cd80 `metrics`. */
+/**
+ * Both builds of 0.1.0 wrote this version, in two shapes: at commit 2e5641a a run had `figures`, at cbb1cd80 `metrics`.
+ */
 export const oldReportFormat = "gossipsim-report/2";
 
 /** It needs no migration: version 2 only adds a cause of connections. */
 export const oldRecordingFormat = "gossipsim-recording/1";
 
 /**
- * A report of any release in today's shape, without the old names. Nothing is recomputed: a metric that was not recorded stays absent, and
- * measurements that did not exist are empty. Data that is no report stays as it is.
+ * A report of any release in today's shape, without the old names. Nothing is recomputed: a metric that was not
+ * recorded stays absent, and measurements that did not exist are empty. Data that is no report stays as it is.
  */
 export function migratedReport<Report>(report: Report): Report {
   const renamed = withNewNames(report, renamedInReport);

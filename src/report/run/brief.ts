@@ -5,8 +5,8 @@ import type { Report } from "./report.ts";
 import { type Row, runHeading, warningRows } from "./rows.ts";
 
 /**
- * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read on. If something never
- * happened, its cause comes last. At most `width` columns; ends with a newline.
+ * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read
+ * on. If something never happened, its cause comes last. At most `width` columns; ends with a newline.
  */
 export function briefSummary(report: Report, width: number, where: readonly Row[]): string {
   const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>

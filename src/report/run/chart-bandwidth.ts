@@ -53,7 +53,10 @@ export function bandwidthPictures(report: Report): Picture[] {
   return isDwarfed ? [whole, draw("bandwidth-steady", "bytes per second once settled", from)] : [whole];
 }
 
-/** Payload counts as a node sends it, the wire what leaves. Compression is known only in sum, and only for the measured window. */
+/**
+ * Payload counts as a node sends it, the wire what leaves. Compression is known only in sum, and only for the measured
+ * window.
+ */
 function whyLess(report: Report): string {
   const mayCompress = measurementsOf(report).some(
     ({ bytes }) => bytes.wire.compression < 0 || bytes.total < sumOfPayload(bytes.perSecond),

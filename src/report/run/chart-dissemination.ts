@@ -55,7 +55,9 @@ function arrivalTime({ dissemination: { cdf } }: Measurements, share: number): n
   return cdf.find((point) => point.share >= share)?.time ?? null;
 }
 
-/** From one end of the axis to the other: a logarithmic one has no place for 0, where arrivals are drawn at its edge. */
+/**
+ * From one end of the axis to the other: a logarithmic one has no place for 0, where arrivals are drawn at its edge.
+ */
 export function arrivalCurve(
   { dissemination: { cdf } }: Measurements,
   { from, to }: ReturnType<typeof delayAxis>,

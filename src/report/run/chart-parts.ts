@@ -40,8 +40,8 @@ export function seedCurves(curves: readonly (readonly Point[])[], label: string)
 }
 
 /**
- * The median curve of several runs, for growing shares: at each change of any run (thinned to about a thousand points), the share that half of
- * the runs have reached. So it reaches each share at the median of the runs' times.
+ * The median curve of several runs, for growing shares: at each change of any run (thinned to about a thousand points),
+ * the share that half of the runs have reached. So it reaches each share at the median of the runs' times.
  */
 export function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
   if (curves.length === 1) return [...(curves[0] ?? [])];

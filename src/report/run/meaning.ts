@@ -9,7 +9,9 @@ import { causesOf, whyUnconverged } from "./causes.ts";
 import { measurementsOf } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 
-/** What the metrics of a run say, in a few sentences; the last one says why the cluster did not converge, if it did not. */
+/**
+ * What the metrics of a run say, in a few sentences; the last one says why the cluster did not converge, if it did not.
+ */
 export function meaningOf(report: Report): string[] {
   return [...observationsOf(report), ...causesOf(report)];
 }

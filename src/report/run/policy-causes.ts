@@ -5,7 +5,10 @@ import { show } from "../../scenario/written.ts";
 import { countOf } from "../format.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
-/** What a user's policy was still doing to connections at the end, with the methods that decide it; null for nothing, and without such a policy. */
+/**
+ * What a user's policy was still doing to connections at the end, with the methods that decide it; null for nothing,
+ * and without such a policy.
+ */
 export function policyAtWork(run: Measurements, scenario: ReportedScenario, isApart: boolean): string | null {
   if (run.policy === undefined) return null;
   const { rejected, misdialled, missedSentinel, dropped, forwarded, named } = run.policy;

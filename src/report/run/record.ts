@@ -22,7 +22,9 @@ export interface RecordedRun extends RunMetrics {
   readonly seed: number;
   readonly fingerprint: string;
   readonly course: DigestTrail;
-  /** By name: those of the list, and `infos.bytes.<keys>` and `infos.sent.<keys>` for each prefix of keys that was sent. */
+  /**
+   * By name: those of the list, and `infos.bytes.<keys>` and `infos.sent.<keys>` for each prefix of keys that was sent.
+   */
   readonly metrics: MetricValues;
 }
 

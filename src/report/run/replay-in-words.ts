@@ -3,7 +3,10 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
 import type { ReportedReplay } from "./reported-scenario.ts";
 
-/** `a recording of 214 infos under 23 keys, 3.4 MiB, from nodes 1–12, from 5 s to 42 s`, and how much of it does not fit into the run. */
+/**
+ * `a recording of 214 infos under 23 keys, 3.4 MiB, from nodes 1–12, from 5 s to 42 s`, and how much of it does not fit
+ * into the run.
+ */
 export function formatReplay({ replay, leftOut }: ReportedReplay): string {
   const { infos, keys, nodes, first, last, bytes } = replay;
   return [

@@ -62,7 +62,10 @@ export interface ReportedReplay {
   readonly leftOut: number;
 }
 
-/** Mean one-way latencies in nanoseconds: one row for each site, or for many sites a summary that distinguishes matrices. */
+/**
+ * Mean one-way latencies in nanoseconds: one row for each site, or for many sites a summary that distinguishes
+ * matrices.
+ */
 export type ReportedLatency =
   | { readonly kind: "rows"; readonly rows: readonly (readonly number[])[] }
   | { readonly kind: "summary"; readonly values: Summary<number>; readonly checksum: string };

@@ -5,8 +5,8 @@ import type { Report } from "./report.ts";
 const parts = ["infos", "stamps", "identity", "envelope", "wire"] as const;
 
 /**
- * The series over time, for other tools to draw: a row for each seed and bin of time. Time is the end of the bin; then come the bytes sent in it, and the
- * share of membership known and the connections open at its end.
+ * The series over time, for other tools to draw: a row for each seed and bin of time. Time is the end of the bin; then
+ * come the bytes sent in it, and the share of membership known and the connections open at its end.
  */
 export function seriesTable(report: Report): Table {
   return {

@@ -130,7 +130,9 @@ function details(measurements: Measurements): string[] {
   ];
 }
 
-/** Rows of a name, some counts and bytes, with their sums; what the sum lacks of the stated total is a row of its own. */
+/**
+ * Rows of a name, some counts and bytes, with their sums; what the sum lacks of the stated total is a row of its own.
+ */
 function sumTable(
   head: readonly string[],
   rows: readonly { readonly name: string; readonly counts: readonly number[]; readonly bytes: number }[],

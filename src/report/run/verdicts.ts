@@ -71,7 +71,10 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
   });
 }
 
-/** The values are the shares of the versions that were in time. Their mean is weighted, so that it is the share of all versions. */
+/**
+ * The values are the shares of the versions that were in time. Their mean is weighted, so that it is the share of all
+ * versions.
+ */
 function onShare({ metric, scope, over, max, share }: Expectation, found: readonly Found[], values: Verdict["values"]) {
   const [limit, time] = [assertDefined(share), exactDuration(notNull(max))];
   const subject = `${metric.replace(/\.max$/, "")} within ${time}${formatScope(scope)}`;

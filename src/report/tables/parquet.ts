@@ -52,7 +52,8 @@ export class ParquetFile {
   #writeRows(): void {
     const rowGroupSize = this.#rows;
     if (rowGroupSize === 0) return;
-    // Only the first column is in order, so that readers can skip groups by its limits. To find those of the others takes long.
+    // Only the first column is in order, so that readers can skip groups by its limits. To find those of the others
+    // takes long.
     const columnData = this.#columns.map(({ name }, index) => ({
       name,
       data: assertDefined(this.#cells[index]).slice(0, rowGroupSize),

@@ -8,7 +8,10 @@ import { binaryTicks } from "./ticks.ts";
 
 type Panel = CurvesData["panels"][number];
 
-/** Draws the panels of the convergence picture side by side or, on a narrow screen, one below the other. A click in the legend hides a series. */
+/**
+ * Draws the panels of the convergence picture side by side or, on a narrow screen, one below the other. A click in the
+ * legend hides a series.
+ */
 export function startConvergence(root: HTMLElement, { panels, legendTitle }: CurvesData): void {
   const hidden = new Set<string>();
   const canvases = panels.map(({ y }) => make("canvas", { role: "img", "aria-label": `${y.title} over time` }));

@@ -28,7 +28,10 @@ export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
-/** As canvases are shown. To ask an element makes the browser lay out the page at once, and canvases are drawn in each frame. */
+/**
+ * As canvases are shown. To ask an element makes the browser lay out the page at once, and canvases are drawn in each
+ * frame.
+ */
 const sizes = new WeakMap<Element, { readonly width: number; readonly height: number }>();
 const resizeListeners: (() => void)[] = [];
 const observer = new ResizeObserver((entries) => {

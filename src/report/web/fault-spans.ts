@@ -14,7 +14,10 @@ interface Area {
   readonly bottom: number;
 }
 
-/** Shades the time of each fault, with a line where it begins. Overlapping faults are shaded once, so that many do not hide the curves. */
+/**
+ * Shades the time of each fault, with a line where it begins. Overlapping faults are shaded once, so that many do not
+ * hide the curves.
+ */
 export function drawFaults(
   context: CanvasRenderingContext2D,
   faults: readonly FaultSpan[],

@@ -4,7 +4,9 @@ export interface KindGroup {
   readonly members: readonly number[];
 }
 
-/** At most `most` groups, in the order of the kinds: one for each, or for each of the largest and a last for the rest. */
+/**
+ * At most `most` groups, in the order of the kinds: one for each, or for each of the largest and a last for the rest.
+ */
 export function kindGroups(kinds: readonly string[], totals: readonly number[], most: number): KindGroup[] {
   const all = kinds.map((label, kind) => ({ label, members: [kind] }));
   if (all.length <= most) return all;

@@ -17,7 +17,10 @@ export interface Placement {
   readonly nodeSite: ArrayLike<number>;
 }
 
-/** Sites where their latencies put them, moved apart until their circles do not overlap; the nodes of each in a ring, or a disk if they are many. */
+/**
+ * Sites where their latencies put them, moved apart until their circles do not overlap; the nodes of each in a ring, or
+ * a disk if they are many.
+ */
 export function layoutNodes({ width, height, siteNames, siteX, siteY, nodeSite }: Placement): Layout {
   const members: number[][] = siteNames.map(() => []);
   for (let node = 1; node <= nodeSite.length; node++) members[nodeSite[node - 1] ?? 0]?.push(node);

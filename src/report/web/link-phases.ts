@@ -1,7 +1,10 @@
 import type { Time } from "../../kernel/time.ts";
 import type { RecordedConnection, RunModel } from "./run-model.ts";
 
-/** How a connection looks at a moment. `cut`: open, but nothing gets through: a fault blocks it, or one end does not run. */
+/**
+ * How a connection looks at a moment. `cut`: open, but nothing gets through: a fault blocks it, or one end does not
+ * run.
+ */
 export type LinkPhase = "open" | "opening" | "forwarded" | "refused" | "culled" | "cut" | "closed" | "failed";
 
 /** The connections that there are at `time`, and those that ended less than `glow` before. */

@@ -34,7 +34,9 @@ export function marksOf(run: RunModel, data: RunData): TimelineMark[] {
   return marks.sort((a, b) => a.time - b.time);
 }
 
-/** Moments of many refusals: windows of a hundredth of the run with three times as many as on average, and ten at least. */
+/**
+ * Moments of many refusals: windows of a hundredth of the run with three times as many as on average, and ten at least.
+ */
 function refusalBursts({ links, header }: RunModel): TimelineMark[] {
   const width = header.endTime / 100;
   const counts = new Array<number>(101).fill(0);

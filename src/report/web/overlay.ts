@@ -129,7 +129,10 @@ export class Overlay {
   }
 }
 
-/** The open connections, drawn anew only when they have changed: there are hundreds, and mostly they are those of the frame before. */
+/**
+ * The open connections, drawn anew only when they have changed: there are hundreds, and mostly they are those of the
+ * frame before.
+ */
 class OpenLinks {
   readonly #canvas = make("canvas");
   #drawn: readonly Line[] = [];
@@ -277,7 +280,8 @@ function strokeLinks(
 ): void {
   context.strokeStyle = context.fillStyle = colour;
   context.lineWidth = width;
-  // Browsers without a graphics card draw many thin lines fastest as one path, and many wide ones by far fastest one by one.
+  // Browsers without a graphics card draw many thin lines fastest as one path, and many wide ones by far fastest one by
+  // one.
   const isOnePath = width === 1;
   context.beginPath();
   for (const { client, server } of links) {

@@ -3,7 +3,10 @@ import { type PackedColumns, unpackColumns } from "../../measure/recording/colum
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
 import type { RunData } from "../html/run-data.ts";
 
-/** Reads a block of the page that `dataBlock` (report/html) wrote; null when there is none. At once, so that a page that has loaded shows everything. */
+/**
+ * Reads a block of the page that `dataBlock` (report/html) wrote; null when there is none. At once, so that a page that
+ * has loaded shows everything.
+ */
 export function readBlock<Header>(id: string): PackedColumns<Header> | null {
   const text = document.getElementById(id)?.textContent;
   return text ? unpackColumns(unzlibSync(bytesOf(text))) : null;

@@ -31,7 +31,10 @@ export function membershipSeries({ data }: ReportedModel): Points {
   return { times: points.map(({ time }) => time), values: points.map(({ share }) => share) };
 }
 
-/** Protobuf bytes per second of these components, by the bins of series.csv. As there, the moment at which a bin ends belongs to it. */
+/**
+ * Protobuf bytes per second of these components, by the bins of series.csv. As there, the moment at which a bin ends
+ * belongs to it.
+ */
 export function trafficSeries({ data }: ReportedModel, names: readonly RunDataColumn[] = components): Points {
   const { bin, endTime } = data.header;
   const starts = Array.from({ length: Math.ceil(endTime / bin) }, (_, index) => index * bin);

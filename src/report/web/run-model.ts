@@ -43,7 +43,10 @@ export interface RecordedArrival {
   readonly time: Time;
 }
 
-/** A recorded run, which can be queried for any time. Every result depends only on the time, so seeking works in both directions. */
+/**
+ * A recorded run, which can be queried for any time. Every result depends only on the time, so seeking works in both
+ * directions.
+ */
 export class RunModel {
   readonly header: RecordingHeader;
   readonly links: readonly RecordedConnection[];
@@ -224,7 +227,10 @@ export class RunModel {
     return [];
   }
 
-  /** The newest recorded version of a key that was published by then; before the first one, that. Null for an unknown key. */
+  /**
+   * The newest recorded version of a key that was published by then; before the first one, that. Null for an unknown
+   * key.
+   */
   versionAt(key: string, time: Time): Version | null {
     const indices = this.#versionsOfKey[this.keyIndex(key)] ?? [];
     const times = indices.map((index) => this.versions[index]?.time ?? 0);

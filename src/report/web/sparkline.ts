@@ -22,7 +22,10 @@ export function rates({ from, to }: View, byFrame: ArrayLike<number>, frame: Dur
   });
 }
 
-/** A small chart over the visible part of the run, with a line at its moment; a second series hangs down. `max`: the value at full height. */
+/**
+ * A small chart over the visible part of the run, with a line at its moment; a second series hangs down. `max`: the
+ * value at full height.
+ */
 export function sparkline(
   { time, from, to }: View,
   { up, down, max }: { readonly up: Float64Array; readonly down?: Float64Array; readonly max: number },

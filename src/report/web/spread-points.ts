@@ -12,8 +12,8 @@ interface Spread {
 const maxPoints = 4000;
 
 /**
- * By time of publication: how long versions took until 99 % of the nodes had them or a newer one, as in `dissemination.t99`; and the age at the
- * end of the run of those that never got so far.
+ * By time of publication: how long versions took until 99 % of the nodes had them or a newer one, as in
+ * `dissemination.t99`; and the age at the end of the run of those that never got so far.
  */
 export function spreadPoints(run: RunModel): { readonly reached: Points; readonly missing: Points } {
   const { endTime, keys, thinned } = run.header;

@@ -138,7 +138,10 @@ function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
   });
 }
 
-/** A cloud for each level that a colour stands for, the fronts, crosses on points with a warning, and a ring around the selected point. */
+/**
+ * A cloud for each level that a colour stands for, the fronts, crosses on points with a warning, and a ring around the
+ * selected point.
+ */
 function datasetsOf(
   data: SweepData,
   choice: PlaneChoice,
@@ -237,7 +240,10 @@ function scaleOf({ metrics }: SweepData, metric: number, values: readonly number
   };
 }
 
-/** Beside colours, so that levels can be told apart without them. As there are not as many, no two of thirty levels look the same. */
+/**
+ * Beside colours, so that levels can be told apart without them. As there are not as many, no two of thirty levels look
+ * the same.
+ */
 const shapes = ["circle", "triangle", "rect", "rectRot", "rectRounded"] as const;
 
 function settingsOf({ axes }: SweepData, { levels }: SweepPoint): string[] {

@@ -1,4 +1,7 @@
-/** Colours of the page, from the custom properties of its style sheet: canvases follow the light and the dark theme with it. */
+/**
+ * Colours of the page, from the custom properties of its style sheet: canvases follow the light and the dark theme with
+ * it.
+ */
 export interface Theme {
   readonly isDark: boolean;
   readonly ink: string;

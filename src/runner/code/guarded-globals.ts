@@ -11,7 +11,10 @@ export interface Substitutes {
 
 const ofHost: Substitutes = { timer: "host.after or host.every", clock: "host.now()", dice: "host.random()" };
 
-/** What a module sees in place of the globals by which it could leave virtual time. `isStrict`: even reading the real clock fails. */
+/**
+ * What a module sees in place of the globals by which it could leave virtual time. `isStrict`: even reading the real
+ * clock fails.
+ */
 export function guardedGlobals(fail: Fail, isStrict: boolean, instead = ofHost): Globals {
   const timer = (name: string) => () => {
     fail(new Error(`${name} waits for the real clock; use ${instead.timer}`));

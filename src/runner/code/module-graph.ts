@@ -13,9 +13,9 @@ export type Globals = Readonly<Record<string, unknown>>;
 type Compiled = (...values: unknown[]) => () => void;
 
 /**
- * The files of an application, which can be evaluated any number of times: each simulated process gets module variables of its own, as a real one has.
- * `import` could not do that, nor would it ever free a module, nor take it from a queue's message. So the files are rewritten as functions, line for
- * line. Packages are loaded by Node.js, once.
+ * The files of an application, which can be evaluated any number of times: each simulated process gets module variables
+ * of its own, as a real one has. `import` could not do that, nor would it ever free a module, nor take it from a
+ * queue's message. So the files are rewritten as functions, line for line. Packages are loaded by Node.js, once.
  */
 export class ModuleGraph {
   readonly #code: ModuleCode;
@@ -62,7 +62,8 @@ export class ModuleGraph {
     let compiled = this.#compiled.get(path);
     if (compiled === undefined) {
       const filename = resolvePath(this.#code.folder, path);
-      // The inner function lets the file declare any name. Its head has a line of its own, so that lines and columns stay.
+      // The inner function lets the file declare any name. Its head has a line of its own, so that lines and columns
+      // stay.
       const body = `return function () {\n${commonJs(filename, text)}\n};`;
       const names = ["module", "exports", "require", metaName, ...globals];
       compiled = compileFunction(body, names, { filename, lineOffset: -1 }) as Compiled;

@@ -9,7 +9,9 @@ export function hasModule(scenario: Scenario): boolean {
   return (applicationOf(scenario)?.module ?? protocolModuleOf(scenario) ?? scenario.customPolicy?.module) != null;
 }
 
-/** A simulator that runs no scenario with a module, wherever that has come from: a file, a point of a sweep, or a queue. */
+/**
+ * A simulator that runs no scenario with a module, wherever that has come from: a file, a point of a sweep, or a queue.
+ */
 export function refusingCode(simulator: Simulator): Simulator {
   const checked = <Job extends { readonly scenario: Scenario }>(job: Job): Job => {
     if (!hasModule(job.scenario)) return job;

@@ -76,7 +76,9 @@ export function loadPolicy({ customPolicy }: Scenario, given?: GossipPolicy): Po
   }
 }
 
-/** The user's protocol, if the scenario has one. Throws `UserError` if it does not load, or does not fit the scenario. */
+/**
+ * The user's protocol, if the scenario has one. Throws `UserError` if it does not load, or does not fit the scenario.
+ */
 export function loadProtocol(
   scenario: Scenario,
   given?: Protocol,

@@ -13,7 +13,9 @@ import {
 import type { Recorded } from "../../report/run/record.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
-/** The baselines of a project: one file for each scenario, named after it, and a row for those that `table.txt` lists. */
+/**
+ * The baselines of a project: one file for each scenario, named after it, and a row for those that `table.txt` lists.
+ */
 export class BaselineFolder {
   /** As the user would name it. */
   readonly shown: string;
@@ -88,8 +90,8 @@ export class BaselineFolder {
   }
 
   /**
-   * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written. Of two
-   * concurrent writers the later one wins, file by file. Throws `UserError`.
+   * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written.
+   * Of two concurrent writers the later one wins, file by file. Throws `UserError`.
    */
   write(baselines: readonly { readonly record: Recorded; readonly recordedBy: string }[]): void {
     const records = new Map(this.#table.records);

@@ -36,8 +36,8 @@ const anyText = /(?:^|\/)[^./]+$|\.(?:json|txt|log|csv|tsv|pcap|pcapng|cap|gz)$/
 const maxTotal = 1024 * 1024 * 1024;
 
 /**
- * Reads a file, a folder or a zip archive, one file at a time; gzip and UTF-16 too. Of a support bundle, only what nodes tell of gossip is read. Throws
- * `UserError` when what was named cannot be read.
+ * Reads a file, a folder or a zip archive, one file at a time; gzip and UTF-16 too. Of a support bundle, only what
+ * nodes tell of gossip is read. Throws `UserError` when what was named cannot be read.
  */
 export async function* readBundle(path: string, { cwd, piped }: Source): AsyncGenerator<BundlePart, undefined> {
   const full = resolve(cwd, path);
@@ -79,7 +79,10 @@ async function* readArchive(path: string, shown: string): AsyncGenerator<BundleP
   }
 }
 
-/** Logs are large, so they are read only where no node's own status has the connections; of a node with a health log, only that. */
+/**
+ * Logs are large, so they are read only where no node's own status has the connections; of a node with a health log,
+ * only that.
+ */
 function wantedAmong(files: readonly BundledFile[]): BundledFile[] {
   const known = files.filter(({ name }) => gossipFile.test(name));
   if (known.length === 0) return files.filter(({ name }) => anyText.test(name));

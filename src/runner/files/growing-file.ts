@@ -15,7 +15,10 @@ export function append({ descriptor, shown }: OpenFile, content: string | Uint8A
   attempt(shown, () => writeFileSync(descriptor, content));
 }
 
-/** A file that is written piece by piece, and appears under its name only when it is complete. `shown` names it in messages. Throws `UserError`. */
+/**
+ * A file that is written piece by piece, and appears under its name only when it is complete. `shown` names it in
+ * messages. Throws `UserError`.
+ */
 export class GrowingFile {
   readonly open: OpenFile;
   readonly #path: string;

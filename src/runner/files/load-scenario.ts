@@ -15,14 +15,20 @@ export function readScenarioFile(file: string, overrides: readonly string[], sou
   return parseScenario(readSource(file, overrides, source));
 }
 
-/** Reads a scenario, given by its file or its name, without parsing it. Throws `ScenarioError` when it cannot be read, or `SystemError`. */
+/**
+ * Reads a scenario, given by its file or its name, without parsing it. Throws `ScenarioError` when it cannot be read,
+ * or `SystemError`.
+ */
 export function readSource(named: string, overrides: readonly string[], source: Source): ScenarioSource {
   const file = scenarioNamed(named, source.cwd);
   const read = fileReader(source);
   return { file, text: readScenario(file, read), read, overrides };
 }
 
-/** Returns a function that reads files. It throws an `Error` that says what is wrong, without the path, or a `SystemError` with it. */
+/**
+ * Returns a function that reads files. It throws an `Error` that says what is wrong, without the path, or a
+ * `SystemError` with it.
+ */
 export function fileReader({ cwd, piped, code }: Source): (path: string) => string {
   return (path) => {
     if (code === "refused" && isCodeFile(path)) throw new Error("it is code, which runs only with --allow-code");

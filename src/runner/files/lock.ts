@@ -11,8 +11,9 @@ const heartbeatInterval = 10_000;
 const timeoutMs = 60_000;
 
 /**
- * Holds a lock on a file for as long as `action` lasts: a file `<path>.lock` with the owner's process id and host. Takes over the lock of a dead
- * owner. Rejects with a `UserError` that names a living one. `shown` names the file in messages.
+ * Holds a lock on a file for as long as `action` lasts: a file `<path>.lock` with the owner's process id and host.
+ * Takes over the lock of a dead owner. Rejects with a `UserError` that names a living one. `shown` names the file in
+ * messages.
  */
 export async function withLock<Result>(path: string, shown: string, action: () => Promise<Result>): Promise<Result> {
   const lock = `${path}.lock`;

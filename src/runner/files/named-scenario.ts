@@ -5,8 +5,8 @@ import { packageFolder } from "../../report/package-folder.ts";
 const builtInFolder = join(packageFolder, "scenarios");
 
 /**
- * The file that a name such as `quickstart` or `studies/joining` stands for: the project's own scenario of that name, or else the built-in one. A path
- * that exists, or has an extension, stands for itself.
+ * The file that a name such as `quickstart` or `studies/joining` stands for: the project's own scenario of that name,
+ * or else the built-in one. A path that exists, or has an extension, stands for itself.
  */
 export function scenarioNamed(name: string, cwd: string): string {
   if (!isName(name) || existsSync(resolve(cwd, name))) return name;

@@ -16,8 +16,9 @@ export interface Source {
 }
 
 /**
- * Reads what `files` names of standard input (`/dev/stdin`) and of pipes that the shell has opened (`run <(…)`, which is `/dev/fd/63`). Named pipes are left out:
- * nobody may ever write to them. Rejects with a `UserError`, or with the reason of `interrupted`, also while a pipe is silent.
+ * Reads what `files` names of standard input (`/dev/stdin`) and of pipes that the shell has opened (`run <(…)`, which
+ * is `/dev/fd/63`). Named pipes are left out: nobody may ever write to them. Rejects with a `UserError`, or with the
+ * reason of `interrupted`, also while a pipe is silent.
  */
 export async function readPiped(files: readonly string[], interrupted: AbortSignal): Promise<Piped> {
   const piped = new Map<string, string>();

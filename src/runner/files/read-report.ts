@@ -8,8 +8,8 @@ import { reportFormat as format, type Report } from "../../report/run/report.ts"
 import { unlimitedWord } from "../../scenario/outline.ts";
 
 /**
- * Reads a report.json of any release that may come from anywhere, and checks everything in it that comparisons and charts use. `shown` names it in messages.
- * Throws `UserError`.
+ * Reads a report.json of any release that may come from anywhere, and checks everything in it that comparisons and
+ * charts use. `shown` names it in messages. Throws `UserError`.
  */
 export function readReport(path: string, shown: string): Report {
   const text = textOf(path, shown).replace(/^\ufeff/, "");
@@ -72,7 +72,9 @@ function restoreInfinity(values: Record<string, unknown>, wordOf: (name: string)
   }
 }
 
-/** Puts infinity back into the settings of a parsed report. The words are those of scenarios: a key may expire `never`. */
+/**
+ * Puts infinity back into the settings of a parsed report. The words are those of scenarios: a key may expire `never`.
+ */
 export function restoreSettings(value: unknown): void {
   if (typeof value !== "object" || value === null) return;
   for (const member of Object.values(value)) restoreSettings(member);

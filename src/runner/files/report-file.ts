@@ -14,7 +14,10 @@ import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
-/** Throws `UserError` unless the file can be written and its folders created. Removes what a killed process has left there. `shown` names it in messages. */
+/**
+ * Throws `UserError` unless the file can be written and its folders created. Removes what a killed process has left
+ * there. `shown` names it in messages.
+ */
 export function checkReportFile(path: string, shown: string): void {
   attempt(shown, () => {
     const found = statSync(path, { throwIfNoEntry: false });
@@ -32,7 +35,10 @@ export function checkReportFile(path: string, shown: string): void {
   });
 }
 
-/** Writes the file completely or not at all, and creates its folders. A pipe or device is written to directly. Throws `UserError`. */
+/**
+ * Writes the file completely or not at all, and creates its folders. A pipe or device is written to directly. Throws
+ * `UserError`.
+ */
 export function writeReportFile(path: string, shown: string, content: string | Uint8Array): void {
   attempt(shown, () => {
     const found = statSync(path, { throwIfNoEntry: false });

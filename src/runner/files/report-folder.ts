@@ -20,8 +20,9 @@ import { fileError } from "../../node/files/file-error.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
 /**
- * Throws `UserError` unless a report can be written to `folder`: it does not exist, is empty or holds an earlier report, and can be created.
- * Also cleans up after a killed process that was writing there. `shown` names the folder in messages.
+ * Throws `UserError` unless a report can be written to `folder`: it does not exist, is empty or holds an earlier
+ * report, and can be created. Also cleans up after a killed process that was writing there. `shown` names the folder in
+ * messages.
  */
 export function checkReportFolder(folder: string, shown: string): void {
   try {
@@ -51,8 +52,8 @@ function cleanUp(folder: string): void {
 export type ReportFiles = ReadonlyMap<string, string | Uint8Array | Iterable<string | Uint8Array>>;
 
 /**
- * Writes a report completely or not at all: into a temporary folder, which then replaces the earlier report. Of two concurrent writers the
- * later one wins.
+ * Writes a report completely or not at all: into a temporary folder, which then replaces the earlier report. Of two
+ * concurrent writers the later one wins.
  */
 export async function writeReportFolder(
   folder: string,
@@ -115,7 +116,9 @@ async function moveAside(target: string, shown: string): Promise<string | null> 
   }
 }
 
-/** Files of a report, a comparison, a sweep, an exploration or a tuning. A folder with any other file is never replaced. */
+/**
+ * Files of a report, a comparison, a sweep, an exploration or a tuning. A folder with any other file is never replaced.
+ */
 const reportFile =
   /^(?:(?:report|comparison|sweep|exploration|tuning)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg)|\.DS_Store)$/;
 

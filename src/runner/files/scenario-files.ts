@@ -3,7 +3,10 @@ import { join, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 
-/** Expands folders into the scenario files (`*.yaml`, `*.yml`) below them, sorted by name; keeps files as they are. Throws `UserError`. */
+/**
+ * Expands folders into the scenario files (`*.yaml`, `*.yml`) below them, sorted by name; keeps files as they are.
+ * Throws `UserError`.
+ */
 export function scenarioFiles(named: readonly string[], cwd: string): string[] {
   return named.flatMap((path) => {
     if (!isFolder(resolve(cwd, path))) return [path];

@@ -13,14 +13,17 @@ export interface Leftover {
 }
 
 /**
- * A path for a temporary file or folder beside `target`, where renaming it moves no data. Unique, hidden from `ls`, and it names its process, so that
- * `leftoversOf` recognizes it once that process is dead: `.report.json.new-1f2e3d4c-4711-0a1b2c3d4e5f`.
+ * A path for a temporary file or folder beside `target`, where renaming it moves no data. Unique, hidden from `ls`, and
+ * it names its process, so that `leftoversOf` recognizes it once that process is dead:
+ * `.report.json.new-1f2e3d4c-4711-0a1b2c3d4e5f`.
  */
 export function temporaryName(target: string, purpose: Purpose): string {
   return join(dirname(target), `${ownStart(target, purpose)}${randomBytes(6).toString("hex")}`);
 }
 
-/** The temporary files and folders beside `target` that this process has made for that purpose, in any of its threads. */
+/**
+ * The temporary files and folders beside `target` that this process has made for that purpose, in any of its threads.
+ */
 export function ownTemporaries(target: string, purpose: Purpose): string[] {
   const start = ownStart(target, purpose);
   const names = namesIn(dirname(target)).filter((name) => name.startsWith(start));
@@ -46,7 +49,10 @@ export function leftoversOf(target: string): Leftover[] {
 
 const ending = /^(new|old|probe)-([\da-f]{8})-(\d{1,10})-[\da-f]{12}$/;
 
-/** Milliseconds after which the process of another machine, which cannot be asked, counts as dead. Writing takes seconds. */
+/**
+ * Milliseconds after which the process of another machine, which cannot be asked, counts as dead. Writing takes
+ * seconds.
+ */
 const maxAge = 24 * 3600 * 1000;
 
 /** Whether a process of this machine runs. */

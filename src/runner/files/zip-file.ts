@@ -27,8 +27,8 @@ const maxDirectory = 128 * 1024 * 1024;
 const options = { autoClose: false, decodeStrings: false, validateEntrySizes: false };
 
 /**
- * Opens a zip archive. Support bundles have gigabytes: only the directory at the archive's end is read, and the entries that are asked for. Rejects
- * with `UnsuitableFile` when the archive is damaged.
+ * Opens a zip archive. Support bundles have gigabytes: only the directory at the archive's end is read, and the entries
+ * that are asked for. Rejects with `UnsuitableFile` when the archive is damaged.
  */
 export async function openZip(path: string): Promise<ZipFile> {
   const file = openRegularFile(path);

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { codeFolder, packageVersion } from "../../report/package-folder.ts";
 
 /**
- * Identifies the code that determines results: the version of the package and a digest of its simulation code, since two builds of one version may
- * differ. Equal on all machines with the same package.
+ * Identifies the code that determines results: the version of the package and a digest of its simulation code, since
+ * two builds of one version may differ. Equal on all machines with the same package.
  */
 export function engineVersion(): string {
   version ??= `${packageVersion()}+${typeof bundledEngine === "undefined" ? digest() : bundledEngine}`;

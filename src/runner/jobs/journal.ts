@@ -9,8 +9,8 @@ import { fileError } from "../../node/files/file-error.ts";
 import { openRegularFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
 
-// A journal is a file with a line for each finished run, each with a checksum. Whatever ends the program, earlier lines stay readable, and a torn last line
-// is detected.
+// A journal is a file with a line for each finished run, each with a checksum. Whatever ends the program, earlier lines
+// stay readable, and a torn last line is detected.
 
 /** What the lines of a kind of journal say. */
 export interface JournalFormat<Entry extends Keyed> {
@@ -200,7 +200,9 @@ async function findLines<Entry extends Keyed>(
 /** Bytes; a line has less than ten thousand. Longer ones are damaged, and not held in memory. */
 const maxLine = 64 * 1024;
 
-/** The lines of a file with their offsets, also a last one without an end; `bytes` is null for a line that is too long. */
+/**
+ * The lines of a file with their offsets, also a last one without an end; `bytes` is null for a line that is too long.
+ */
 async function* linesIn(file: number): AsyncGenerator<{ readonly start: number; readonly bytes: Buffer | null }> {
   const chunk = Buffer.alloc(16 * maxLine);
   let rest = Buffer.alloc(0);

@@ -2,7 +2,10 @@ import { resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { type JournalFormat, JournalReader, type Keyed } from "./journal.ts";
 
-/** Opens journals for as long as `action` lasts; `cwd` is what their paths are relative to. Rejects with `UserError` when one is missing. */
+/**
+ * Opens journals for as long as `action` lasts; `cwd` is what their paths are relative to. Rejects with `UserError`
+ * when one is missing.
+ */
 export async function withJournals<Entry extends Keyed, Result>(
   journals: readonly string[],
   { format, cwd }: { readonly format: JournalFormat<Entry>; readonly cwd: string },

@@ -5,8 +5,8 @@ import { measureWindow } from "../../scenario/measure-window.ts";
 import { metricByName } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
-// Most expectations are judged from the metrics that every run of a sweep keeps, so that a budget can be changed without running anything again.
-// The others are part of what a run measures, and of its key.
+// Most expectations are judged from the metrics that every run of a sweep keeps, so that a budget can be changed
+// without running anything again. The others are part of what a run measures, and of its key.
 
 /** The expectations whose values are not among the metrics of a run, without what does not affect those values. */
 export function measuredExpectations(scenario: Scenario): Expectation[] {

@@ -14,8 +14,8 @@ export interface QueueConnection {
 }
 
 /**
- * Connects to the server of a queue. When it is lost later, commands wait until it is back, and `warn` gets a line. Rejects with `UserError` when there
- * is no server, it refuses the connection, or it is part of a Redis Cluster.
+ * Connects to the server of a queue. When it is lost later, commands wait until it is back, and `warn` gets a line.
+ * Rejects with `UserError` when there is no server, it refuses the connection, or it is part of a Redis Cluster.
  */
 export async function connectQueue(address: QueueAddress, warn: (text: string) => void): Promise<QueueConnection> {
   const { Redis } = await load(() => import("ioredis"));
@@ -84,7 +84,10 @@ export async function connectQueue(address: QueueAddress, warn: (text: string) =
   };
 }
 
-/** The duplicates that will be made of a connection. BullMQ makes one to wait for runs, and may be unable to close it when the server is lost. */
+/**
+ * The duplicates that will be made of a connection. BullMQ makes one to wait for runs, and may be unable to close it
+ * when the server is lost.
+ */
 function duplicatesOf(redis: Redis): readonly Redis[] {
   const others: Redis[] = [];
   const duplicate = redis.duplicate.bind(redis);
@@ -110,7 +113,10 @@ function noticeSilence(redis: Redis): void {
   redis.ping().then(heard, heard);
 }
 
-/** Waits until a user of the connection is ready. Closes the connection and rejects with `UserError` when the server is lost before. */
+/**
+ * Waits until a user of the connection is ready. Closes the connection and rejects with `UserError` when the server is
+ * lost before.
+ */
 export async function untilReady(
   user: { waitUntilReady(): Promise<unknown> },
   connection: QueueConnection,

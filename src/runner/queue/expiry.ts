@@ -1,10 +1,13 @@
 import type { Redis } from "ioredis";
 import { keepSeconds, prefix, queueName } from "./run-queue.ts";
 
-// BullMQ removes old results only when another job of their queue finishes, and the queue of a replaced version never gets one.
-// So the server is told to expire every key itself.
+// BullMQ removes old results only when another job of their queue finishes, and the queue of a replaced version never
+// gets one. So the server is told to expire every key itself.
 
-/** The keys that BullMQ keeps for a queue, but for `stalled-check`, whose own short expiry times the search for dead workers. */
+/**
+ * The keys that BullMQ keeps for a queue, but for `stalled-check`, whose own short expiry times the search for dead
+ * workers.
+ */
 const queueKeys = ["wait", "active", "stalled", "completed", "failed", "meta", "id", "events", "marker"];
 
 /** Lets a run, and later its result, live for another `keepSeconds`. */
@@ -12,7 +15,9 @@ export function keepRun(redis: Redis, jobId: string): Promise<void> {
   return keep(redis, [jobId]);
 }
 
-/** The same for the queue's own keys. A list that was empty meanwhile has lost its expiry, so this has to be repeated. */
+/**
+ * The same for the queue's own keys. A list that was empty meanwhile has lost its expiry, so this has to be repeated.
+ */
 export function keepQueue(redis: Redis): Promise<void> {
   return keep(redis, queueKeys);
 }

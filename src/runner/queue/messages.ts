@@ -4,7 +4,8 @@ import { metricByName } from "../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../scenario/metrics/meaning.ts";
 import { runDetails } from "../jobs/run-details.ts";
 
-// Messages that travel through the server. Others may write to it, too: everything is checked with these schemas before use.
+// Messages that travel through the server. Others may write to it, too: everything is checked with these schemas before
+// use.
 
 /** A run to do. */
 export const queuedRun = z.object({

@@ -10,7 +10,10 @@ const timeoutMs = 20;
 
 export type Role = "workers" | "studies";
 
-/** Registers a participant, or renews it, and keeps its queue from expiring. Uses the clock of the server, since those of the machines may differ. */
+/**
+ * Registers a participant, or renews it, and keeps its queue from expiring. Uses the clock of the server, since those
+ * of the machines may differ.
+ */
 export async function heartbeat(redis: Redis, role: Role, who: Participant): Promise<void> {
   const now = await serverTime(redis);
   await redis.zadd(keyOf(role), now, JSON.stringify(who));

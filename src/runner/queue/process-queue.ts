@@ -31,8 +31,9 @@ export interface WorkerOptions {
 }
 
 /**
- * Processes the runs of a queue until it is interrupted or idle. An interrupt returns the runs under way to the queue for other workers. Rejects with
- * `UserError` when the server cannot be reached, or when the worker is idle because the server refuses its commands. A lost server is waited for.
+ * Processes the runs of a queue until it is interrupted or idle. An interrupt returns the runs under way to the queue
+ * for other workers. Rejects with `UserError` when the server cannot be reached, or when the worker is idle because the
+ * server refuses its commands. A lost server is waited for.
  */
 export async function processQueue(options: WorkerOptions, simulator: Simulator, io: Io): Promise<void> {
   const { address, signer, jobs, idle } = options;
@@ -161,7 +162,10 @@ function aborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
 }
 
-/** Versions of which a worker says that studies wait for them: anybody who can write to the server can make up any number. */
+/**
+ * Versions of which a worker says that studies wait for them: anybody who can write to the server can make up any
+ * number.
+ */
 const maxWarnings = 5;
 
 /** Announces this worker, and warns once for each other version that studies wait for. */

@@ -13,7 +13,10 @@ export interface QueueAddress {
   readonly shown: string;
 }
 
-/** The address from `--queue`, or else from the environment, which hides a password from lists of processes. Null when there is none. */
+/**
+ * The address from `--queue`, or else from the environment, which hides a password from lists of processes. Null when
+ * there is none.
+ */
 export function readQueueAddress(
   option: string | undefined,
   env: Readonly<Record<string, string | undefined>>,
@@ -25,7 +28,10 @@ export function readQueueAddress(
 
 export const queueVariable = "GOSSIPSIM_QUEUE";
 
-/** Parses `redis://user:password@host:6379/0`, of which only the host is required; `rediss://` means TLS. `source` names the origin in errors. */
+/**
+ * Parses `redis://user:password@host:6379/0`, of which only the host is required; `rediss://` means TLS. `source` names
+ * the origin in errors.
+ */
 export function parseQueueAddress(text: string, source: string): QueueAddress {
   const [, protocol, user, word, host, port = "6379", database = "0"] = form.exec(text) ?? [];
   const username = decoded(user);

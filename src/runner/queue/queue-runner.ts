@@ -23,9 +23,9 @@ export interface QueueRunnerOptions {
 }
 
 /**
- * Has the runs of a sweep done by `gossipsim worker` on any number of machines. Results from earlier sweeps are used; runs that the server has lost
- * are requested again. `close` leaves requested runs to the workers. Rejects with `UserError` when the server cannot be reached; if it is lost later,
- * the runner waits for it.
+ * Has the runs of a sweep done by `gossipsim worker` on any number of machines. Results from earlier sweeps are used;
+ * runs that the server has lost are requested again. `close` leaves requested runs to the workers. Rejects with
+ * `UserError` when the server cannot be reached; if it is lost later, the runner waits for it.
  */
 export async function queueRunner(
   address: QueueAddress,

@@ -29,8 +29,8 @@ export function queueOptions(redis: Redis): QueueOptions {
 }
 
 /**
- * A worker renews its lock on a run every few seconds from its main thread. The run of a dead worker is available again after 8 to 16 seconds; a run that has
- * killed ten workers fails.
+ * A worker renews its lock on a run every few seconds from its main thread. The run of a dead worker is available again
+ * after 8 to 16 seconds; a run that has killed ten workers fails.
  */
 export function workerOptions(redis: Redis): WorkerOptions {
   return { connection: redis, prefix, autorun: false, lockDuration: 8000, stalledInterval: 4000, maxStalledCount: 10 };

@@ -28,7 +28,10 @@ export function encodeScenario(scenario: Scenario): ScenarioBody {
   return { hash: hashOf(text), bytes: gzipSync(text) };
 }
 
-/** Throws `UserError` when the bytes do not match the hash. Only the outline of the scenario is checked: with wrong details the run fails. */
+/**
+ * Throws `UserError` when the bytes do not match the hash. Only the outline of the scenario is checked: with wrong
+ * details the run fails.
+ */
 export function readScenario({ hash, bytes }: ScenarioBody): Scenario {
   const text = unpacked(bytes);
   if (hashOf(text) !== hash) throw new UserError("the scenario in the queue does not match its hash");
@@ -56,7 +59,10 @@ function parsed(text: string): unknown {
   }
 }
 
-/** Bytes of a scenario when unpacked. A hundred thousand nodes take ten mebibytes; parsing takes several times as much memory. */
+/**
+ * Bytes of a scenario when unpacked. A hundred thousand nodes take ten mebibytes; parsing takes several times as much
+ * memory.
+ */
 const maxBytes = 32 * 1024 * 1024;
 
 /** The only member of an object that stands for a number JSON cannot express. No scenario has a member of this name. */

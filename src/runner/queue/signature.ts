@@ -13,8 +13,9 @@ export const signedMessage = z.object({ text: z.string(), signature: z.string().
 export type SignedMessage = z.infer<typeof signedMessage>;
 
 /**
- * Signs what travels through the server of a queue with HMAC-SHA-256. A signature covers the role of the sender and the id of the job, so a result
- * cannot pass for that of another run, nor a request for a result. Without a key everything is accepted.
+ * Signs what travels through the server of a queue with HMAC-SHA-256. A signature covers the role of the sender and the
+ * id of the job, so a result cannot pass for that of another run, nor a request for a result. Without a key everything
+ * is accepted.
  */
 export class Signer {
   readonly #key: string | null;
@@ -28,7 +29,10 @@ export class Signer {
     return { text, signature: this.#signatureOf(role, jobId, text) };
   }
 
-  /** The signed value, still to be checked for its form. Null when the signature is missing or wrong, or it is not a signed message. */
+  /**
+   * The signed value, still to be checked for its form. Null when the signature is missing or wrong, or it is not a
+   * signed message.
+   */
   open(role: "request" | "result", jobId: string, message: unknown): unknown {
     const { success, data } = signedMessage.safeParse(message);
     if (!success) return null;

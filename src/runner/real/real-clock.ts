@@ -3,8 +3,8 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { Waker } from "../waker.ts";
 
 /**
- * Drives a scheduler by the machine's clock: events run at their time, or as soon after it as the process can. External events, such as data
- * from a socket, enter through `enter`.
+ * Drives a scheduler by the machine's clock: events run at their time, or as soon after it as the process can. External
+ * events, such as data from a socket, enter through `enter`.
  */
 export class RealClock {
   readonly lateness = new Lateness();
@@ -61,7 +61,8 @@ export class RealClock {
           setTimeout(step, wait);
           return;
         }
-        // A timer would be late by up to a millisecond. So the last ones pass in short naps, with a look at the sockets after each.
+        // A timer would be late by up to a millisecond. So the last ones pass in short naps, with a look at the sockets
+        // after each.
         wait = Math.min(nap, (next - this.#now) / 1e6);
         if (wait > 0) this.#waker.sleep(wait);
         this.#waker.arm();
@@ -91,7 +92,10 @@ class Lateness {
   #total: Duration = 0;
   max: Duration = 0;
 
-  /** Records a turn of the event loop, `late` of which was unplanned: events that became due in that part waited until its end. */
+  /**
+   * Records a turn of the event loop, `late` of which was unplanned: events that became due in that part waited until
+   * its end.
+   */
   add(turn: Duration, late: Duration): void {
     this.#waits += (late * late) / 2;
     this.#total += turn;

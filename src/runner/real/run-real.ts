@@ -13,8 +13,9 @@ import { RealClock } from "./real-clock.ts";
 import { RealHost } from "./real-host.ts";
 
 /**
- * Runs a scenario's cluster in real time: each node is a gRPC server on a port of its own. Connections lead through the scenario's network, which delays,
- * drops and limits what passes; workload, faults and probes are those of a simulation. The servers run in `threads`, the rest in this one.
+ * Runs a scenario's cluster in real time: each node is a gRPC server on a port of its own. Connections lead through the
+ * scenario's network, which delays, drops and limits what passes; workload, faults and probes are those of a
+ * simulation. The servers run in `threads`, the rest in this one.
  */
 export async function runReal(
   scenario: Scenario,
@@ -67,8 +68,9 @@ function withFreeProcessors(scenario: Scenario): Scenario {
 }
 
 /**
- * Reports what the hosts' sockets carry, and what TCP/IP adds to it. Whatever is not a protobuf message counts as framing: that of gRPC and HTTP/2, with all
- * that opens streams and keeps connections alive. What compression saves is missing from the messages.
+ * Reports what the hosts' sockets carry, and what TCP/IP adds to it. Whatever is not a protobuf message counts as
+ * framing: that of gRPC and HTTP/2, with all that opens streams and keeps connections alive. What compression saves is
+ * missing from the messages.
  */
 class WireBytes implements NetworkObserver {
   readonly messageReached = null;

@@ -31,7 +31,9 @@ async function warmUp({ scenario, seed }: SimulationJob, threads: GrpcThreads): 
   await runReal({ ...scenario, faults: [], stop: null, duration }, { seed, probes: [] }, threads);
 }
 
-/** A twentieth of the mean latency between two sites, but half a millisecond in any case: timers are no more precise. */
+/**
+ * A twentieth of the mean latency between two sites, but half a millisecond in any case: timers are no more precise.
+ */
 function tolerated({ scenario }: SimulationJob): number {
   const { latency, sites } = scenario.network;
   const between = latency.filter((_, index) => sites.length === 1 || index % (sites.length + 1) > 0);

@@ -10,8 +10,8 @@ export interface TunnelOwner {
 }
 
 /**
- * One end of a connection that the scenario's network carries, with its latency, jitter, rates, losses and partitions, in real time. To gRPC it is a
- * socket.
+ * One end of a connection that the scenario's network carries, with its latency, jitter, rates, losses and partitions,
+ * in real time. To gRPC it is a socket.
  */
 export class Tunnel extends Duplex {
   /** Its end in the scenario's network. */

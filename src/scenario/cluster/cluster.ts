@@ -33,7 +33,8 @@ export function resolveCluster(
     nodes,
     join,
     ...(overlay === undefined ? {} : { overlay }),
-    // Stored digests of the settings depend on the order of members, in which `ids` comes early only where it is written.
+    // Stored digests of the settings depend on the order of members, in which `ids` comes early only where it is
+    // written.
     start:
       start.ids === undefined
         ? { as, dialSelf, within, listen, order, ids }
@@ -128,8 +129,9 @@ function placeNodes(
 }
 
 /**
- * The cluster grown to `count` nodes in the same proportions. The written nodes keep their ids, so that what refers to them keeps its meaning; their
- * copies follow, round after round, and a last round that is not full is spread evenly over them.
+ * The cluster grown to `count` nodes in the same proportions. The written nodes keep their ids, so that what refers to
+ * them keeps its meaning; their copies follow, round after round, and a last round that is not full is spread evenly
+ * over them.
  */
 function grown(nodes: readonly NodePlace[], count: number): NodePlace[] {
   const { length } = nodes;

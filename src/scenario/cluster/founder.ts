@@ -1,6 +1,7 @@
 /**
- * The node that makes a new cluster: the first that all other members find through their join lists, over others too. Wherever else it was made, some would
- * look for it in vain; where there is no such node, it is the first. `lists` are by node id - 1.
+ * The node that makes a new cluster: the first that all other members find through their join lists, over others too.
+ * Wherever else it was made, some would look for it in vain; where there is no such node, it is the first. `lists` are
+ * by node id - 1.
  */
 export function founderOf(members: readonly number[], lists: readonly (readonly number[])[]): number {
   const [first = 0] = members;

@@ -35,8 +35,9 @@ export interface NamedNodes {
 export type NodeWords = (ids: readonly number[]) => string;
 
 /**
- * As a scenario's author names nodes: `eu and node 7`, `all nodes`. Nodes that are neither a whole group nor a whole site are named by their ids.
- * The `preferred` names are tried first. The result is one line, whatever the names contain.
+ * As a scenario's author names nodes: `eu and node 7`, `all nodes`. Nodes that are neither a whole group nor a whole
+ * site are named by their ids. The `preferred` names are tried first. The result is one line, whatever the names
+ * contain.
  */
 export function nodeWords(places: readonly NodeSite[], preferred: readonly NamedNodes[] = []): NodeWords {
   const sets = [...preferred.toSorted(largestFirst), ...namedSets(places)];
@@ -55,7 +56,10 @@ export function nodeWords(places: readonly NodeSite[], preferred: readonly Named
   };
 }
 
-/** The largest first, and a group before a site with the same nodes, since the author named it. A single site is not mentioned. */
+/**
+ * The largest first, and a group before a site with the same nodes, since the author named it. A single site is not
+ * mentioned.
+ */
 function namedSets(places: readonly NodeSite[]): NamedNodes[] {
   const groups = setsBy(places, ({ group }) => group).filter(({ name }) => name !== "");
   const sites = setsBy(places, ({ site }) => site);

@@ -2,7 +2,9 @@ import { suggestion } from "../nearest-name.ts";
 import { show } from "../written.ts";
 import type { Cluster, Localities, NodePlace, Tiers } from "./settings.ts";
 
-/** Placeholders in a text that differs between nodes: the node's id, its site and, where there are groups, its group. */
+/**
+ * Placeholders in a text that differs between nodes: the node's id, its site and, where there are groups, its group.
+ */
 export function placeholders(nodes: Cluster["nodes"]): string[] {
   const hasGroups = nodes.some(({ group }) => group !== "");
   return hasGroups ? ["{node}", "{site}", "{group}"] : ["{node}", "{site}"];

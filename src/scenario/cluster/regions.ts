@@ -2,7 +2,10 @@ import { tidyName } from "../spelling.ts";
 import { filledIn, tiersOfGroups } from "./placeholders.ts";
 import type { Localities, NodePlace } from "./settings.ts";
 
-/** The sites that are zones of a region by their names: `eu-west-a` and `eu-west/b` of `eu-west`, `us-east-1a` of `us-east-1`. */
+/**
+ * The sites that are zones of a region by their names: `eu-west-a` and `eu-west/b` of `eu-west`, `us-east-1a` of
+ * `us-east-1`.
+ */
 export function zonesOf(region: string, sites: readonly string[]): number[] {
   const name = tidyName(region);
   const rest = /\d$/.test(name) ? /^(?:[-_/.: ].|[a-z]$)/ : /^[-_/.: ]./;

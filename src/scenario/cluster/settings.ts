@@ -19,11 +19,14 @@ export interface Cluster extends Localities {
   /** Fixed connections, with which `join` is not used. Absent where the cluster organizes itself. */
   readonly overlay?: FixedOverlay;
   readonly start: {
-    /** `new`: the first node makes the cluster, and the others join it. `restart`: all have been members before, and know each other's addresses. */
+    /**
+     * `new`: the first node makes the cluster, and the others join it. `restart`: all have been members before, and
+     * know each other's addresses.
+     */
     readonly as: "new" | "restart";
     /**
-     * When a node that joins a new cluster gets its id: with its start, or once it has connected, either after a round trip to the first range or after
-     * a fixed time. Until then it publishes nothing.
+     * When a node that joins a new cluster gets its id: with its start, or once it has connected, either after a round
+     * trip to the first range or after a fixed time. Until then it publishes nothing.
      */
     readonly ids: "at-start" | "round-trip" | Duration;
     /** Whether a node also dials its own address where it is in its join list. */

@@ -5,7 +5,10 @@ import type { FieldPath } from "../written.ts";
 import type { DeclaredUse } from "./background-schema.ts";
 import type { BackgroundSettings } from "./settings.ts";
 
-/** Fills in the options that the scenario leaves to the release. Those that the release does not have lapse, so that any scenario can try another one. */
+/**
+ * Fills in the options that the scenario leaves to the release. Those that the release does not have lapse, so that any
+ * scenario can try another one.
+ */
 export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems, remarks }: Context): BackgroundSettings {
   const { version: use, ...written } = typeof declared === "string" ? { version: declared } : declared;
   const own = { ...written };

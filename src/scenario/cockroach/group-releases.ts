@@ -12,7 +12,10 @@ export function clusterRelease(protocol: ProtocolSettings, workload: readonly Wo
   return { protocol, background: workload.find((item) => "use" in item) ?? null };
 }
 
-/** The same node after an upgrade: options that the scenario set to something else than the old release's stay, and so does its policy. */
+/**
+ * The same node after an upgrade: options that the scenario set to something else than the old release's stay, and so
+ * does its policy.
+ */
 export function upgraded(
   { protocol, background }: NodeRelease,
   to: Release,
@@ -24,7 +27,10 @@ export function upgraded(
   };
 }
 
-/** Finds the groups that have a `protocol` or a `use` of their own. Fields that a group does not set are those of the cluster. */
+/**
+ * Finds the groups that have a `protocol` or a `use` of their own. Fields that a group does not set are those of the
+ * cluster.
+ */
 export function resolveGroupReleases(
   groups: NonNullable<DeclaredCluster["groups"]>,
   rest: NodeRelease,

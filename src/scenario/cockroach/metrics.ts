@@ -8,7 +8,9 @@ export const cockroachKinds = [
   "response-forward",
 ] as const;
 
-/** Metrics of the catalog that only its runs have, besides those of its kinds; a distribution stands for its statistics. */
+/**
+ * Metrics of the catalog that only its runs have, besides those of its kinds; a distribution stands for its statistics.
+ */
 export const cockroachMetrics = [
   "bytes.stamps",
   "bytes.identity",

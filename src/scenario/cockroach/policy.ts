@@ -4,7 +4,9 @@ import type { Scenario } from "../scenario.ts";
 import type { DeclaredRelease } from "./schema.ts";
 import { cockroachSettings, type PolicyName, type ProtocolSettings } from "./settings.ts";
 
-/** The same settings under that policy. The shipped one is left out, as every default is that came after the baselines. */
+/**
+ * The same settings under that policy. The shipped one is left out, as every default is that came after the baselines.
+ */
 export function withPolicy(
   { policy: _, ...settings }: Omit<ProtocolSettings, "policy"> & { readonly policy?: unknown },
   policy: PolicyName,

@@ -13,10 +13,15 @@ export interface RecoveryDeadline {
   readonly wayBack: Duration;
 }
 
-/** How long a value may take to reach everybody in a connected network without faults, if no connection is overloaded. */
+/**
+ * How long a value may take to reach everybody in a connected network without faults, if no connection is overloaded.
+ */
 export const spread: Duration = 6 * second;
 
-/** By the timers of the protocol: both sides notice that a connection is dead, the sentinel runs out, and then each address is tried in turn. */
+/**
+ * By the timers of the protocol: both sides notice that a connection is dead, the sentinel runs out, and then each
+ * address is tried in turn.
+ */
 export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const { cluster, network, workload, faults } = scenario;
   const protocol = cockroachSettings(scenario);

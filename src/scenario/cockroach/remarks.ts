@@ -90,7 +90,10 @@ function separateParts({ cluster: { join, nodes } }: Scenario): string[] {
   return [`the join lists leave ${members.size} parts that never hear of each other: nodes ${shown}`];
 }
 
-/** Nodes whose join lists do not lead to the one that makes the cluster. Parts that never hear of each other are named already. */
+/**
+ * Nodes whose join lists do not lead to the one that makes the cluster. Parts that never hear of each other are named
+ * already.
+ */
 function strandedNodes(scenario: Scenario): string[] {
   const { join, start, nodes } = scenario.cluster;
   if (join.kind !== "lists" || start.ids === "at-start" || separateParts(scenario).length > 0) return [];

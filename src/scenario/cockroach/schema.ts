@@ -25,8 +25,8 @@ export const version = () =>
   ) as z.ZodType as z.ZodType<Release, Release | number | `${number}`>;
 
 /**
- * The full name for the number of a release; any other value as it is. YAML reads an unquoted 2.0 as 2, which is the number of no
- * release, so that it is refused rather than guessed.
+ * The full name for the number of a release; any other value as it is. YAML reads an unquoted 2.0 as 2, which is the
+ * number of no release, so that it is refused rather than guessed.
  */
 function releaseName(value: unknown): unknown {
   if (typeof value !== "string" && typeof value !== "number") return value;

@@ -8,8 +8,9 @@ const leaseShare = 1 / 3;
 const maxSteps = 16;
 
 /**
- * Draws after how many changes a store publishes its descriptor ahead of its turn. Ranges and leases have a threshold each. A change is as
- * likely to concern a lease as a range, and as likely to add one as to remove one: the cluster is rebalancing, not growing.
+ * Draws after how many changes a store publishes its descriptor ahead of its turn. Ranges and leases have a threshold
+ * each. A change is as likely to concern a lease as a range, and as likely to add one as to remove one: the cluster is
+ * rebalancing, not growing.
  *
  * Rules: B.12.
  */

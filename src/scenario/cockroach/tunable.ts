@@ -2,7 +2,10 @@ import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { Tunable, TuningContext } from "../../protocols/tunable.ts";
 
-/** The constants that shape the overlay and the batches. Options that change the wire format or what nodes publish are no matter of tuning. */
+/**
+ * The constants that shape the overlay and the batches. Options that change the wire format or what nodes publish are
+ * no matter of tuning.
+ */
 const shipped: Tunable = {
   batchDelay: ["0 s", "1 ms", "2 ms", "5 ms", "10 ms", "20 ms", "50 ms", "100 ms", "200 ms"],
   minPeers: [2, 3, 4, 5, 6, 8, 12],

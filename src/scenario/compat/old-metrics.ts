@@ -1,4 +1,5 @@
-// The metrics of the two builds of 0.1.0, in the order of their catalogs. Journals of version 1 have values in this order, and no names.
+// The metrics of the two builds of 0.1.0, in the order of their catalogs. Journals of version 1 have values in this
+// order, and no names.
 
 /** At commit cbb1cd80. */
 export const metricsOfLaterBuild: readonly string[] = namesIn(`

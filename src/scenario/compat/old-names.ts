@@ -1,4 +1,5 @@
-// The names that results had at commit 2e5641a. They are added where a result leaves gossipsim, and taken off where one comes in.
+// The names that results had at commit 2e5641a. They are added where a result leaves gossipsim, and taken off where one
+// comes in.
 import { changedAt, type Members, type Renamed, under, withOldNames } from "./renamed.ts";
 
 export const renamedInScenario: readonly Renamed[] = [

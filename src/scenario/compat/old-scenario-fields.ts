@@ -4,8 +4,8 @@ import type { Entry, Written, WrittenMapping } from "../written.ts";
 const besideUse: readonly string[] = ["storesPerNode", "storeSize"];
 
 /**
- * A scenario with the fields of commit 2e5641a moved to where they belong today; values keep their places in the file. An old field wins over the
- * present one, since both are there only when an old `--set` meets a newer file.
+ * A scenario with the fields of commit 2e5641a moved to where they belong today; values keep their places in the file.
+ * An old field wins over the present one, since both are there only when an old `--set` meets a newer file.
  */
 export function withPresentFields(tree: WrittenMapping): WrittenMapping {
   const withWorkload = changedEntry(tree, "workload", (workload) =>

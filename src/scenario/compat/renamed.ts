@@ -1,12 +1,14 @@
 /**
- * A member of plain data that had another name in an earlier release: the path to it, such as `runs[].metrics`, and its old name. In a list of
- * them, inner members come before the members that contain them.
+ * A member of plain data that had another name in an earlier release: the path to it, such as `runs[].metrics`, and its
+ * old name. In a list of them, inner members come before the members that contain them.
  */
 export type Renamed = readonly [path: string, old: string];
 
 export type Members = Readonly<Record<string, unknown>>;
 
-/** A copy in which each renamed member is there under its old name, too. What is not on a path is shared with `value`. */
+/**
+ * A copy in which each renamed member is there under its old name, too. What is not on a path is shared with `value`.
+ */
 export function withOldNames<Value>(value: Value, renamed: readonly Renamed[]): Value {
   return renamed.reduce((result, [path, old]) => {
     const [parent, name] = split(path);
@@ -14,7 +16,10 @@ export function withOldNames<Value>(value: Value, renamed: readonly Renamed[]): 
   }, value);
 }
 
-/** A copy in which members have only their present names, in the same order. Where both names are there, the present one counts. */
+/**
+ * A copy in which members have only their present names, in the same order. Where both names are there, the present one
+ * counts.
+ */
 export function withNewNames<Value>(value: Value, renamed: readonly Renamed[]): Value {
   return renamed.reduceRight((result, [path, old]) => {
     const [parent, name] = split(path);

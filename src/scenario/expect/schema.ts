@@ -31,7 +31,8 @@ import {
 import { show } from "../written.ts";
 
 /**
- * What may stand under `expect`: for each metric, and for each distribution (meaning its worst value), one expectation or a list of them.
+ * What may stand under `expect`: for each metric, and for each distribution (meaning its worst value), one expectation
+ * or a list of them.
  */
 export function expectationFields() {
   /** Metrics of one unit and the same qualifiers are alike. */

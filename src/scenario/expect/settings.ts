@@ -5,11 +5,16 @@ export interface Expectation {
   /** Name in the list of metrics (metrics.ts). */
   readonly metric: string;
   readonly scope: Scope;
-  /** Which value of several seeds is meant: `worst` of all, or their mean, median, or the value that all but 5 % of the seeds stay within. */
+  /**
+   * Which value of several seeds is meant: `worst` of all, or their mean, median, or the value that all but 5 % of the
+   * seeds stay within.
+   */
   readonly over: "worst" | "mean" | "median" | "p95";
   readonly min: number | null;
   readonly max: number | null;
-  /** Of a dissemination time: the share of the versions that must be within `max`. Absent: the metric itself must be. */
+  /**
+   * Of a dissemination time: the share of the versions that must be within `max`. Absent: the metric itself must be.
+   */
   readonly share?: number;
 }
 

@@ -6,7 +6,10 @@ import { wildcard } from "../wildcard.ts";
 import { show } from "../written.ts";
 import type { DeclaredTolerance } from "./schema.ts";
 
-/** How far which metrics may be from the baseline, in the order in which it is written: a later entry holds over an earlier one. */
+/**
+ * How far which metrics may be from the baseline, in the order in which it is written: a later entry holds over an
+ * earlier one.
+ */
 export function resolveTolerances(declared: DeclaredTolerance | undefined, problems: Problems): Scenario["tolerances"] {
   if (declared === undefined) return [];
   if (typeof declared === "number") return [{ metrics: "*", tolerance: declared }];

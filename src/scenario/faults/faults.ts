@@ -31,7 +31,9 @@ export function resolveFaults(
   return faults;
 }
 
-/** When the last consequence of a fault is over, as far as that is certain; of one that does not end, when it has begun. */
+/**
+ * When the last consequence of a fault is over, as far as that is certain; of one that does not end, when it has begun.
+ */
 export function endOfFault(fault: Fault): Time {
   return fault.kind === "churn" ? fault.until : lastBeginning(fault) + steps(fault) + lasts(fault);
 }

@@ -3,7 +3,10 @@ import type { NamedNodes } from "../cluster/node-words.ts";
 import type { NodePlace } from "../cluster/settings.ts";
 import type { DeclaredFault } from "./schema.ts";
 
-/** The sites and regions that faults name. Reports prefer a group's name to another one for the same nodes, unless the scenario has used that. */
+/**
+ * The sites and regions that faults name. Reports prefer a group's name to another one for the same nodes, unless the
+ * scenario has used that.
+ */
 export function namedTargets(
   faults: readonly DeclaredFault[],
   names: NodeNames,

@@ -51,7 +51,10 @@ export type Fault =
       readonly kind: "stop";
       readonly nodes: Affected;
       readonly each: Duration;
-      /** How long a node continues after announcing that it will stop; it announces this only if the time is more than 0. */
+      /**
+       * How long a node continues after announcing that it will stop; it announces this only if the time is more than
+       * 0.
+       */
       readonly drain: Duration;
       /** Counted from its end. */
       readonly restart: Duration | null;
@@ -125,7 +128,10 @@ export type LinkReach =
   | { readonly kind: "nodes"; readonly nodes: readonly number[] }
   | { readonly kind: "link"; readonly from: number; readonly to: number; readonly oneWay: boolean };
 
-/** When a fault happens: at `at`, or at a random moment of the `within` after it; `times` times, the beginnings `every` apart. */
+/**
+ * When a fault happens: at `at`, or at a random moment of the `within` after it; `times` times, the beginnings `every`
+ * apart.
+ */
 export interface FaultTimes {
   readonly at: Time;
   readonly within: Duration;

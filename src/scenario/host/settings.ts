@@ -28,7 +28,10 @@ export interface HostSettings {
   readonly processor: "own" | "shared";
   /** How many things a processor does at a time; undefined: one. */
   readonly cores?: number;
-  /** The order in which a processor handles pending work: first come, first served, or roughly like one thread of Go's runtime. */
+  /**
+   * The order in which a processor handles pending work: first come, first served, or roughly like one thread of Go's
+   * runtime.
+   */
   readonly order: "arrival" | "go";
   /** What else each node does when infos change. */
   readonly callbacks: readonly CallbackSettings[];

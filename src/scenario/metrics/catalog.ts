@@ -194,7 +194,9 @@ const ofViews = [
 export type ListedMetricName = (typeof list | typeof ofViews)[number]["name"];
 export type MetricName = ListedMetricName | `protocol.${string}`;
 
-/** The one list of metrics behind terminal, Markdown, replications, expectations and baselines, in the order of reading. */
+/**
+ * The one list of metrics behind terminal, Markdown, replications, expectations and baselines, in the order of reading.
+ */
 export const metrics: readonly Metric<MetricName>[] = list;
 
 /** Those, and the ones that runs of CockroachDB's protocol do not have. */

@@ -1,6 +1,9 @@
 import { distributions } from "./catalog.ts";
 
-/** The metrics that one case decides, by the beginnings of their names; those that end with a dot stand for all their statistics. */
+/**
+ * The metrics that one case decides, by the beginnings of their names; those that end with a dot stand for all their
+ * statistics.
+ */
 export const explainable: readonly string[] = [
   "membership.time",
   "recovery.membership",

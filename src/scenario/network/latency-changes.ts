@@ -40,9 +40,10 @@ const kind: TableKind<Column> = {
 };
 
 /**
- * Reads how latencies change over time: a table with the columns `time`, `from`, `to` and `latency`, and one change a row, in any order. Times count from
- * the start of the run, in seconds where no unit is given, or are those of a clock; latencies are milliseconds. With a column `rtt` instead of `latency`,
- * a row is a round trip, half of which each direction takes. Throws `ScenarioError` with all mistakes.
+ * Reads how latencies change over time: a table with the columns `time`, `from`, `to` and `latency`, and one change a
+ * row, in any order. Times count from the start of the run, in seconds where no unit is given, or are those of a clock;
+ * latencies are milliseconds. With a column `rtt` instead of `latency`, a row is a round trip, half of which each
+ * direction takes. Throws `ScenarioError` with all mistakes.
  */
 export function parseLatencyChanges(
   source: ScenarioFile,

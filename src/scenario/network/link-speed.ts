@@ -13,14 +13,19 @@ export function readLinkSpeed({ raw = "", speed = "", units = "", label = "" }: 
   return believable(raw === "" ? Number.NaN : Number(raw)) ?? fromText(`${speed} ${units}`) ?? fromText(label);
 }
 
-/** Bits per second of a speed with its unit, which may count bytes: `100 Mibit`, `12.5 MB/s`. Undefined for other text. */
+/**
+ * Bits per second of a speed with its unit, which may count bytes: `100 Mibit`, `12.5 MB/s`. Undefined for other text.
+ */
 export function readSpeed(text: string): number | undefined {
   const bytes = /(?<=[\d\s]|[kKMGT]i?)(?:B(?=\/s|ps)|[Bb]ytes?)/;
   const speed = fromText(text.replace(bytes, "bit"));
   return speed !== undefined && bytes.test(text) ? believable(8 * speed) : speed;
 }
 
-/** A speed with its unit, as in `10 Gbps`, `<2.5 Gbit/s` (where the bound is all that is known) and `2x10G`, or a name such as `OC-3`. */
+/**
+ * A speed with its unit, as in `10 Gbps`, `<2.5 Gbit/s` (where the bound is all that is known) and `2x10G`, or a name
+ * such as `OC-3`.
+ */
 function fromText(text: string): number | undefined {
   const [, times, metric, prefix = ""] = withPrefix.exec(text) ?? withoutPrefix.exec(text) ?? [];
   if (metric !== undefined) {

@@ -27,8 +27,9 @@ const kind: TableKind<Column> = {
 };
 
 /**
- * Reads measured latencies as quantiles of a factor with mean 1: a table with a column `ms` or `factor` and one measured value a row, in any order; or with
- * a column `quantile` beside it, ascending from 0 to 1. Throws `ScenarioError`.
+ * Reads measured latencies as quantiles of a factor with mean 1: a table with a column `ms` or `factor` and one
+ * measured value a row, in any order; or with a column `quantile` beside it, ascending from 0 to 1. Throws
+ * `ScenarioError`.
  */
 export function parseLatencies(source: ScenarioFile): Quantile[] {
   const table = new HeadedTable(source, kind);
@@ -89,7 +90,10 @@ function valueIn(table: HeadedTable<Column>, row: TableRow, column: Column, unit
   );
 }
 
-/** The distribution that is linear between each two neighbours of the sorted values (Hyndman and Fan 1996, type 7), at most a thousand steps of it. */
+/**
+ * The distribution that is linear between each two neighbours of the sorted values (Hyndman and Fan 1996, type 7), at
+ * most a thousand steps of it.
+ */
 function quantilesOf(values: readonly number[]): Quantile[] {
   const sorted = [...values].sort((a, b) => a - b);
   const steps = Math.min(maxSteps, Math.max(1, sorted.length - 1));

@@ -83,7 +83,10 @@ function resolveChanges(
   return problems.attempt(() => parseLatencyChanges(readFileAt(path), { sites: names, graph: links, duration }), null);
 }
 
-/** What the scenario says of a link's latency takes precedence over the sites' file; paths then are the shortest over these links. */
+/**
+ * What the scenario says of a link's latency takes precedence over the sites' file; paths then are the shortest over
+ * these links.
+ */
 function withLatencies(sites: Sites, described: readonly DescribedLink[]): Sites {
   const count = sites.names.length;
   const stated = new Map(

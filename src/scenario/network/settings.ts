@@ -7,7 +7,10 @@ export interface NetworkSettings {
   readonly sites: readonly string[];
   /** Mean one-way latency from site to site, row-major: `latency[from * sites.length + to]`. */
   readonly latency: readonly Duration[];
-  /** The links that `latency` leads over, where the sites are a graph; null: every pair of sites has a link of its own, without a limit. */
+  /**
+   * The links that `latency` leads over, where the sites are a graph; null: every pair of sites has a link of its own,
+   * without a limit.
+   */
   readonly links: readonly Link[] | null;
   /** Where the sites are, if that is known of all of them. Only for maps: latencies have been derived from it. */
   readonly positions?: readonly Coordinates[];
@@ -22,7 +25,10 @@ export interface NetworkSettings {
   readonly limits: readonly LinkLimit[];
   /** How latencies change during the run, in order; undefined: they do not. In a graph they are those of links. */
   readonly latencyChanges?: readonly LatencyChange[];
-  /** How long after a link of a graph has failed, or is back, paths lead around it, or over it again; undefined: they never change. */
+  /**
+   * How long after a link of a graph has failed, or is back, paths lead around it, or over it again; undefined: they
+   * never change.
+   */
   readonly reroute?: Duration;
   /** Bits per second of one host, shared by all its connections; Infinity for no limit. */
   readonly host: { readonly up: number; readonly down: number };
@@ -80,7 +86,10 @@ export type JitterSettings =
   /** Linear between quantiles, which go from share 0 to share 1. */
   | { readonly kind: "empirical"; readonly quantiles: readonly { readonly share: number; readonly factor: number }[] };
 
-/** What carries the messages, and which of its bytes are counted. What is not counted costs no byte and happens all the same. */
+/**
+ * What carries the messages, and which of its bytes are counted. What is not counted costs no byte and happens all the
+ * same.
+ */
 export interface TransportSettings {
   readonly kind: "none" | "grpc" | "grpc-tls";
   /** `snappy`: really encodes and compresses each message. */

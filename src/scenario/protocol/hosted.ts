@@ -98,8 +98,8 @@ function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: Scenar
 }
 
 /**
- * The scenario with another protocol than CockroachDB's. What only that one has lapses, so that one file can be run with several protocols: `use`, node ids,
- * callbacks, and the releases of groups.
+ * The scenario with another protocol than CockroachDB's. What only that one has lapses, so that one file can be run
+ * with several protocols: `use`, node ids, callbacks, and the releases of groups.
  */
 export function withHosted(scenario: Scenario, { settings, hasMembership }: HostedChoice): Scenario {
   const { cluster, workload, host } = scenario;
@@ -127,7 +127,10 @@ export function cockroachOnlyIn({ workload, faults, cluster }: Scenario): (reado
   ];
 }
 
-/** A remark on the fields that only CockroachDB's protocol reads, if the scenario sets any. Spelled-out defaults do not count. */
+/**
+ * A remark on the fields that only CockroachDB's protocol reads, if the scenario sets any. Spelled-out defaults do not
+ * count.
+ */
 function ignoredFields(
   { cluster, network, host, workload = [], faults }: Declared,
   tree: WrittenMapping,

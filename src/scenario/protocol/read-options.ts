@@ -3,8 +3,8 @@ import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import { suggestion } from "../nearest-name.ts";
 
 /**
- * The options of a user's protocol in base units, with its defaults; as written if it declares none. Throws with the option's path. The scenario's schema
- * cannot do this, since reading a scenario runs no code.
+ * The options of a user's protocol in base units, with its defaults; as written if it declares none. Throws with the
+ * option's path. The scenario's schema cannot do this, since reading a scenario runs no code.
  */
 export function readOptions(
   specs: Readonly<Record<string, OptionSpec>> | undefined,

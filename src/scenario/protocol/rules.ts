@@ -9,7 +9,10 @@ import type { DeclaredOwnWorkload, DeclaredWorkload } from "../workload/schema.t
 import type { WorkloadItem } from "../workload/settings.ts";
 import type { FieldPath } from "../written.ts";
 
-/** An entry of the registry. A protocol whose code is large has only its declarations here, and `runner/drivers.ts` adds its code. */
+/**
+ * An entry of the registry. A protocol whose code is large has only its declarations here, and `runner/drivers.ts` adds
+ * its code.
+ */
 export interface RegisteredProtocol extends Omit<ShippedProtocol, "protocol"> {
   readonly protocol: Protocol | ProtocolDeclarations;
   /** Of a protocol with fields of its own in the scenario format (`scenario/cockroach`). */

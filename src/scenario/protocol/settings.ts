@@ -6,7 +6,9 @@ import type { ModuleCode } from "../workload/settings.ts";
 export interface HostedSettings {
   /** Of a user's protocol: the name of its file, or its own. */
   readonly preset: string;
-  /** Of a shipped protocol: all of them, in base units. Of a user's: as written, since only its code knows their types. */
+  /**
+   * Of a shipped protocol: all of them, in base units. Of a user's: as written, since only its code knows their types.
+   */
   readonly options: Readonly<Record<string, OptionValue>>;
   /** Absent from a shipped protocol. Null: the caller of `simulate` gives it. */
   readonly module?: ModuleCode | null;

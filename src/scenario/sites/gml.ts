@@ -4,8 +4,9 @@ import { show } from "../written.ts";
 import type { WrittenEdge, WrittenElement, WrittenGraph, WrittenNode } from "./written-graph.ts";
 
 /**
- * Reads a graph in GML (Himsolt 1996), as networkx and igraph write it, the Internet Topology Zoo publishes it and Shadow takes it:
- * `graph [ directed 0 node [ id 0 label "a" ] edge [ source 0 target 1 ] ]`. `file` is for messages. Throws `ScenarioError`.
+ * Reads a graph in GML (Himsolt 1996), as networkx and igraph write it, the Internet Topology Zoo publishes it and
+ * Shadow takes it: `graph [ directed 0 node [ id 0 label "a" ] edge [ source 0 target 1 ]
+ * ]`. `file` is for messages. Throws `ScenarioError`.
  */
 export function parseGml(file: string, text: string): WrittenGraph {
   refuseBinary(text, (line, column) => ({ file, line, column }));

@@ -47,8 +47,9 @@ export interface DescribedGraph {
 }
 
 /**
- * Reads the attributes that the Internet Topology Zoo, Shadow, networkx and igraph give nodes and edges. Names count in whatever case, with or
- * without `_`; latencies are milliseconds where no unit is stated: by the value, the name, or an attribute such as `delay_unit`. Adds to `mistakes`.
+ * Reads the attributes that the Internet Topology Zoo, Shadow, networkx and igraph give nodes and edges. Names count in
+ * whatever case, with or without `_`; latencies are milliseconds where no unit is stated: by the value, the name, or an
+ * attribute such as `delay_unit`. Adds to `mistakes`.
  */
 export function describeGraph(
   graph: WrittenGraph,

@@ -121,8 +121,8 @@ const takeWeights = '"weightUnit: ms" (or km) takes the weights of edges for lat
 type Arc = Omit<DescribedEdge, "directed" | "rate"> & { readonly rate: number };
 
 /**
- * At most one link in each direction between two nodes: the rates of parallel edges add up, as far as they are stated, and the fastest gives its
- * latency. Undirected edges become two links; what leads from a node to itself is no link.
+ * At most one link in each direction between two nodes: the rates of parallel edges add up, as far as they are stated,
+ * and the fastest gives its latency. Undirected edges become two links; what leads from a node to itself is no link.
  */
 function simplified({ edges }: DescribedGraph, { rate }: GraphFileOptions, remarks: string[]): Arc[] {
   const stated = new Map<string, Arc>();

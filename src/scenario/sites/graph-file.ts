@@ -6,7 +6,10 @@ import type { WrittenGraph } from "./written-graph.ts";
 /** Larger than any graph of as many sites as there may be; larger texts take long to read. */
 const maxLength = 4 * 1024 * 1024;
 
-/** Reads a graph in GraphML or GML. `file` is for messages. Throws `ScenarioError`, which names formats that are not read. */
+/**
+ * Reads a graph in GraphML or GML. `file` is for messages. Throws `ScenarioError`, which names formats that are not
+ * read.
+ */
 export function parseGraphFile(file: string, original: string): WrittenGraph {
   if (original.length > maxLength) {
     throw new ScenarioError({ file, line: 0, column: 0 }, "it is larger than 4 MiB, which no graph of 1,000 nodes is");

@@ -49,8 +49,9 @@ export function erdosRenyi(count: number, probability: number, random: Random): 
 }
 
 /**
- * A ring in which each site has links to `neighbours` of those nearest to it, an even number; then the far end of each link is moved,
- * with probability `rewired`, to a site drawn from all to which there is no link yet (Watts and Strogatz 1998).
+ * A ring in which each site has links to `neighbours` of those nearest to it, an even number; then the far end of each
+ * link is moved, with probability `rewired`, to a site drawn from all to which there is no link yet (Watts and Strogatz
+ * 1998).
  */
 export function wattsStrogatz(count: number, neighbours: number, rewired: number, random: Random): Edge[] {
   const linked = new PairSet();
@@ -73,8 +74,8 @@ export function wattsStrogatz(count: number, neighbours: number, rewired: number
 }
 
 /**
- * Begins with a star of `links` + 1 sites; each site after these has links to so many of those before it, drawn in proportion to the
- * links that they have (Barabási and Albert 1999).
+ * Begins with a star of `links` + 1 sites; each site after these has links to so many of those before it, drawn in
+ * proportion to the links that they have (Barabási and Albert 1999).
  */
 export function barabasiAlbert(count: number, links: number, random: Random): Edge[] {
   const pairs = star(Math.min(count, links + 1));
@@ -92,8 +93,8 @@ export function barabasiAlbert(count: number, links: number, random: Random): Ed
 }
 
 /**
- * Each site has `degree` links: all ends of links are paired at random, pairs that cannot be are taken apart and paired anew (Steger
- * and Wormald 1999). Null when what is left over does not fit together, which another draw may avoid.
+ * Each site has `degree` links: all ends of links are paired at random, pairs that cannot be are taken apart and paired
+ * anew (Steger and Wormald 1999). Null when what is left over does not fit together, which another draw may avoid.
  */
 export function randomRegular(count: number, degree: number, random: Random): Edge[] | null {
   const linked = new PairSet();

@@ -22,8 +22,8 @@ export function latencyAlong(siteCount: number, links: readonly Link[], within: 
 }
 
 /**
- * The same latencies, those of single links replaced by what `latencyOf` makes of them: in a graph, paths are then the shortest over these. `links` is null
- * where each pair of sites has a link of its own.
+ * The same latencies, those of single links replaced by what `latencyOf` makes of them: in a graph, paths are then the
+ * shortest over these. `links` is null where each pair of sites has a link of its own.
  */
 export function withLinkLatencies(
   { latency, links }: { readonly latency: readonly Duration[]; readonly links: readonly Link[] | null },
@@ -40,7 +40,10 @@ export function withLinkLatencies(
   };
 }
 
-/** The parts in which every site can reach every other: the largest first, equal ones by their first site; sites in ascending order. */
+/**
+ * The parts in which every site can reach every other: the largest first, equal ones by their first site; sites in
+ * ascending order.
+ */
 export function partsOf(siteCount: number, links: readonly LinkEnds[]): number[][] {
   const parts = stronglyConnectedComponents(graphOf(siteCount, links)).map((part) =>
     part.map(Number).sort((a, b) => a - b),

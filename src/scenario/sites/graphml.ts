@@ -5,7 +5,8 @@ import { show } from "../written.ts";
 import type { WrittenEdge, WrittenElement, WrittenGraph, WrittenNode } from "./written-graph.ts";
 
 /**
- * Reads a graph in GraphML (Brandes and others 2002). Ports are passed over. `file` is for messages. Throws `ScenarioError`.
+ * Reads a graph in GraphML (Brandes and others 2002). Ports are passed over. `file` is for messages. Throws
+ * `ScenarioError`.
  */
 export function parseGraphml(file: string, text: string): WrittenGraph {
   const { roots, placeOf } = parseXml(file, text);

@@ -14,13 +14,14 @@ import type { Sites } from "./settings.ts";
 /**
  * Reads latencies between sites from a table, which is either
  *
- * - a matrix, the row being where a packet comes from and the column where it goes, with the names of the sites above, at the side, or both, or
+ * - a matrix, the row being where a packet comes from and the column where it goes, with the names of the sites above,
+ * at the side, or both, or
  *   with none; or
  * - a list of pairs: a source, a destination, and one or several values.
  *
- * Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What is missing one way is taken from
- * the other; what is missing both ways, from the shortest path over other sites. `remarks` say so. `file` is for messages. Throws `ScenarioError` with
- * all mistakes.
+ * Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What
+ * is missing one way is taken from the other; what is missing both ways, from the shortest path over other sites.
+ * `remarks` say so. `file` is for messages. Throws `ScenarioError` with all mistakes.
  */
 export function parseLatencyTable(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
   const start = { file, line: 1, column: 1 };

@@ -4,8 +4,8 @@ import { timeUnitOf } from "../table/headings.ts";
 import { show } from "../written.ts";
 
 /**
- * Nanoseconds of a measured latency in plain notation: `12.5`, `12 ms`; `unit` is that of a bare number. Null for what stands for no value; undefined for
- * other text.
+ * Nanoseconds of a measured latency in plain notation: `12.5`, `12 ms`; `unit` is that of a bare number. Null for what
+ * stands for no value; undefined for other text.
  */
 export function readLatency(text: string, unit: Duration): Duration | null | undefined {
   if (noValue.test(text)) return null;

@@ -2,8 +2,8 @@ import type { Duration } from "../../kernel/time.ts";
 import type { Link } from "./settings.ts";
 
 /**
- * Lengths of the shortest paths between all sites, row-major; Infinity where no path leads. Dijkstra's algorithm from each site, on arrays: graph
- * libraries also build every path, which takes ten seconds for a thousand sites.
+ * Lengths of the shortest paths between all sites, row-major; Infinity where no path leads. Dijkstra's algorithm from
+ * each site, on arrays: graph libraries also build every path, which takes ten seconds for a thousand sites.
  */
 export function shortestPaths(siteCount: number, links: readonly Link[]): Duration[] {
   const leaving: Link[][] = Array.from({ length: siteCount }, () => []);

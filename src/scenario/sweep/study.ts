@@ -15,13 +15,18 @@ export interface Study {
   readonly sweep: Sweep;
   /** What a point, by its number, replaces in the scenario: assignments as `--set` takes them. */
   readonly settingsAt: (point: number) => string[];
-  /** The scenario of a point, which expects nothing. Throws `ScenarioError` when the values of its levels do not go together. */
+  /**
+   * The scenario of a point, which expects nothing. Throws `ScenarioError` when the values of its levels do not go
+   * together.
+   */
   readonly scenarioAt: (point: number) => Scenario;
   /** The same with the expectations of the scenario. Also throws when one of them does not fit the point. */
   readonly expectingAt: (point: number) => Scenario;
 }
 
-/** Reads a scenario and its sweep. Throws `ScenarioError`, also when there is no sweep; each point may still be wrong. */
+/**
+ * Reads a scenario and its sweep. Throws `ScenarioError`, also when there is no sweep; each point may still be wrong.
+ */
 export function readStudy(source: ScenarioSource): Study {
   const { study } = readWithSweep(source);
   if (study !== null) return study;

@@ -196,7 +196,10 @@ function attempt(parse: (text: string) => number, text: string): number | null {
   }
 }
 
-/** In the unit of `like`, such as `50 ms` or `x4`, to as many digits as anybody reads; a whole number where that is all the field takes. */
+/**
+ * In the unit of `like`, such as `50 ms` or `x4`, to as many digits as anybody reads; a whole number where that is all
+ * the field takes.
+ */
 function writtenNumber(number: number, like: string | null, isWhole: boolean): string | number {
   if (like === null) return isWhole ? Math.round(number) : rounded(number);
   if (/^\s*[x×]/u.test(like)) return `x${rounded(number)}`;

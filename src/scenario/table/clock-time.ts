@@ -3,7 +3,10 @@ import { hour, minute, second, type Time } from "../../kernel/time.ts";
 const pattern =
   /^(?:(\d{4})-(0[1-9]|1[0-2])-([0-3]\d)[T ])?(\d{1,2}):([0-5]\d):([0-6]\d(?:[.,]\d+)?) ?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?$/;
 
-/** Nanoseconds since 1970 of `2024-03-01T10:00:00Z`, UTC unless it has an offset; or the length of `0:01:30`. Undefined for other text. */
+/**
+ * Nanoseconds since 1970 of `2024-03-01T10:00:00Z`, UTC unless it has an offset; or the length of `0:01:30`. Undefined
+ * for other text.
+ */
 export function clockTime(text: string): Time | undefined {
   const found = pattern.exec(text);
   if (found === null) return undefined;

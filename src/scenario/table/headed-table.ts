@@ -34,8 +34,9 @@ export interface TableKind<Column extends string> {
 }
 
 /**
- * A table whose columns have names, as spreadsheets and people write it: with any usual separator; titles and comments above it; columns in any order
- * and letter case, with others among them; a row of units; totals below; numbers in any usual notation. Throws `ScenarioError`.
+ * A table whose columns have names, as spreadsheets and people write it: with any usual separator; titles and comments
+ * above it; columns in any order and letter case, with others among them; a row of units; totals below; numbers in any
+ * usual notation. Throws `ScenarioError`.
  */
 export class HeadedTable<Column extends string> {
   readonly header: TableRow;

@@ -1,6 +1,8 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
 
-/** The words of a column's name in lower case, between single spaces: `avgRTT_ms` and `Avg RTT (ms)` are `avg rtt ms`. */
+/**
+ * The words of a column's name in lower case, between single spaces: `avgRTT_ms` and `Avg RTT (ms)` are `avg rtt ms`.
+ */
 export function headingWords(heading: string): string {
   return heading
     .slice(0, maxHeading)

@@ -23,7 +23,10 @@ function ascii(text: string): string {
   return /^[ -~]*$/.test(text) ? text.trim() : text.normalize("NFKC").replace("−", "-").trim();
 }
 
-/** A cell as a program would write it: `1.234,5 ms` → `1234.5 ms`. `mark` decides where both readings are possible. Other text stays as it is. */
+/**
+ * A cell as a program would write it: `1.234,5 ms` → `1234.5 ms`. `mark` decides where both readings are possible.
+ * Other text stays as it is.
+ */
 export function plainNumber(cell: string, mark: DecimalMark = "point"): string {
   if (mark === "point" ? usual.test(cell) : /^\d+$/.test(cell)) return cell;
   const text = ascii(cell);
@@ -51,7 +54,10 @@ export interface NumberContext {
   readonly setting: (mark: DecimalMark) => string;
 }
 
-/** Reads the numbers of one table. Whether `1,210` is a fraction or thousands follows from the other numbers, or is refused. */
+/**
+ * Reads the numbers of one table. Whether `1,210` is a fraction or thousands follows from the other numbers, or is
+ * refused.
+ */
 export class NumberReader {
   /** What was assumed. */
   readonly remarks: string[] = [];
@@ -92,7 +98,10 @@ export class NumberReader {
     return this.#context.separator === ";" ? "comma" : "point";
   }
 
-  /** Semicolons go with decimal commas, all other separators with points; and tools such as ping print every number with three decimals. */
+  /**
+   * Semicolons go with decimal commas, all other separators with points; and tools such as ping print every number with
+   * three decimals.
+   */
   #assumed(own: DecimalMark, cell: string): DecimalMark | undefined {
     const { separator, setting } = this.#context;
     if (this.#evidence?.marks.size !== 0) return undefined;

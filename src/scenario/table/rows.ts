@@ -16,8 +16,9 @@ interface Line {
 }
 
 /**
- * The rows of a table, one after the other, without comments, empty rows and what is drawn around a table. `hasText`: cells are free text, so that
- * below the first row only a `#` with a space behind it begins a comment, and only at the start of a line. Throws `ScenarioError`.
+ * The rows of a table, one after the other, without comments, empty rows and what is drawn around a table. `hasText`:
+ * cells are free text, so that below the first row only a `#` with a space behind it begins a comment, and only at the
+ * start of a line. Throws `ScenarioError`.
  */
 export function* readRows(
   { file, text }: NamedFile,
@@ -43,7 +44,9 @@ export function isComment(line: string): boolean {
   return /^\s*(?:#(?!N\/A|[A-Z/0]+[!?])|\/\/|"# )/.test(line);
 }
 
-/** Empty lines, code fences, Excel's `sep=;`, the rules of drawn tables, and the count of rows that SQL shells print. */
+/**
+ * Empty lines, code fences, Excel's `sep=;`, the rules of drawn tables, and the count of rows that SQL shells print.
+ */
 export function isDecoration(line: string): boolean {
   if (/^[-+=:|,;\s\u2500-\u257f]*$/.test(line)) return /^\s*$|[-=]{3}|:-|-:|[\u2500-\u257f]/.test(line);
   return /^\s*(?:```|~~~|\(\d+ rows?\)\s*$)/.test(line) || separatorLine.test(line);
@@ -72,7 +75,10 @@ function readRecord(first: string, lines: Iterator<Line>, separator: Separator, 
 
 const maxLinesOfRecord = 50;
 
-/** The separator that the file states, or else the one with which its first lines make most sense, as `sense` rates their cells. */
+/**
+ * The separator that the file states, or else the one with which its first lines make most sense, as `sense` rates
+ * their cells.
+ */
 export function separatorOf(
   text: string,
   sense: (rows: readonly string[][], separator: Separator) => number,

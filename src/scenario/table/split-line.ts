@@ -58,7 +58,10 @@ export function cellsOf(line: string, separator: Separator): string[] {
   return Array.isArray(fields) ? fields.map(({ text }) => text) : [];
 }
 
-/** The line as Papa Parse takes it, and of the same length: one kind of delimiter, and no padding before a quotation mark. */
+/**
+ * The line as Papa Parse takes it, and of the same length: one kind of delimiter, and no padding before a quotation
+ * mark.
+ */
 function prepared(line: string, separator: Separator, delimiter: string): string {
   let text = line.replaceAll("\uFEFF", " ");
   if (separator === " ") text = text.replace(/[^\S\n]/g, " ");

@@ -64,7 +64,10 @@ export interface TunedAxis {
   readonly present: number;
 }
 
-/** The settings that a search can try. A point has the index of a value for each axis, or -1 to leave that field as it is. */
+/**
+ * The settings that a search can try. A point has the index of a value for each axis, or -1 to leave that field as it
+ * is.
+ */
 export interface TuningSpace {
   readonly axes: readonly TunedAxis[];
   /** The point of the scenario as it is. */

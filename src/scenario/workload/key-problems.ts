@@ -1,10 +1,16 @@
 import { unknownPlaceholders } from "../cluster/placeholders.ts";
 import { show } from "../written.ts";
 
-/** What the nodes publish themselves, whatever the workload; two publishers of one key would overtake each other for ever. */
+/**
+ * What the nodes publish themselves, whatever the workload; two publishers of one key would overtake each other for
+ * ever.
+ */
 const ownPrefixes = ["node:", "gossip-clients:"];
 
-/** The nodes listen to whatever contains it, and take anything but the key itself for a fatal mistake (protocol rule K6). */
+/**
+ * The nodes listen to whatever contains it, and take anything but the key itself for a fatal mistake (protocol rule
+ * K6).
+ */
 const systemConfigKey = "system-db";
 
 /** The problems of a key in a workload; `known` are the valid placeholders. */

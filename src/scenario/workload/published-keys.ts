@@ -8,7 +8,10 @@ import type { ReplayedInfo, WorkloadItem } from "./settings.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
 
-/** Keys of one form. `{node}` in it stands for each of `nodes`, `{of}` for each of `of`; with `isPattern`, `*` for anything. */
+/**
+ * Keys of one form. `{node}` in it stands for each of `nodes`, `{of}` for each of `of`; with `isPattern`, `*` for
+ * anything.
+ */
 export interface KeyForm {
   readonly form: string;
   readonly nodes: Iterable<number>;
@@ -65,9 +68,9 @@ export function checkKeys(pattern: string, keys: readonly KeyForm[], path: Field
 }
 
 /**
- * Whether one of the keys fits the pattern. Where there are too many to try them all, those that may fit are taken to do so: an
- * expectation is not refused for being hard to check. So are keys that no node publishes, since the names of their nodes were wrong,
- * which is a mistake of its own.
+ * Whether one of the keys fits the pattern. Where there are too many to try them all, those that may fit are taken to
+ * do so: an expectation is not refused for being hard to check. So are keys that no node publishes, since the names of
+ * their nodes were wrong, which is a mistake of its own.
  */
 export function fitsAny(pattern: string, keys: readonly KeyForm[]): boolean {
   const fits = wildcard(pattern);

@@ -24,8 +24,9 @@ export interface ReplayOptions {
 }
 
 /**
- * Reads what was published when, and by whom: a table with the columns `time`, `node`, `key`, `size` and `ttl`, of which the last may be missing, and one
- * info a row, in any order. A column whose name has a unit, such as `time_ns` or `Size (KiB)`, may have plain numbers. Throws `ScenarioError`.
+ * Reads what was published when, and by whom: a table with the columns `time`, `node`, `key`, `size` and `ttl`, of
+ * which the last may be missing, and one info a row, in any order. A column whose name has a unit, such as `time_ns` or
+ * `Size (KiB)`, may have plain numbers. Throws `ScenarioError`.
  */
 export function parseReplay(source: ScenarioFile, options: ReplayOptions): Extract<WorkloadItem, { replay: unknown }> {
   const table = new HeadedTable(source, kind);

@@ -11,7 +11,10 @@ export type OwnWorkloadItem = BackgroundSettings | ApplicationItem;
 export type WorkloadItem =
   | OwnWorkloadItem
   | {
-      /** What is published together. `{node}`, `{group}` and `{site}` in a key are those of the node that publishes it, `{of}` is one of `of`. */
+      /**
+       * What is published together. `{node}`, `{group}` and `{site}` in a key are those of the node that publishes it,
+       * `{of}` is one of `of`.
+       */
       readonly infos: readonly PublishedInfo[];
       /** Node ids. */
       readonly from: readonly number[];

@@ -2,8 +2,8 @@ import type { Duration } from "../../kernel/time.ts";
 import type { Fault, LinkReach } from "../../scenario/faults/settings.ts";
 
 /**
- * What a fault does and to what, all random choices made: nodes are ids, sites are indices. A fault that strikes several times has an effect each
- * time.
+ * What a fault does and to what, all random choices made: nodes are ids, sites are indices. A fault that strikes
+ * several times has an effect each time.
  */
 export type FaultEffect =
   | { readonly kind: "partition"; readonly sides: readonly (readonly number[])[] }

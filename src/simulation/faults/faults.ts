@@ -122,7 +122,9 @@ class Schedule {
     };
   }
 
-  /** Changes what the network does to the packets on these links; returns what begins it, which returns what ends it. */
+  /**
+   * Changes what the network does to the packets on these links; returns what begins it, which returns what ends it.
+   */
   #change(links: LinkSelector, verdict: Partial<PacketVerdict>, effect: FaultEffect): () => () => void {
     const rule = this.#world.network.rules.add(links, verdict);
     const end = () => {

@@ -16,7 +16,10 @@ export interface CheckedSize {
 const noItems: readonly Item[] = [];
 const noRecords: readonly ItemRecord[] = [];
 
-/** Checks the sizes that a protocol states. Equal ones in a row share their result, so that a message in flight is one small object. */
+/**
+ * Checks the sizes that a protocol states. Equal ones in a row share their result, so that a message in flight is one
+ * small object.
+ */
 export class SizeReader {
   readonly #kinds: readonly string[];
   readonly #parts: readonly string[];

@@ -4,7 +4,10 @@ import type { Cancellable } from "../../protocols/protocol.ts";
 import type { Job } from "../job.ts";
 import type { CodeProcess } from "./jobs.ts";
 
-/** The timers of a run's protocol. They are used again, since they live long enough to fill the old generation of the heap. */
+/**
+ * The timers of a run's protocol. They are used again, since they live long enough to fill the old generation of the
+ * heap.
+ */
 export class TimerPool {
   readonly #spare: TimerJob[] = [];
 

@@ -1,6 +1,6 @@
 /**
- * A value of `size` bytes that starts with a counter, so that successive ones differ, and goes on with noise of its own for each key: values that are
- * alike would be compressed to nothing.
+ * A value of `size` bytes that starts with a counter, so that successive ones differ, and goes on with noise of its own
+ * for each key: values that are alike would be compressed to nothing.
  */
 export function filledValue(size: number, counter: number, key = ""): Uint8Array {
   const data = new Uint8Array(size);

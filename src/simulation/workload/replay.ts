@@ -3,8 +3,8 @@ import { filledValue } from "./filled-value.ts";
 import type { Publication, Publishers, Workload } from "./publishers.ts";
 
 /**
- * Publishes the infos of a recording at their times; those of one node at one moment together. What a node should have published before its first
- * start it publishes then: the last value of each key.
+ * Publishes the infos of a recording at their times; those of one node at one moment together. What a node should have
+ * published before its first start it publishes then: the last value of each key.
  */
 export function replay(
   { replay: infos }: Extract<WorkloadItem, { replay: unknown }>,

@@ -18,8 +18,8 @@ export function countAt(tree: WrittenMapping, path: FieldPath): number | null {
 }
 
 /**
- * The scenario with `count` nodes at one of `nodeCounts`. Ids of removed nodes are replaced by those of remaining ones; otherwise every fault
- * that refers to a removed node would become invalid.
+ * The scenario with `count` nodes at one of `nodeCounts`. Ids of removed nodes are replaced by those of remaining ones;
+ * otherwise every fault that refers to a removed node would become invalid.
  */
 export function withNodes(tree: WrittenMapping, path: FieldPath, count: number): WrittenMapping {
   const fewer = withValue(tree, path, count);
@@ -33,8 +33,9 @@ export function withNodes(tree: WrittenMapping, path: FieldPath, count: number):
 }
 
 /**
- * Limits of the protocol at their lowest. Some problems need nodes that have all the connections that they may have, or that are too far from each other:
- * with lower limits, smaller clusters have such nodes. Whatever the options, a node of two or more allows two connections (rule N5).
+ * Limits of the protocol at their lowest. Some problems need nodes that have all the connections that they may have, or
+ * that are too far from each other: with lower limits, smaller clusters have such nodes. Whatever the options, a node
+ * of two or more allows two connections (rule N5).
  */
 export const lowLimits: readonly Readonly<Record<string, number>>[] = [{ minPeers: 2, maxHops: 1 }, { minPeers: 2 }];
 

@@ -20,10 +20,11 @@ interface Known extends Variation, Found {
 }
 
 /**
- * Looks for the worst run. A quarter of the runs have the scenario as it is written with another seed, to compare with; an eighth is random; the others are
- * changes of the worst runs so far, or of those that showed something new.
+ * Looks for the worst run. A quarter of the runs have the scenario as it is written with another seed, to compare with;
+ * an eighth is random; the others are changes of the worst runs so far, or of those that showed something new.
  *
- * What it asks for next depends on what it has learned and on its random numbers, and on nothing else: so an exploration can be repeated, and resumed.
+ * What it asks for next depends on what it has learned and on its random numbers, and on nothing else: so an
+ * exploration can be repeated, and resumed.
  */
 export class Search {
   readonly #random: Random;

@@ -13,7 +13,9 @@ export interface ShrinkOptions {
   /** Reads the files that the scenario names. */
   readonly read: (path: string) => string;
   readonly maxRuns: number;
-  /** Whether the run has to stay as long as it is: in a shorter one, something that never happens would be no surprise. */
+  /**
+   * Whether the run has to stay as long as it is: in a shorter one, something that never happens would be no surprise.
+   */
   readonly keepsDuration?: boolean;
 }
 
@@ -27,9 +29,9 @@ export interface Shrunk {
 }
 
 /**
- * Makes a scenario smaller and simpler while it still shows something: fewer nodes, if need be with fewer connections each; then without each part that
- * is not needed, whole sections before what is in them (hierarchical delta debugging, Misherghi and Su 2006); then shorter and with rounder numbers.
- * Repeats this until nothing more can be left out.
+ * Makes a scenario smaller and simpler while it still shows something: fewer nodes, if need be with fewer connections
+ * each; then without each part that is not needed, whole sections before what is in them (hierarchical delta debugging,
+ * Misherghi and Su 2006); then shorter and with rounder numbers. Repeats this until nothing more can be left out.
  */
 export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Promise<Shrunk> {
   // Without its `protocol` a scenario runs CockroachDB's, whose problem would be another one.

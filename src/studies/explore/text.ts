@@ -3,7 +3,10 @@ import { aligned } from "../../report/text-layout.ts";
 import { type ExplorationResult, type ExploredRun, isAsWritten, notable, worstOf } from "./found.ts";
 import type { Goal } from "./goal.ts";
 
-/** What an exploration has found, for the terminal. `file` is the shrunk scenario in the folder of the report; null for none. */
+/**
+ * What an exploration has found, for the terminal. `file` is the shrunk scenario in the folder of the report; null for
+ * none.
+ */
 export function explorationText(
   result: ExplorationResult,
   { folder, file }: { readonly folder: string; readonly file: string | null },

@@ -5,8 +5,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { type FieldPath, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 
 /**
- * What varies where a scenario does not say: when its faults come, how long they last and whom they hit, latencies that are the same everywhere, and the
- * span in which nodes start. Times and latencies are between half and twice of what is written: beyond that, bad values would be no surprise.
+ * What varies where a scenario does not say: when its faults come, how long they last and whom they hit, latencies that
+ * are the same everywhere, and the span in which nodes start. Times and latencies are between half and twice of what is
+ * written: beyond that, bad values would be no surprise.
  */
 export function usualFields(tree: WrittenMapping, scenario: Scenario): ExploredField[] {
   const faults = writtenAt(tree, ["faults"]);

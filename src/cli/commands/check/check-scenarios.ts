@@ -45,8 +45,8 @@ export interface CheckRequest {
 }
 
 /**
- * Runs scenarios and compares them with their baselines, or records new ones. Mistakes of the user surface before the first run; baselines are
- * written after the last one, all or none.
+ * Runs scenarios and compares them with their baselines, or records new ones. Mistakes of the user surface before the
+ * first run; baselines are written after the last one, all or none.
  */
 export async function checkScenarios(request: CheckRequest, simulator: Simulator, io: Io): Promise<number> {
   const { update, quiet, jobs, overrides } = request;

@@ -58,8 +58,8 @@ export class Reporters {
   }
 
   /**
-   * Writes the page that every check leaves behind, unless a reporter writes it elsewhere. Returns the file, null when there is none: a check in
-   * a folder that cannot be written to is as good as any other.
+   * Writes the page that every check leaves behind, unless a reporter writes it elsewhere. Returns the file, null when
+   * there is none: a check in a folder that cannot be written to is as good as any other.
    */
   async writePage(all: readonly CheckedScenario[], recording: Recording): Promise<string | null> {
     if (this.#reporters.some(({ name }) => name === "html")) return null;

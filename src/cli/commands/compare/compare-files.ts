@@ -73,7 +73,10 @@ async function located(
   return { ...pair, divergence: await locateDivergence(pair.comparison, { before, after }, simulator) };
 }
 
-/** The report and the recording of each side, null when all its runs failed, and the exit code that the failures ask for. */
+/**
+ * The report and the recording of each side, null when all its runs failed, and the exit code that the failures ask
+ * for.
+ */
 async function reportsOf(
   sides: readonly ComparedSide[],
   { jobs, quiet, yes, html, out, isReal }: CompareRequest,

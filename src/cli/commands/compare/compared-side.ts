@@ -33,8 +33,8 @@ export type ComparedSide = { readonly file: string; readonly name: string } & (
 );
 
 /**
- * The sides, with distinct names and at least one seed in common. A single scenario gives a side for each value of `vary`; or itself without and
- * with `overrides`; or else a side for each point of its sweep. Throws `UserError`.
+ * The sides, with distinct names and at least one seed in common. A single scenario gives a side for each value of
+ * `vary`; or itself without and with `overrides`; or else a side for each point of its sweep. Throws `UserError`.
  */
 export function readSides(request: SidesRequest, source: Source): ComparedSide[] {
   const { files, overrides, isReal } = request;

@@ -38,7 +38,10 @@ export function comparisonFolder(sides: readonly ComparedSide[], out: string, re
   return `${parent}/${first}-vs-${other}`;
 }
 
-/** Letters, digits and what is harmless in a file name; a long text, or one that differs only in other characters, ends with a digest. */
+/**
+ * Letters, digits and what is harmless in a file name; a long text, or one that differs only in other characters, ends
+ * with a digest.
+ */
 function fileNameOf(text: string): string {
   const plain = text.replace(/[^\w.=+-]+/g, "-");
   if (plain === text && plain.length <= maxName) return plain;

@@ -13,7 +13,10 @@ import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts"
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 
-/** What decided a metric, and how that came about: how an info spread, what happened between two nodes, or how views of one changed. */
+/**
+ * What decided a metric, and how that came about: how an info spread, what happened between two nodes, or how views of
+ * one changed.
+ */
 export interface ExplainedMetric {
   readonly decided: DecidingCase;
   readonly spread: Spread | null;

@@ -14,8 +14,8 @@ import { writeExploration } from "./write-exploration.ts";
 const roundSize = 64;
 
 /**
- * Tries small random clusters with random faults until an invariant of the protocol does not hold in one, which is then made smaller and written as a
- * scenario. For those who change the protocol. Returns the exit code.
+ * Tries small random clusters with random faults until an invariant of the protocol does not hold in one, which is then
+ * made smaller and written as a scenario. For those who change the protocol. Returns the exit code.
  */
 export async function exploreWorlds(request: ExploreRequest, simulator: Simulator, io: Io): Promise<number> {
   const goal = { kind: "violation" } as const;

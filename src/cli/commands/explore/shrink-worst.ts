@@ -33,7 +33,10 @@ export interface ShrinkWorstOptions {
   readonly cwd: string;
 }
 
-/** Makes the worst run as small as it can, and writes it as a scenario that violates an expectation, with an account of what goes wrong. */
+/**
+ * Makes the worst run as small as it can, and writes it as a scenario that violates an expectation, with an account of
+ * what goes wrong.
+ */
 export async function shrinkWorst(
   found: WorstRun,
   { trials, simulator, maxRuns, folder, cwd }: ShrinkWorstOptions,

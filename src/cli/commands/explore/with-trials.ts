@@ -19,7 +19,10 @@ export interface TrialsOptions {
   readonly quiet: boolean;
 }
 
-/** Lets `action` try scenarios. What it has tried is in a journal, so that the same command goes on where an earlier one was ended. */
+/**
+ * Lets `action` try scenarios. What it has tried is in a journal, so that the same command goes on where an earlier one
+ * was ended.
+ */
 export async function withTrials<Result>(
   { folder, total, jobs, quiet }: TrialsOptions,
   simulator: Simulator,

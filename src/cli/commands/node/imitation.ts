@@ -11,8 +11,9 @@ import { OwnPublishers } from "./own-publishers.ts";
 import { ProcessTimetable } from "./process-timetable.ts";
 
 /**
- * Whether the cluster is known to be an imitation: a `gossipsim node` holds the first range, and no node of another program has described itself. Only
- * there is it harmless to publish made-up stores and liveness records, and to take the next free id.
+ * Whether the cluster is known to be an imitation: a `gossipsim node` holds the first range, and no node of another
+ * program has described itself. Only there is it harmless to publish made-up stores and liveness records, and to take
+ * the next free id.
  */
 export function isImitationCluster({ store }: Gossip): boolean {
   const holder = store.get("first-range")?.nodeId;

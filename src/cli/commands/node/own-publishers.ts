@@ -23,8 +23,8 @@ export interface OwnPublishersOptions {
 }
 
 /**
- * Lets the workload of a simulation drive the one node of this process. To the workload the node is alone in its cluster, and so holds the first range; what
- * follows from that is published by the founder only.
+ * Lets the workload of a simulation drive the one node of this process. To the workload the node is alone in its
+ * cluster, and so holds the first range; what follows from that is published by the founder only.
  */
 export class OwnPublishers implements CockroachPublishers {
   readonly scheduler: ProcessTimetable;

@@ -14,7 +14,10 @@ import { imitate, isImitationCluster, maxImitatedId } from "./imitation.ts";
 import { type NodeRequest, settingsOfRequest } from "./node-request.ts";
 import { StatusServer } from "./status-server.ts";
 
-/** Runs a node until the program is interrupted. Throws `UserError` when it cannot listen or read its certificates, or when its given id is taken. */
+/**
+ * Runs a node until the program is interrupted. Throws `UserError` when it cannot listen or read its certificates, or
+ * when its given id is taken.
+ */
 export async function runNode(request: NodeRequest, io: Io): Promise<number> {
   const { certificates, http, seed } = request;
   const credentials = certificates === null ? null : readNodeCredentials(certificates, io.cwd);
@@ -81,7 +84,10 @@ function reasonToRestart(error: Error, { nodeId, join }: NodeRequest): string {
   throw new UserError(`the node at ${error.address} has the id ${error.id} already; choose another with --id`);
 }
 
-/** Writes a log of one JSON object a line: `{"time":"2026-12-19T00:00:00.000Z","level":"info","event":"listening","address":"127.0.0.1:26257"}`. */
+/**
+ * Writes a log of one JSON object a line:
+ * `{"time":"2026-12-19T00:00:00.000Z","level":"info","event":"listening","address":"127.0.0.1:26257"}`.
+ */
 function jsonLog(write: (text: string) => void): Log {
   return (level, event, details = {}) => {
     write(`${JSON.stringify({ time: new Date().toISOString(), level, event, ...details })}\n`);

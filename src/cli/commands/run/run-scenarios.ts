@@ -61,8 +61,9 @@ export interface RunRequest {
 }
 
 /**
- * Runs scenarios and reports on each. Mistakes of the user surface before the first run. Each report is written as soon as its scenario is
- * done, so an interrupt keeps the finished ones; when runs failed, the report covers the others and says so. Returns the exit code.
+ * Runs scenarios and reports on each. Mistakes of the user surface before the first run. Each report is written as soon
+ * as its scenario is done, so an interrupt keeps the finished ones; when runs failed, the report covers the others and
+ * says so. Returns the exit code.
  */
 export async function runScenarios(request: RunRequest, simulator: Simulator, io: Io): Promise<number> {
   const scenarios = load(request, io);

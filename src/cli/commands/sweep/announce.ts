@@ -20,7 +20,10 @@ export function announce(
   );
 }
 
-/** A row for the runs, one for each of `points`, that this machine is too small for. The sweep goes on, since the other points are still of use. */
+/**
+ * A row for the runs, one for each of `points`, that this machine is too small for. The sweep goes on, since the other
+ * points are still of use.
+ */
 export function hopelessRows({ study, hopeless }: Plan, points: readonly number[]): [name: string, text: string][] {
   const [first, ...more] = points.filter((point) => hopeless.has(point));
   if (first === undefined) return [];

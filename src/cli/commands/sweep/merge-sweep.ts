@@ -21,8 +21,8 @@ import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/swee
 import { type FinishedRun, finishSweep, type SweepOutput } from "./finish-sweep.ts";
 
 /**
- * Writes the report of a sweep from journals of any version; only what gets a page runs once more. Returns the exit code. Rejects with `UserError`
- * when runs are missing: after writing a report of the others, if there are any.
+ * Writes the report of a sweep from journals of any version; only what gets a page runs once more. Returns the exit
+ * code. Rejects with `UserError` when runs are missing: after writing a report of the others, if there are any.
  */
 export async function mergeSweep(
   sweep: SeededStudy,
@@ -60,7 +60,10 @@ interface FoundRun {
   readonly read: () => FinishedRun | null;
 }
 
-/** For each planned run the best that the journals hold: a run of this engine, or else the last of another engine with the same source. */
+/**
+ * For each planned run the best that the journals hold: a run of this engine, or else the last of another engine with
+ * the same source.
+ */
 function foundRuns(
   { runs, source, study }: Plan,
   readers: readonly JournalReader<JournalEntry>[],

@@ -19,8 +19,9 @@ export interface PointPage {
 }
 
 /**
- * Makes interactive pages of the points that one wants to look into first: the best and the Pareto-optimal ones, then the others in their order. Each runs
- * once more with its first seed, since the journal keeps no recording. By point; an interrupt leaves out what is not finished.
+ * Makes interactive pages of the points that one wants to look into first: the best and the Pareto-optimal ones, then
+ * the others in their order. Each runs once more with its first seed, since the journal keeps no recording. By point;
+ * an interrupt leaves out what is not finished.
  */
 export async function makeRunPages(
   plan: Plan,

@@ -32,8 +32,8 @@ export interface RunSweepOptions {
 const maxRuns = 10_000;
 
 /**
- * Does the runs that are missing from the journal of a sweep, and reports on all of them. Each finished run is on the disk before it counts, so the
- * same command resumes a sweep that was ended by anything. Returns the exit code.
+ * Does the runs that are missing from the journal of a sweep, and reports on all of them. Each finished run is on the
+ * disk before it counts, so the same command resumes a sweep that was ended by anything. Returns the exit code.
  */
 export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io: Io): Promise<number> {
   const { study, seeds } = sweep;
@@ -97,7 +97,10 @@ async function withWriter(
   });
 }
 
-/** As the user would name it: beside the folder of the report, one for each shard. A journal of version 1 keeps its name and stays as it is. */
+/**
+ * As the user would name it: beside the folder of the report, one for each shard. A journal of version 1 keeps its name
+ * and stays as it is.
+ */
 function journalOf(folder: string, shard: Shard | null, cwd: string): { journal: string; older: string | null } {
   const name = `${folder}${shard === null ? "" : `.${shard.number}-of-${shard.count}`}`;
   const [usual, beside] = [`${name}.journal`, `${name}.v2.journal`];

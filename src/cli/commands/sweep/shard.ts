@@ -14,7 +14,10 @@ export function parseShard(text: string): Shard {
   throw new UserError(`--shard: expected a shard such as 3/16, found ${JSON.stringify(text)}`);
 }
 
-/** Whether a run belongs to the shard. Neighbouring points, and the seeds of one point, go to different shards: they cost about the same. */
+/**
+ * Whether a run belongs to the shard. Neighbouring points, and the seeds of one point, go to different shards: they
+ * cost about the same.
+ */
 export function isInShard({ number, count }: Shard, point: number, seedIndex: number): boolean {
   return (point + seedIndex) % count === number - 1;
 }

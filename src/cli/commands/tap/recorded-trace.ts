@@ -15,8 +15,8 @@ interface Row {
 }
 
 /**
- * Collects the infos received by a tap as a recording that scenarios can replay (`workload: [{ replay: trace.csv }]`). What the tapped node held at the beginning
- * is published at time 0. Times are those of the cluster's clocks.
+ * Collects the infos received by a tap as a recording that scenarios can replay (`workload: [{ replay: trace.csv }]`).
+ * What the tapped node held at the beginning is published at time 0. Times are those of the cluster's clocks.
  */
 export class RecordedTrace {
   readonly #rows: Row[] = [];

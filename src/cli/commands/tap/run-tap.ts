@@ -26,8 +26,8 @@ export interface TapRequest {
 }
 
 /**
- * Listens to a node of a running cluster, then writes a recording and a scenario of the cluster. An interruption ends it early and keeps the
- * results so far. Throws `UserError` if no node responds.
+ * Listens to a node of a running cluster, then writes a recording and a scenario of the cluster. An interruption ends
+ * it early and keeps the results so far. Throws `UserError` if no node responds.
  */
 export async function runTap(request: TapRequest, io: Io): Promise<number> {
   const { address, duration, out, json, force, certificates } = request;
@@ -88,8 +88,8 @@ class ListeningEnd {
 }
 
 /**
- * Detects when the process does not read for a while, because it or the machine is busy, or the reader of its output is slow. The tapped node
- * then buffers some 90 kB, and beyond that keeps only the last version of each info.
+ * Detects when the process does not read for a while, because it or the machine is busy, or the reader of its output is
+ * slow. The tapped node then buffers some 90 kB, and beyond that keeps only the last version of each info.
  */
 class WatchedPauses {
   readonly #timer: NodeJS.Timeout;

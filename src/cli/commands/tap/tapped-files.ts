@@ -13,7 +13,10 @@ import type { RecordedTrace } from "./recorded-trace.ts";
 
 export const scenarioFile = "scenario.yaml";
 
-/** Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws `UserError`. */
+/**
+ * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
+ * `UserError`.
+ */
 export function writeTapped(
   tapped: {
     readonly out: string;

@@ -39,7 +39,10 @@ export interface TuningOptions {
   readonly quiet: boolean;
 }
 
-/** Searches and reports. The same command resumes, since it takes the same course through the runs of the journal. Returns the exit code. */
+/**
+ * Searches and reports. The same command resumes, since it takes the same course through the runs of the journal.
+ * Returns the exit code.
+ */
 export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io): Promise<number> {
   const { scenario, seeds, budget } = plan;
   const { dryRun, quiet } = options;

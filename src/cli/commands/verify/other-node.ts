@@ -3,7 +3,10 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { packageFolder } from "../../../report/package-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 
-/** Runs gossipsim under another Node.js, and returns what it prints. Rejects with `UserError` when that is no Node.js, or too old. */
+/**
+ * Runs gossipsim under another Node.js, and returns what it prints. Rejects with `UserError` when that is no Node.js,
+ * or too old.
+ */
 export function runUnder(node: string, args: readonly string[], { cwd, interrupted }: Pick<Io, "cwd" | "interrupted">) {
   return new Promise<string>((resolve, reject) => {
     const program = `${packageFolder}dist/bundle/gossipsim.js`;

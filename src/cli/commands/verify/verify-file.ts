@@ -50,7 +50,10 @@ interface Variant {
   readonly replay: Replay;
 }
 
-/** Runs a scenario in several ways that must not matter, and compares what happened, event by event. Returns the exit code. */
+/**
+ * Runs a scenario in several ways that must not matter, and compares what happened, event by event. Returns the exit
+ * code.
+ */
 export async function verifyFile(request: VerifyRequest, simulator: Simulator, io: Io): Promise<number> {
   const { file, overrides, record, against, events } = request;
   const { loaded, problems } = loadScenarios([file], overrides, io);
@@ -124,7 +127,10 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   return isSame && isSealed ? exitCode.ok : exitCode.violated;
 }
 
-/** Whether a user's application, protocol or policy, if there is one, keeps to its host. Two runs may well agree although it reads the real clock. */
+/**
+ * Whether a user's application, protocol or policy, if there is one, keeps to its host. Two runs may well agree
+ * although it reads the real clock.
+ */
 async function checkApplication(
   { scenario, seed }: { scenario: Scenario; seed: number },
   simulator: Simulator,

@@ -8,8 +8,9 @@ export const maxRegions = 24;
 const rootFanoutInMesh = 2;
 
 /**
- * The overlay that every member computes from the same descriptors: a tree in each region, in the order of node ids, and a full mesh of the roots.
- * A member's uplink has a lower id of its region, so even members that disagree form no cycle there.
+ * The overlay that every member computes from the same descriptors: a tree in each region, in the order of node ids,
+ * and a full mesh of the roots. A member's uplink has a lower id of its region, so even members that disagree form no
+ * cycle there.
  *
  * Rules: R1, R2.
  */
@@ -51,8 +52,9 @@ export class RegionalOverlay {
   }
 
   /**
-   * The parent, then who stands in for it: the elder siblings, and the same for the parent. So the eldest orphan takes its parent's place and the
-   * others attach to it, which keeps the load of a failure off the root. Last come all other lower ranks.
+   * The parent, then who stands in for it: the elder siblings, and the same for the parent. So the eldest orphan takes
+   * its parent's place and the others attach to it, which keeps the load of a failure off the root. Last come all other
+   * lower ranks.
    */
   *uplinks(): Generator<KnownNode> {
     const named = new Set<number>();
@@ -65,7 +67,9 @@ export class RegionalOverlay {
     for (let rank = 0; rank < this.rank; rank++) if (!named.has(rank)) yield this.#home[rank] as KnownNode;
   }
 
-  /** The subtrees under the region's root, less the one that this node is in: of each, the members that rank after it. */
+  /**
+   * The subtrees under the region's root, less the one that this node is in: of each, the members that rank after it.
+   */
   otherBranches(): readonly (readonly KnownNode[])[] {
     if (this.#branches !== null) return this.#branches;
     const own = this.#branchOf(this.rank);

@@ -9,14 +9,15 @@ interface Attempt {
   failedAt: number | null;
 }
 
-// Every new link begins with all that the peer lacks. Without these limits, a congested node would add to the congestion until it had dialled everybody.
+// Every new link begins with all that the peer lacks. Without these limits, a congested node would add to the
+// congestion until it had dialled everybody.
 const maxSilent = 2;
 const maxDialling = 8;
 
 /**
- * Chooses a node's uplink, or a root's link to each other region: the first candidate that answers. Better candidates that do not are dialled
- * again and again, so the overlay returns to its shape. Only the node's own links and dials count, since another's view of who is alive says
- * nothing about whom this one can reach.
+ * Chooses a node's uplink, or a root's link to each other region: the first candidate that answers. Better candidates
+ * that do not are dialled again and again, so the overlay returns to its shape. Only the node's own links and dials
+ * count, since another's view of who is alive says nothing about whom this one can reach.
  *
  * Rules: R2, R3.
  */
@@ -62,8 +63,8 @@ export class PeerChoice {
   }
 
   /**
-   * Those above a stand-in may be alive and merely out of its reach, and so may a root's children. Another region would join the parts; without
-   * one, the node links to each branch of its own tree that does not come to it.
+   * Those above a stand-in may be alive and merely out of its reach, and so may a root's children. Another region would
+   * join the parts; without one, the node links to each branch of its own tree that does not come to it.
    */
   #bridge(overlay: RegionalOverlay, earlier: ReadonlyMap<number, number>): void {
     const peers = new Set(this.#links.map(({ peerId }) => peerId));
@@ -119,7 +120,9 @@ export class PeerChoice {
     return state;
   }
 
-  /** After a failure it pauses: the longer, the longer the candidate has been away and the later it comes in the order. */
+  /**
+   * After a failure it pauses: the longer, the longer the candidate has been away and the later it comes in the order.
+   */
   #dial(address: string, place: number): Attempt {
     const attempt = this.#earlier.get(address) ?? { since: this.#now, failedAt: null };
     this.#attempts.set(address, attempt);

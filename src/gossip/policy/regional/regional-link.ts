@@ -20,8 +20,8 @@ interface Relaying {
 }
 
 /**
- * When infos leave under the regional policy. They wait once, where a root batches them for its region; and those from one region to another are
- * relayed only if they do not get there directly.
+ * When infos leave under the regional policy. They wait once, where a root batches them for its region; and those from
+ * one region to another are relayed only if they do not get there directly.
  *
  * Rules: R4, R5.
  */

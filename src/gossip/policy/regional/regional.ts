@@ -8,8 +8,9 @@ import { type Place, RegionalLink } from "./regional-link.ts";
 import { type RegionalSettings, regionalDefaults } from "./settings.ts";
 
 /**
- * A tree in each region and a full mesh of their roots, so that an info crosses to each region once. The nodes that run it are its *members*; a link
- * that the overlay does not ask for is *spare*. Joining and the search for the sentinel work as shipped, and remain the last resort.
+ * A tree in each region and a full mesh of their roots, so that an info crosses to each region once. The nodes that run
+ * it are its *members*; a link that the overlay does not ask for is *spare*. Joining and the search for the sentinel
+ * work as shipped, and remain the last resort.
  *
  * Rules: R1, R6; peer-choice.ts and regional-link.ts have the others.
  */
@@ -65,7 +66,9 @@ class RegionalPolicy implements Policy, Place {
     return this.choice.addresses;
   }
 
-  /** Descriptors come in bursts, and each plan in between would cost new links. They also expire, which nothing reports. */
+  /**
+   * Descriptors come in bursts, and each plan in between would cost new links. They also expire, which nothing reports.
+   */
   #isPlanDue(now: number): boolean {
     const { linkTimeout } = this.settings;
     const version = this.node.nodesVersion();
@@ -117,7 +120,10 @@ class RegionalPolicy implements Policy, Place {
     return links.filter((link) => link.isOutgoing && this.#isSpareToMember(link)).length < maxSpare;
   }
 
-  /** A node with an uplink leaves its own region to the tree; and the others too, in a cluster that has no sentinel to find. */
+  /**
+   * A node with an uplink leaves its own region to the tree; and the others too, in a cluster that has no sentinel to
+   * find.
+   */
   bootstrapsAt(address: string): boolean {
     const member = this.overlay?.memberAt(address);
     if (member === undefined) return true;

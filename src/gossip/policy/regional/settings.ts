@@ -4,11 +4,17 @@
  * Rules: R1 to R6 (their numbers).
  */
 export interface RegionalSettings {
-  /** The least time between two deltas from a root into its region; 60 % of it in a cluster of one region. Longer is cheaper and slower. */
+  /**
+   * The least time between two deltas from a root into its region; 60 % of it in a cluster of one region. Longer is
+   * cheaper and slower.
+   */
   readonly rootDelay: number;
   /** How many children a node has in its region's tree. */
   readonly treeFanout: number;
-  /** After how long a silent peer is bypassed, and an info that a region lacks is relayed. The policy's other timers are parts or multiples of it. */
+  /**
+   * After how long a silent peer is bypassed, and an info that a region lacks is relayed. The policy's other timers are
+   * parts or multiples of it.
+   */
   readonly linkTimeout: number;
 }
 

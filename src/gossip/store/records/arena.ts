@@ -8,10 +8,11 @@ export type Handle<Kind extends string> = number & { readonly kind: Kind };
 export const lineWords = 16;
 
 /**
- * Records of any length in one typed array, with a free list for each size. The record that was freed last is reused first, since it is still in the cache.
+ * Records of any length in one typed array, with a free list for each size. The record that was freed last is reused
+ * first, since it is still in the cache.
  *
- * A field is named by its offset in words. A stamp or a double takes two words, from an even offset on. For a bigint stamp the field holds NaN, and a side
- * table has the value.
+ * A field is named by its offset in words. A stamp or a double takes two words, from an even offset on. For a bigint
+ * stamp the field holds NaN, and a side table has the value.
  *
  * Rules: A.1 (how its data are kept in memory).
  */
@@ -35,7 +36,9 @@ export class Arena<Id extends number> {
     return this.#size;
   }
 
-  /** A record of at least one word. It holds whatever was there before. Throws an `ArenaFullError` if there is no room. */
+  /**
+   * A record of at least one word. It holds whatever was there before. Throws an `ArenaFullError` if there is no room.
+   */
   allocate(words: number): Id {
     const sizeClass = classOf(words);
     let offset = this.#free[sizeClass]!;

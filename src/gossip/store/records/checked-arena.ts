@@ -10,8 +10,8 @@ const garbage = 0x5a5a5a5a;
 const quarantine = 64;
 
 /**
- * An arena in which each use of a handle throws unless its record is in use and has that field. The generation in a handle tells a record from earlier ones at
- * the same offset. It holds up to 512 MiB.
+ * An arena in which each use of a handle throws unless its record is in use and has that field. The generation in a
+ * handle tells a record from earlier ones at the same offset. It holds up to 512 MiB.
  *
  * Rules: A.1 (how its data are kept in memory).
  */

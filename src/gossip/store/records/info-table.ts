@@ -5,7 +5,8 @@ import { type InfoId, noInfo } from "./infos.ts";
 const noCells = new Int32Array(0);
 
 /**
- * Infos, each with the peer that it came from: by the index of the key in a store, in key order in a delta. It does not retain them. A row is:
+ * Infos, each with the peer that it came from: by the index of the key in a store, in key order in a delta. It does not
+ * retain them. A row is:
  *
  *     | offset | type | meaning                              |
  *     | 0      | i32  | `InfoId`; `noInfo` in an empty row   |
@@ -44,7 +45,9 @@ export class InfoTable {
   }
 }
 
-/** The infos for a message, ascending by key. Valid until any store of the same records changes or makes the next delta. */
+/**
+ * The infos for a message, ascending by key. Valid until any store of the same records changes or makes the next delta.
+ */
 export type Delta = Readonly<Pick<InfoTable, "length" | "infoAt" | "peerAt">>;
 
 export const emptyDelta: Delta = new InfoTable();

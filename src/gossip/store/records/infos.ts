@@ -38,7 +38,8 @@ const referencesAt = 11;
  *     | 10     | i32   | length of the key                                 | bytes |
  *     | 11     | i32   | references: how many stores and messages hold it  |       |
  *
- * Key and value are in a side table. An info that has come further than its id can count, or to a node of another dialect, gets a new fact.
+ * Key and value are in a side table. An info that has come further than its id can count, or to a node of another
+ * dialect, gets a new fact.
  *
  * Rules: S2, S5, A.4.
  */
@@ -76,7 +77,9 @@ export class Infos {
     return fact as number as InfoId;
   }
 
-  /** The same info with one more hop (S5), at a node that will send it on in this dialect. The caller has to release it. */
+  /**
+   * The same info with one more hop (S5), at a node that will send it on in this dialect. The caller has to release it.
+   */
   relayed(info: InfoId, dialect: Dialect): InfoId {
     const hops = this.hopsOf(info);
     const record = this.recordOf(info);

@@ -205,7 +205,10 @@ export class MessageRecords {
 /** A frame of gRPC states its length in 32 bits. */
 const maxLength = 0xffff_ffff;
 
-/** The offset of an info. Waiting infos are most of the memory of an overloaded cluster, so a row holds nothing that can be computed. */
+/**
+ * The offset of an info. Waiting infos are most of the memory of an overloaded cluster, so a row holds nothing that can
+ * be computed.
+ */
 function infoRow(place: number): number {
   return headWords + 2 * place;
 }

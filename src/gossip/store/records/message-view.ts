@@ -22,7 +22,8 @@ export interface MessageSender {
 }
 
 /**
- * Shows the record of a message as a Request or Response. Without the sender, reading a part that the record omits throws.
+ * Shows the record of a message as a Request or Response. Without the sender, reading a part that the record omits
+ * throws.
  *
  * Rules: A.1, A.4.
  */

@@ -19,8 +19,8 @@ export interface RecordsOptions {
 }
 
 /**
- * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer, and hold each fact once.
- * Whatever nodes share is here, and is freed with them.
+ * The typed arrays in which nodes keep infos, messages and stamps. Nodes that share them pass a message as an integer,
+ * and hold each fact once. Whatever nodes share is here, and is freed with them.
  *
  * Rules: A.1 (how its data are kept in memory).
  */

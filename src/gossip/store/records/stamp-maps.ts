@@ -15,7 +15,8 @@ const stampVersionAt = 6;
 const sparseFrom = 16;
 
 /**
- * Maps of stamps by node id, which are only raised (S8). A map is a row with a stamp for each id, `unset` where there is none, and a head:
+ * Maps of stamps by node id, which are only raised (S8). A map is a row with a stamp for each id, `unset` where there
+ * is none, and a head:
  *
  *     | offset  | type | meaning                                 |
  *     | 0       | i32  | handle of the row, if there is one      |
@@ -45,7 +46,10 @@ export class StampMaps {
     return this.#heads.size + this.#rows.size;
   }
 
-  /** How many of the store's arrivals were sent to the peer, or known to it. It shares a cache line with the head, as does the next. */
+  /**
+   * How many of the store's arrivals were sent to the peer, or known to it. It shares a cache line with the head, as
+   * does the next.
+   */
   infoPositionOf(map: StampMapId): number {
     return this.#heads.double(map, infoPositionAt);
   }

@@ -4,7 +4,10 @@ import type { Segment } from "./segments.ts";
 export interface CapturedConnection {
   readonly client: CapturedData;
   readonly server: CapturedData;
-  /** From the client's SYN to its first acknowledgement, in nanoseconds: a round trip, wherever the capture was made. Null where it began before. */
+  /**
+   * From the client's SYN to its first acknowledgement, in nanoseconds: a round trip, wherever the capture was made.
+   * Null where it began before.
+   */
   readonly roundTrip: number | null;
   /** It was still open when the capture ended. */
   readonly isOpen: boolean;

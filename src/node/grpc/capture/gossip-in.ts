@@ -21,8 +21,8 @@ export interface CapturedGossip {
 }
 
 /**
- * The gossip in a packet capture, one entry for each connection that has any. Connections may have begun before the capture, and packets may be missing from
- * it. What is encrypted cannot be read.
+ * The gossip in a packet capture, one entry for each connection that has any. Connections may have begun before the
+ * capture, and packets may be missing from it. What is encrypted cannot be read.
  */
 export function gossipIn(capture: Buffer): CapturedGossip[] {
   return connectionsIn(segmentsIn(capture)).flatMap((connection) => readGossip(connection) ?? []);
@@ -55,7 +55,10 @@ function readGossip({ client, server, roundTrip, isOpen }: CapturedConnection): 
   };
 }
 
-/** The messages of all streams that are gossip. Others share the connections, and their messages are something else, or have no infos that are whole. */
+/**
+ * The messages of all streams that are gossip. Others share the connections, and their messages are something else, or
+ * have no infos that are whole.
+ */
 function messagesIn<Message extends Request | Response>(
   sent: CapturedData,
   decode: (bytes: Uint8Array) => Message,

@@ -8,8 +8,9 @@ import { MessagePackWriter } from "../wire/msgpack.ts";
 import { type Delegate, DelegateQueues } from "./delegate.ts";
 
 /**
- * Each item is one broadcast, which a node queues when it first receives it, in place of an older version of its key. Nothing repairs a miss, except in
- * dskit: there push/pull carries all items, and a node's own go out before those that it forwards.
+ * Each item is one broadcast, which a node queues when it first receives it, in place of an older version of its key.
+ * Nothing repairs a miss, except in dskit: there push/pull carries all items, and a node's own go out before those that
+ * it forwards.
  */
 export class BroadcastDelegate implements Delegate {
   readonly ackPayload = null;

@@ -15,7 +15,10 @@ const coordinateBytes = 130;
 /** The byte after the library's own, in Serf's messages. */
 const serfType = { leave: 0, join: 1, pushPull: 2, event: 3 } as const;
 
-/** Serf: items are user events, which queue behind the intents to join and leave. Push/pull carries each member's clock and the recent events. */
+/**
+ * Serf: items are user events, which queue behind the intents to join and leave. Push/pull carries each member's clock
+ * and the recent events.
+ */
 export class SerfDelegate implements Delegate {
   readonly ackPayload: Uint8Array;
   readonly #context: MemberContext;

@@ -11,8 +11,8 @@ interface HclToken {
 const maxDepth = 50;
 
 /**
- * The settings of a file in HCL 1 or in JSON, as Consul reads both. A list of objects counts as its objects. (The HCL parsers on npm are Go programs
- * compiled to megabytes, and give no lines.)
+ * The settings of a file in HCL 1 or in JSON, as Consul reads both. A list of objects counts as its objects. (The HCL
+ * parsers on npm are Go programs compiled to megabytes, and give no lines.)
  */
 export function hclEntries(file: ConfigurationText): ConfigurationEntry[] {
   return new HclReader(file).entries;

@@ -5,7 +5,10 @@ import type { memberlistPresets } from "../presets.ts";
 export interface ConfiguredProgram {
   readonly name: string;
   readonly preset: keyof typeof memberlistPresets;
-  /** By the setting's name. An option that is a size gets the length of the value, and `encryption` whether there is one. */
+  /**
+   * By the setting's name. An option that is a size gets the length of the value, and `encryption` whether there is
+   * one.
+   */
   readonly options: Readonly<Record<string, keyof MemberlistOptions>>;
   /** The settings that concern gossip; each that is not used is listed. */
   readonly related: RegExp;

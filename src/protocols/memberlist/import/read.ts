@@ -26,7 +26,10 @@ export function readMemberlistConfiguration(files: readonly ConfigurationText[])
     : configurationOf(dskitProgram, files.flatMap(dskitEntries));
 }
 
-/** Helm values may also have a `memberlist:` about the chart's service, so only blocks with a setting that is used compete. */
+/**
+ * Helm values may also have a `memberlist:` about the chart's service, so only blocks with a setting that is used
+ * compete.
+ */
 function dskitEntries(file: ConfigurationText): ConfigurationEntry[] {
   const blocks = memberlistBlocks(file);
   const usedOf = (entries: readonly ConfigurationEntry[]) =>

@@ -10,7 +10,10 @@ export interface YamlBlock {
 
 const maxDepth = 8;
 
-/** The `memberlist:` blocks of a file at any depth, as in Helm values, and in files inside it, as in a ConfigMap. `above` lines precede the text. */
+/**
+ * The `memberlist:` blocks of a file at any depth, as in Helm values, and in files inside it, as in a ConfigMap.
+ * `above` lines precede the text.
+ */
 export function memberlistBlocks({ name: file, text }: ConfigurationText, above = 0): YamlBlock[] {
   const lineCounter = new LineCounter();
   const lineAt = (offset = 0) => above + lineCounter.linePos(offset).line;

@@ -33,7 +33,10 @@ interface MemberIdentity {
   entry: { readonly standing: number; readonly incarnation: number; readonly bytes: Uint8Array } | null;
 }
 
-/** Makes messages with the library's encoding: a type byte, and a MessagePack map with its fields in alphabetical order. The nodes of a run share one. */
+/**
+ * Makes messages with the library's encoding: a type byte, and a MessagePack map with its fields in alphabetical order.
+ * The nodes of a run share one.
+ */
 export class MemberlistCodec {
   readonly #writer = new MessagePackWriter();
   readonly #sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">;
@@ -138,7 +141,10 @@ export class MemberlistCodec {
   }
 }
 
-/** Node 1 is `node-000` at 127.0.0.1:24500, as in the recordings. A longer name ends in random digits, as those of pods do. */
+/**
+ * Node 1 is `node-000` at 127.0.0.1:24500, as in the recordings. A longer name ends in random digits, as those of pods
+ * do.
+ */
 function identityOf(id: number, sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">): MemberIdentity {
   const index = id - 1;
   const name = `node-${String(index).padStart(3, "0")}`;

@@ -21,7 +21,10 @@ const compressedHeader = 12;
 /** An ack or a nack alone repeats too little to make up for that header. */
 const longestBareAck = 22;
 
-/** Computes what messages weigh once they are packed, compressed, checksummed, encrypted and labelled, in that order. The nodes of a run share one. */
+/**
+ * Computes what messages weigh once they are packed, compressed, checksummed, encrypted and labelled, in that order.
+ * The nodes of a run share one.
+ */
 export class Envelopes {
   /** What the messages of a packet may take, with two bytes for each. */
   readonly room: number;
@@ -42,7 +45,9 @@ export class Envelopes {
     this.room = options.udpBufferSize - compound.header - this.#aroundPacket;
   }
 
-  /** A packet is of the kind of its probe message, and otherwise gossip. It is compressed only if that makes it shorter. */
+  /**
+   * A packet is of the kind of its probe message, and otherwise gossip. It is compressed only if that makes it shorter.
+   */
   packet(messages: readonly PacketPart[], hasChecksum: boolean): Size & { readonly compressed: number } {
     const parts = { probes: 0, membership: 0, delegate: 0 };
     const items: Item[] = [];

@@ -1,6 +1,7 @@
 import { Random } from "../../../kernel/random.ts";
 
-// The simulator knows only the length of values, metadata and the ends of names. Their content matters for compression alone.
+// The simulator knows only the length of values, metadata and the ends of names. Their content matters for compression
+// alone.
 
 /** Bytes that do not compress, and are the same for the same label. */
 export function fillerBytes(label: string, length: number): Uint8Array {

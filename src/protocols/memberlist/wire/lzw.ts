@@ -9,11 +9,14 @@ const lastWidth = 12;
 const rowLength = 4192;
 
 /**
- * Computes how long bytes are after LZW as in GIF, with 8-bit literals, without producing the output: codes grow from 9 to 12 bits, and the dictionary
- * starts over when it is full.
+ * Computes how long bytes are after LZW as in GIF, with 8-bit literals, without producing the output: codes grow from 9
+ * to 12 bits, and the dictionary starts over when it is full.
  */
 export class LzwLength {
-  /** The code of each phrase, by its last byte and the code of the rest of it; 0 is none. Few of its entries are ever touched, and none is searched for. */
+  /**
+   * The code of each phrase, by its last byte and the code of the rest of it; 0 is none. Few of its entries are ever
+   * touched, and none is searched for.
+   */
   readonly #phrases = new Uint16Array(256 * rowLength);
   /** Where each code stands in `#phrases`, so that clearing takes no longer than filling did. */
   readonly #places = new Int32Array(lastCode + 1);
@@ -51,7 +54,8 @@ export class LzwLength {
 
   /** The length of all that was written since the last call, which must not be nothing. */
   finish(): number {
-    // The last phrase takes a code too. "Clear" begins the output and follows each full dictionary, and "end" closes it.
+    // The last phrase takes a code too. "Clear" begins the output and follows each full dictionary, and "end" closes
+    // it.
     const highest = this.#highest + 1;
     const end = highest === lastCode ? lastWidth + firstWidth : 32 - Math.clz32(highest);
     const bits = firstWidth + this.#restarts * (bitsUpTo(lastCode) + lastWidth) + bitsUpTo(highest) + end;

@@ -1,6 +1,9 @@
 import type { Item } from "../../protocol.ts";
 
-/** Every message holds its encoding, which gives its length and how well it compresses. Nodes pass on the object that they received. */
+/**
+ * Every message holds its encoding, which gives its length and how well it compresses. Nodes pass on the object that
+ * they received.
+ */
 interface Encoded {
   readonly bytes: Uint8Array;
 }
@@ -42,7 +45,10 @@ export interface MemberlistPacket {
 /** What a node holds a member to be. On the wire it is one less. */
 export const standing = { unknown: 0, alive: 1, suspect: 2, dead: 3, left: 4 } as const;
 
-/** A node's whole list, in its order: three numbers for each member, which are its id, its `standing` and its incarnation. */
+/**
+ * A node's whole list, in its order: three numbers for each member, which are its id, its `standing` and its
+ * incarnation.
+ */
 export type MemberTable = Uint32Array;
 
 /** The application's part of a push/pull. */

@@ -1,4 +1,7 @@
-/** Writes MessagePack in its first version, as the library does: strings and bytes are one type, which has no 8-bit length. */
+/**
+ * Writes MessagePack in its first version, as the library does: strings and bytes are one type, which has no 8-bit
+ * length.
+ */
 export class MessagePackWriter {
   #buffer = new Uint8Array(1024);
   #length = 0;

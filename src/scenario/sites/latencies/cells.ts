@@ -76,7 +76,10 @@ export class LatencyCells {
     });
   }
 
-  /** Settles what the values mean: as the scenario says, or else their `heading`, or else a title. `cells` are all of them. */
+  /**
+   * Settles what the values mean: as the scenario says, or else their `heading`, or else a title. `cells` are all of
+   * them.
+   */
   begin(heading: string, cells: () => Iterable<string>): void {
     this.#cells = cells;
     const { unit, values } = this.options;

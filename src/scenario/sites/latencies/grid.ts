@@ -73,7 +73,10 @@ function countProse(rows: readonly TableRow[]): number {
   );
 }
 
-/** The row with which the table begins. Titles, details of an export and names of groups of columns have fewer cells than the header below them. */
+/**
+ * The row with which the table begins. Titles, details of an export and names of groups of columns have fewer cells
+ * than the header below them.
+ */
 function startOf(rows: readonly TableRow[]): number {
   const top = rows.slice(0, sampleSize);
   // Data sets begin with the number of their rows.

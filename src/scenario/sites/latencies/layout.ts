@@ -113,7 +113,10 @@ function namedPairs(header: TableRow, body: readonly TableRow[]): PairsLayout | 
   return from < 0 || to < 0 || isData ? null : { kind: "pairs", header, body, from, to };
 }
 
-/** Two columns of names, of which the second is no column of notes; or numbered sites beside a column that is called latency. */
+/**
+ * Two columns of names, of which the second is no column of notes; or numbered sites beside a column that is called
+ * latency.
+ */
 function isListOfPairs(header: TableRow | null, body: readonly TableRow[]): boolean {
   const [from, to] = textColumns(body);
   if (from !== undefined && to !== undefined) {
@@ -125,7 +128,9 @@ function isListOfPairs(header: TableRow | null, body: readonly TableRow[]): bool
   return hasLatency && from === undefined && body.every(hasIds) && !looksLikeMatrix(body);
 }
 
-/** `0 1 10`: whole numbers in the first two columns, few enough to be connected by the rows, and nothing of a matrix. */
+/**
+ * `0 1 10`: whole numbers in the first two columns, few enough to be connected by the rows, and nothing of a matrix.
+ */
 function areNumberedPairs(rows: readonly TableRow[]): boolean {
   if (widthOf(rows) < 3 || !rows.every(hasIds) || looksLikeMatrix(rows)) return false;
   const ids = new Set(rows.flatMap((row) => [cellText(row, 0), cellText(row, 1)]));

@@ -9,7 +9,10 @@ import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
 import { type MatrixLayout, widthOf } from "./layout.ts";
 
-/** Reads a matrix: a packet goes from the row to the column. `first` is the table's first row, `units` the one below its header. */
+/**
+ * Reads a matrix: a packet goes from the row to the column. `first` is the table's first row, `units` the one below its
+ * header.
+ */
 export function readMatrix(
   layout: MatrixLayout,
   first: TableRow,

@@ -9,7 +9,10 @@ import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
 import { type PairsLayout, widthOf } from "./layout.ts";
 
-/** Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one below its header. */
+/**
+ * Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one
+ * below its header.
+ */
 export function readPairs(
   layout: PairsLayout,
   first: TableRow,
@@ -94,7 +97,10 @@ class SiteList {
   }
 }
 
-/** Which column has the latencies: the one that the scenario names, or whose name fits best, or the only one with numbers. */
+/**
+ * Which column has the latencies: the one that the scenario names, or whose name fits best, or the only one with
+ * numbers.
+ */
 function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, cells: LatencyCells): number {
   const width = header?.fields.length ?? widthOf(body);
   const columns = Array.from({ length: width }, (_, index) => index).filter((index) => index !== from && index !== to);

@@ -29,8 +29,8 @@ export interface DoneRuns {
 }
 
 /**
- * Does runs and appends each finished one to the journal. A failed run is reported at once and does not stop the others. Resolves with what was
- * done also when interrupted; rejects when the journal cannot be written.
+ * Does runs and appends each finished one to the journal. A failed run is reported at once and does not stop the
+ * others. Resolves with what was done also when interrupted; rejects when the journal cannot be written.
  */
 export async function doRuns(
   { study, source, commandFor }: SeededStudy,

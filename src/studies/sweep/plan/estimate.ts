@@ -20,8 +20,8 @@ const maxTrials = 8;
 const timeoutMs = { all: 5000, first: 2000, least: 100 };
 
 /**
- * Tries a few of these points for a moment, the smallest clusters first: a finished run of a small cluster predicts a large one better than the first
- * moments of the large one do. Rejects with `UserError` when a point is invalid.
+ * Tries a few of these points for a moment, the smallest clusters first: a finished run of a small cluster predicts a
+ * large one better than the first moments of the large one do. Rejects with `UserError` when a point is invalid.
  */
 export async function estimateRuns(
   study: Study,
@@ -89,8 +89,8 @@ export interface CostGrowth {
 }
 
 /**
- * Null when no trial finished. The exponent comes from the two largest sizes, since growth beyond them resembles that between them, and is at least
- * `least`.
+ * Null when no trial finished. The exponent comes from the two largest sizes, since growth beyond them resembles that
+ * between them, and is at least `least`.
  */
 export function growthOf(trials: readonly TrialRun[], least: number): CostGrowth | null {
   const measured = trials.filter(({ found, milliseconds }) => found === "measured" && milliseconds > 0);
@@ -116,8 +116,8 @@ const steepest = 3.5;
 const unseenExponent = 2.5;
 
 /**
- * Expected duration in milliseconds. The first moments of a large cluster are cheaper than the rest, so the growth seen in finished trials is a lower
- * bound for it.
+ * Expected duration in milliseconds. The first moments of a large cluster are cheaper than the rest, so the growth seen
+ * in finished trials is a lower bound for it.
  */
 export function expectedMilliseconds({ found, milliseconds, nodes }: TrialRun, growth: CostGrowth | null): number {
   if (growth === null || found === "measured") return milliseconds;
@@ -125,7 +125,9 @@ export function expectedMilliseconds({ found, milliseconds, nodes }: TrialRun, g
   return Math.max(milliseconds, growth.milliseconds * (nodes / growth.nodes) ** growth.exponent);
 }
 
-/** Whether the growth is a sound basis for an unfinished trial: not beyond four times the nodes, or from a single size. */
+/**
+ * Whether the growth is a sound basis for an unfinished trial: not beyond four times the nodes, or from a single size.
+ */
 export function isKnown({ nodes }: TrialRun, growth: CostGrowth | null): boolean {
   if (growth === null) return false;
   return nodes <= (growth.isSeen ? 4 : 1) * growth.nodes;

@@ -53,7 +53,10 @@ export async function readOlderJournals(
   });
 }
 
-/** The keys that commit cbb1cd80 gave to the runs of a point, whose scenario had no expectations. They match while its defaults are unchanged. */
+/**
+ * The keys that commit cbb1cd80 gave to the runs of a point, whose scenario had no expectations. They match while its
+ * defaults are unchanged.
+ */
 function olderKeys(scenario: Scenario): (seed: number) => string {
   const { name, description, seeds, expect, tolerances, remarks, faultTargets, ...settings } = scenario;
   const whole = createHash("sha256")

@@ -61,8 +61,8 @@ export function loadSweep(
 }
 
 /**
- * Computes the key of every run. This resolves the scenario of every point, so mistakes at any point surface before the first run.
- * Rejects with a `UserError`, or with the reason of `interrupted`.
+ * Computes the key of every run. This resolves the scenario of every point, so mistakes at any point surface before the
+ * first run. Rejects with a `UserError`, or with the reason of `interrupted`.
  */
 export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
@@ -92,7 +92,10 @@ export function scenarioOf(study: Study, point: number): Scenario {
   }
 }
 
-/** The same with the expectations of the study, where they apply: a window or a list of nodes may not fit every point. Throws `UserError`. */
+/**
+ * The same with the expectations of the study, where they apply: a window or a list of nodes may not fit every point.
+ * Throws `UserError`.
+ */
 export function expectingScenarioOf(study: Study, point: number): Scenario {
   try {
     return study.expectingAt(point);
@@ -107,8 +110,8 @@ function asUserError(error: unknown): unknown {
 }
 
 /**
- * Reads a study. The digest covers the values that are written, in any order, and the tables that they name. It is stored in journals, so its definition is part of
- * their format.
+ * Reads a study. The digest covers the values that are written, in any order, and the tables that they name. It is
+ * stored in journals, so its definition is part of their format.
  */
 function readWithDigest(source: ScenarioSource): { readonly study: Study; readonly digest: string } {
   const texts = new Map<string, string>();

@@ -4,7 +4,9 @@ import { logInterval } from "../../../runner/progress.ts";
 import type { TimeLeft, UnderWay } from "./time-left.ts";
 import { formatTime } from "./time-words.ts";
 
-/** Shows how far a sweep is: a line at the bottom of the terminal, or without a terminal a new line every 30 seconds. */
+/**
+ * Shows how far a sweep is: a line at the bottom of the terminal, or without a terminal a new line every 30 seconds.
+ */
 export interface SweepProgress {
   /** Call when a run of this point starts. */
   readonly begin: (point: number) => UnderWay;

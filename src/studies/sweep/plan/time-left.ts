@@ -15,8 +15,9 @@ export interface UnderWay {
 }
 
 /**
- * Estimates from trials, corrected by finished runs: runs of the same point predict the next one of it, and all finished runs together scale the
- * estimates of the other points. `points` has one entry per run; `clock` returns milliseconds.
+ * Estimates from trials, corrected by finished runs: runs of the same point predict the next one of it, and all
+ * finished runs together scale the estimates of the other points. `points` has one entry per run; `clock` returns
+ * milliseconds.
  */
 export function expectedTimeLeft(
   points: readonly number[],

@@ -3,8 +3,8 @@ import { type Metric, type MetricName, metricByName } from "../../../scenario/me
 import type { PointStatistics } from "./statistics.ts";
 
 /**
- * The metric that is a lower bound of another one, if there is one: the time of the shortest paths for dissemination times, and the bytes of
- * sending every info to every node once for the total bytes.
+ * The metric that is a lower bound of another one, if there is one: the time of the shortest paths for dissemination
+ * times, and the bytes of sending every info to every node once for the total bytes.
  */
 export function boundOf(name: MetricName): Metric | null {
   if (/^(membership\.time$|settled\.time$|dissemination\.t100\.)/.test(name))
@@ -17,7 +17,10 @@ export function meanAt({ metrics }: PointStatistics, name: string): number | nul
   return metrics.get(name as MetricName)?.over?.mean ?? null;
 }
 
-/** "fewest possible bytes: 11.8 MiB", or a range where the points have different ones; null for a metric without a bound. */
+/**
+ * "fewest possible bytes: 11.8 MiB", or a range where the points have different ones; null for a metric without a
+ * bound.
+ */
 export function formatBound(points: readonly PointStatistics[], name: MetricName): string | null {
   const bound = boundOf(name);
   const all = points.flatMap((point) => (bound === null ? [] : meanAt(point, bound.name) || []));

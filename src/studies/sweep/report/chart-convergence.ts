@@ -9,7 +9,10 @@ import { shortened, sweepHeading } from "./chart-words.ts";
 import { evenlyPicked, variedAxes } from "./grid.ts";
 import { formatIncomplete, formatSize, levelsLabel } from "./words.ts";
 
-/** The curves of every point or, of too many, those of the best points and of others across the sweep. Null where no run has any. */
+/**
+ * The curves of every point or, of too many, those of the best points and of others across the sweep. Null where no run
+ * has any.
+ */
 export function pointsPicture(analysis: SweepAnalysis): Picture | null {
   const { sweep, points, best, front } = analysis;
   const finished = points.filter(({ seeds }) => seeds.length > 0).map(({ point }) => point);

@@ -35,7 +35,10 @@ export function levelAxis(axis: Axis, columns: number): ChartAxis {
   return { ...shared, from: min - margin, to: max + margin };
 }
 
-/** In at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that is too long. */
+/**
+ * In at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that is too
+ * long.
+ */
 function wrapped(label: string, room: number): string[] {
   const lines: string[] = [];
   for (const word of label.split(" ").flatMap((word) => (word.length > room ? word.split(/(?<=-)/) : word))) {

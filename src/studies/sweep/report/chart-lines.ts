@@ -10,8 +10,8 @@ import { evenlyPicked } from "./grid.ts";
 import type { PointStatistics, SweepStatistics } from "./statistics.ts";
 
 /**
- * A metric against the parameters of a grid: means with their confidence intervals along one axis, a line for each level of a
- * second one, a panel for each combination of others. Null where no run has a value.
+ * A metric against the parameters of a grid: means with their confidence intervals along one axis, a line for each
+ * level of a second one, a panel for each combination of others. Null where no run has a value.
  */
 export function linesPicture(statistics: SweepStatistics, name: MetricName): Picture | null {
   const metric = metricByName.get(name);
@@ -92,8 +92,8 @@ interface Layout {
 }
 
 /**
- * From left to right goes the axis of numbers with most levels, or without numbers the one with most levels; the next one makes lines
- * (one with too many levels only where there is no other), all others panels.
+ * From left to right goes the axis of numbers with most levels, or without numbers the one with most levels; the next
+ * one makes lines (one with too many levels only where there is no other), all others panels.
  */
 function layoutOf(axes: readonly Axis[]): Layout | null {
   const all = axes.map((axis, index) => ({ axis, index }));
@@ -144,8 +144,8 @@ function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[])
 }
 
 /**
- * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a decade. A share that is nearly whole is not
- * measured from 0 either: what matters of it is what is missing.
+ * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a decade. A share that
+ * is nearly whole is not measured from 0 either: what matters of it is what is missing.
  */
 function valueAxis(
   points: readonly PointStatistics[],
@@ -215,7 +215,10 @@ function curveOf({ places, look }: Placed, name: MetricName, { along, lines, pan
   };
 }
 
-/** A dash below each point of a category. Along numbers, a line for each curve, or one for all where they have the same bound. */
+/**
+ * A dash below each point of a category. Along numbers, a line for each curve, or one for all where they have the same
+ * bound.
+ */
 function boundCurves(all: readonly Placed[], bound: Metric, along: Axis): Curve[] {
   const half = all.length > 1 ? Math.min(0.04, 0.3 / all.length) : 0.25;
   const curves = all.map(({ places, look }): Curve => {

@@ -13,8 +13,8 @@ import { meanOfAll, meetsExpect, type PointStatistics } from "./statistics.ts";
 import { formatSomeLevels } from "./words.ts";
 
 /**
- * All points by their time and their bytes, with the Pareto-optimal ones and the limits of `expect`. Null without a time or a size, or where no
- * point has both with every seed.
+ * All points by their time and their bytes, with the Pareto-optimal ones and the limits of `expect`. Null without a
+ * time or a size, or where no point has both with every seed.
  */
 export function planePicture(statistics: SweepAnalysis): Picture | null {
   const { sweep, points, front } = statistics;

@@ -8,8 +8,8 @@ import { isGrid } from "./grid.ts";
 import { shownMetrics } from "./sweep.ts";
 
 /**
- * The pictures of a sweep: the convergence curves of its points, each of its metrics against the parameters, then its time against its bytes.
- * Those for which no run has a value are left out.
+ * The pictures of a sweep: the convergence curves of its points, each of its metrics against the parameters, then its
+ * time against its bytes. Those for which no run has a value are left out.
  */
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const draw = isGrid(analysis.sweep) ? linesPicture : scatterPicture;

@@ -12,9 +12,9 @@ import {
 } from "./statistics.ts";
 
 /**
- * What another level of one axis does to a metric while all other axes stay, seed by seed: two runs with one seed draw the same wherever the
- * level does not matter, so their difference is the effect of the level, without random variation between seeds. Each level is compared with the
- * first of its axis, so the usual value should come first.
+ * What another level of one axis does to a metric while all other axes stay, seed by seed: two runs with one seed draw
+ * the same wherever the level does not matter, so their difference is the effect of the level, without random variation
+ * between seeds. Each level is compared with the first of its axis, so the usual value should come first.
  */
 export interface LevelDifference {
   readonly metric: MetricName;
@@ -30,15 +30,18 @@ export interface LevelDifference {
   /** The mean over that of the reference over the same seeds; null where that is 0. */
   readonly relative: number | null;
   /**
-   * How many of the seeds that finished at both points are better, worse, or as they were. A value where there was none, or a censored one, is
-   * better, and none any more is worse. Null of a metric that merely describes.
+   * How many of the seeds that finished at both points are better, worse, or as they were. A value where there was
+   * none, or a censored one, is better, and none any more is worse. Null of a metric that merely describes.
    */
   readonly seeds: { readonly better: number; readonly worse: number; readonly equal: number } | null;
   /** How `point` delivered less than `reference`, which any gain has to be read with; null if it did not. */
   readonly deliveredLess: DeliveryGap | null;
 }
 
-/** By axis, point and metric, of those that are drawn. None of a random sample, and none between points that no seed has in common. */
+/**
+ * By axis, point and metric, of those that are drawn. None of a random sample, and none between points that no seed has
+ * in common.
+ */
 export function levelDifferences({ sweep, points }: SweepStatistics): LevelDifference[] {
   return sweep.axes.flatMap((_, axis) =>
     linesAlong(sweep, axis).flatMap(([reference, ...others]) =>

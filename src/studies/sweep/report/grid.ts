@@ -9,13 +9,18 @@ export function levelAt(axes: readonly Axis[], levels: PointLevels, axis: number
 
 type Grid = Pick<SweepResult, "axes" | "points">;
 
-/** Whether all combinations of levels are there, once each. A random sample has few points that share all levels but one. */
+/**
+ * Whether all combinations of levels are there, once each. A random sample has few points that share all levels but
+ * one.
+ */
 export function isGrid({ axes, points }: Grid): boolean {
   const combinations = axes.reduce((product, { levels }) => product * levels.length, 1);
   return points.length === combinations && new Set(points.map((levels) => levels.join())).size === combinations;
 }
 
-/** The points that differ on this axis alone, line by line, each in the order of its levels. None of a random sample. */
+/**
+ * The points that differ on this axis alone, line by line, each in the order of its levels. None of a random sample.
+ */
 export function linesAlong({ axes, points }: Grid, axis: number): number[][] {
   if (!isGrid({ axes, points })) return [];
   const lines = new Map<string, number[]>();

@@ -11,13 +11,16 @@ export interface Growth {
   readonly axis: number;
   /** The points that it is over, one for each level of the axis, in their order. */
   readonly points: readonly number[];
-  /** Over the runs that finished. Null where one of them has no value, a censored one or 0, or fewer than three levels have any. */
+  /**
+   * Over the runs that finished. Null where one of them has no value, a censored one or 0, or fewer than three levels
+   * have any.
+   */
   readonly law: PowerLaw | null;
 }
 
 /**
- * By axis, line of points and metric, of those that are drawn: of each axis of positive numbers with three levels or more. Shares are left out, as they end
- * at one; of a random sample there are none.
+ * By axis, line of points and metric, of those that are drawn: of each axis of positive numbers with three levels or
+ * more. Shares are left out, as they end at one; of a random sample there are none.
  */
 export function growths({ sweep, points }: SweepStatistics): Growth[] {
   return sweep.axes.flatMap(({ levels }, axis) => {

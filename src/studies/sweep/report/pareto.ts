@@ -4,13 +4,18 @@ import { choicesIn, withoutLosers } from "./choices.ts";
 import { isClear, pairedDifference } from "./differences.ts";
 import { exactMean, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 
-/** The Pareto front of a sweep in time and bytes, among points that are real alternatives and delivered as much as the others. */
+/**
+ * The Pareto front of a sweep in time and bytes, among points that are real alternatives and delivered as much as the
+ * others.
+ */
 export interface Front {
   readonly time: MetricName;
   readonly bytes: MetricName;
   /** By number; those of all groups. */
   readonly points: readonly number[];
-  /** One for each combination of levels that are no choice, as `network.loss`; those that leave no choice are left out. */
+  /**
+   * One for each combination of levels that are no choice, as `network.loss`; those that leave no choice are left out.
+   */
   readonly groups: readonly FrontGroup[];
 }
 
@@ -19,7 +24,10 @@ export interface FrontGroup {
   readonly levels: readonly (number | null)[];
   /** On the front, the fastest first. */
   readonly points: readonly number[];
-  /** Points that are not on it, and may be as good as one that is: no paired difference between them is clear, in time or in bytes. */
+  /**
+   * Points that are not on it, and may be as good as one that is: no paired difference between them is clear, in time
+   * or in bytes.
+   */
   readonly equals: readonly { readonly point: number; readonly to: number }[];
 }
 

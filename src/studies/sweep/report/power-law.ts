@@ -11,8 +11,8 @@ export interface PowerLaw {
   readonly factor: number;
   readonly exponent: number;
   /**
-   * The 95 % confidence interval of the exponent, assuming a power law: from the residuals of all runs, with two degrees of freedom fewer than
-   * runs.
+   * The 95 % confidence interval of the exponent, assuming a power law: from the residuals of all runs, with two
+   * degrees of freedom fewer than runs.
    */
   readonly interval: readonly [number, number];
   /** Share of the logarithms' variance that the law explains; null where all costs are the same. */

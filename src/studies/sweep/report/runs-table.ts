@@ -12,8 +12,9 @@ interface SettingColumn extends Column {
 }
 
 /**
- * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels of their own, the seed, all metrics,
- * the fingerprint, the names of the censored metrics, and the deprecated columns. A cell is empty where a metric has no value.
+ * A row for each finished run, by point and seed. First the swept fields, then the labels of the axes that have labels
+ * of their own, the seed, all metrics, the fingerprint, the names of the censored metrics, and the deprecated columns.
+ * A cell is empty where a metric has no value.
  */
 export function runsTable(sweep: SweepResult): Table {
   const { axes, points, runsOf } = sweep;

@@ -8,7 +8,9 @@ import { type Metric, type MetricName, metricsNamed } from "../../../scenario/me
 import type { PointLevels } from "../../../scenario/sweep/sweep.ts";
 import { measuredIn, type PointVerdict, type SweepResult, type SweepRun, shownMetrics } from "./sweep.ts";
 
-/** A sweep with the statistics of its points. The runs themselves are not in it, of each but the values of the metrics. */
+/**
+ * A sweep with the statistics of its points. The runs themselves are not in it, of each but the values of the metrics.
+ */
 export interface SweepStatistics {
   readonly sweep: SweepResult;
   /** Those that the sweep draws, then the other key metrics. */
@@ -34,7 +36,9 @@ export interface PointStatistics {
 
 /** A metric over the finished runs of a point: the statistics are over those that have a value. */
 export interface MetricStatistics extends Replication {
-  /** What 95 % of the values are no worse than; nearest rank, so a value that occurred. Null when no run has a value. */
+  /**
+   * What 95 % of the values are no worse than; nearest rank, so a value that occurred. Null when no run has a value.
+   */
   readonly p95: number | null;
   readonly values: readonly SeedValue[];
   /** False where the point's protocol lacks the metric. */

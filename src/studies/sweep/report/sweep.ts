@@ -15,9 +15,15 @@ export interface SweepResult {
   readonly points: readonly PointLevels[];
   /** Of each point, the same. */
   readonly seeds: readonly number[];
-  /** What is drawn against the parameters; not empty. The first time and the first size, or else rate, make the plane of time against bytes. */
+  /**
+   * What is drawn against the parameters; not empty. The first time and the first size, or else rate, make the plane of
+   * time against bytes.
+   */
   readonly metrics: readonly MetricName[];
-  /** The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory at once. */
+  /**
+   * The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory
+   * at once.
+   */
   readonly runsOf: (point: number) => readonly SweepRun[];
   /** The names of the metrics that some run has; by default those of CockroachDB's protocol. */
   readonly measured?: readonly string[];

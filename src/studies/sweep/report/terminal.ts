@@ -45,7 +45,9 @@ function incomplete(analysis: SweepAnalysis): string[] {
 
 const maxFailed = 3;
 
-/** Means of as many metrics as fit, at all points or at those that matter most. Those with a limit are the last to go. */
+/**
+ * Means of as many metrics as fit, at all points or at those that matter most. Those with a limit are the last to go.
+ */
 function table(analysis: SweepAnalysis, width: number): string[] {
   const { sweep } = analysis;
   const { which, points } = shownPoints(analysis);

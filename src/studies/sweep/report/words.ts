@@ -8,8 +8,8 @@ import { isCensoredAt, type MetricStatistics, meetsExpect, type PointStatistics 
 import type { RunCounts, SweepResult } from "./sweep.ts";
 
 /**
- * `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Without the axis `except`, where another place
- * names its level.
+ * `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Without the axis
+ * `except`, where another place names its level.
  */
 export function formatPoint({ axes }: Pick<SweepResult, "axes">, levels: PointLevels, except?: number): string {
   return variedAxes(axes)

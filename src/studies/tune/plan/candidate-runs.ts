@@ -34,7 +34,10 @@ export interface FailedCandidateRun {
   readonly isAbandoned: boolean;
 }
 
-/** A candidate that takes so many times the events of the present settings is not worth waiting for, unless its runs are short anyway. */
+/**
+ * A candidate that takes so many times the events of the present settings is not worth waiting for, unless its runs are
+ * short anyway.
+ */
 const costliest = { factor: 20, leastEvents: 4_000_000 };
 
 /** Does each run of a search once, and keeps its result. */
@@ -53,7 +56,10 @@ export class CandidateRuns {
     return this.#runs.get(`${stage} ${levels}`) ?? [];
   }
 
-  /** Rejects when it is interrupted, when the journal cannot be written, and with the error of a run of the present settings. */
+  /**
+   * Rejects when it is interrupted, when the journal cannot be written, and with the error of a run of the present
+   * settings.
+   */
   async run(stage: SearchStage, requests: readonly SeedRequest[]): Promise<void> {
     const jobs = requests.flatMap((request) => this.#jobsOf(stage, request));
     const waiting = jobs.values();

@@ -7,7 +7,10 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
 import type { TunableOptions } from "../../../scenario/tune/space.ts";
 
-/** What the scenario's protocol lets vary, where `metrics` matter. This runs a user's module, which reading the scenario has allowed. Throws `UserError`. */
+/**
+ * What the scenario's protocol lets vary, where `metrics` matter. This runs a user's module, which reading the scenario
+ * has allowed. Throws `UserError`.
+ */
 export function tunableOptionsOf(scenario: Scenario, metrics: readonly string[]): TunableOptions {
   const { protocol } = scenario;
   const own = loadProtocol(scenario);

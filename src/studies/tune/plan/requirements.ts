@@ -72,8 +72,8 @@ function valuesOf(runs: readonly MeasuredRun[]): ExpectedValue[] {
 }
 
 /**
- * 999 of 1,000 meets `expect`, but is no evidence of 99.9 %. The verdict stays that of `run`: the best settings lie so near their limit that
- * demanding confidence would leave the answer to luck.
+ * 999 of 1,000 meets `expect`, but is no evidence of 99.9 %. The verdict stays that of `run`: the best settings lie so
+ * near their limit that demanding confidence would leave the answer to luck.
  */
 function formatConfidence(share: number, runs: readonly MeasuredRun[]): string {
   const tally = tallyOf(valuesOf(runs));
@@ -86,7 +86,10 @@ function formatConfidence(share: number, runs: readonly MeasuredRun[]): string {
     : `${shown}: too near the limit to show ${exactPercent(share)}, so try a larger --confirm`;
 }
 
-/** One standard deviation of a share of versions that is just at its limit: among few versions, one that is late says little. */
+/**
+ * One standard deviation of a share of versions that is just at its limit: among few versions, one that is late says
+ * little.
+ */
 function luckIn({ share }: Expectation, runs: readonly MeasuredRun[]): number {
   const { count } = tallyOf(valuesOf(runs));
   return share === undefined || count === 0 ? 0 : Math.sqrt((share * (1 - share)) / count);

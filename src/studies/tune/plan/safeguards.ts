@@ -6,7 +6,8 @@ import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { underWayIn, underWayTolerance } from "../report/under-way.ts";
 import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
 
-// The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is with the present settings.
+// The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is
+// with the present settings.
 
 interface Safeguard {
   readonly subject: string;

@@ -11,7 +11,10 @@ import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
 import { tuningResult, type Unrun } from "./result.ts";
 
-/** Searches, and confirms what it finds. Rejects as `CandidateRuns.run` does, and with `UserError` if an objective is not measured. */
+/**
+ * Searches, and confirms what it finds. Rejects as `CandidateRuns.run` does, and with `UserError` if an objective is
+ * not measured.
+ */
 export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promise<TuningResult> {
   const { space, seeds, objectives, budget } = plan;
   const runs = new CandidateRuns(plan, means);

@@ -3,7 +3,10 @@ import type { Tally } from "../../../report/run/tally.ts";
 /** Up to five finalists are tried, and together they keep 95 % (Bonferroni). */
 const risk = 0.01;
 
-/** The lower limit of the share at 99 % confidence, one-sided and exact (Clopper and Pearson 1934). Rounded, since logarithms differ between machines. */
+/**
+ * The lower limit of the share at 99 % confidence, one-sided and exact (Clopper and Pearson 1934). Rounded, since
+ * logarithms differ between machines.
+ */
 export function leastShare({ within, count }: Tally): number {
   let [low, high] = [0, 1];
   for (let step = 0; step < 40; step++) {

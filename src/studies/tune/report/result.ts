@@ -7,8 +7,9 @@ export interface TuningResult {
   /** Of the scenario. */
   readonly name: string;
   /**
-   * `tuned`: use `recommended`. `unchanged`: the present settings meet the requirements, and nothing was confirmed to be better. `unconfirmed`: what
-   * met them in the search failed on new seeds. `infeasible`: nothing that was tried met them.
+   * `tuned`: use `recommended`. `unchanged`: the present settings meet the requirements, and nothing was confirmed to
+   * be better. `unconfirmed`: what met them in the search failed on new seeds. `infeasible`: nothing that was tried met
+   * them.
    */
   readonly outcome: "tuned" | "unchanged" | "unconfirmed" | "infeasible";
   readonly objectives: readonly {
@@ -108,7 +109,10 @@ export interface TriedCandidate {
 
 export interface SkippedCandidate {
   readonly settings: readonly string[];
-  /** `invalid`: its values do not go together. `abandoned`: its run was far longer than one with the present settings, or would not fit into memory. */
+  /**
+   * `invalid`: its values do not go together. `abandoned`: its run was far longer than one with the present settings,
+   * or would not fit into memory.
+   */
   readonly kind: "invalid" | "failed" | "abandoned";
   readonly reason: string;
 }

@@ -1,9 +1,13 @@
 import { percentDown } from "../../../report/run/tally.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 
-// Versions that are under way when a run ends count as neither lost nor late, and their bytes are not yet sent: slow settings look better than they are.
+// Versions that are under way when a run ends count as neither lost nor late, and their bytes are not yet sent: slow
+// settings look better than they are.
 
-/** How far their share may exceed that of the present settings. With a steady workload, any slower setting has a few more. */
+/**
+ * How far their share may exceed that of the present settings. With a steady workload, any slower setting has a few
+ * more.
+ */
 export const underWayTolerance = 0.05;
 
 /** The mean share of a run's versions that are neither complete nor overdue. Null if nothing is published. */

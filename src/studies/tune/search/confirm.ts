@@ -4,7 +4,8 @@ import type { Proposer } from "./proposer.ts";
 import type { Candidate, Race } from "./race.ts";
 import { leaders, meanCosts, Standings } from "./standings.ts";
 
-// The best of many candidates is partly the luckiest, and lies at a limit. So it must meet the requirements again, on seeds that did not choose it.
+// The best of many candidates is partly the luckiest, and lies at a limit. So it must meet the requirements again, on
+// seeds that did not choose it.
 
 /** The fewest runs in which one candidate can be tried and confirmed. */
 export function leastBudget({ search, confirmation }: Problem["seeds"]): number {
@@ -37,8 +38,9 @@ export async function confirmBest(race: Race, best: Candidate, proposer: Propose
 }
 
 /**
- * How far the next finalist retreats after each failure. It is among this `share` of the safer candidates, the safest first. Since rare misses hide from
- * the model, it also gives up this `cost`, as a share of the first finalist's. There are few tries, since each gives luck another chance.
+ * How far the next finalist retreats after each failure. It is among this `share` of the safer candidates, the safest
+ * first. Since rare misses hide from the model, it also gives up this `cost`, as a share of the first finalist's. There
+ * are few tries, since each gives luck another chance.
  */
 const retreats = [
   { share: 1, cost: 0.01 },
@@ -70,7 +72,10 @@ async function runnerUp(race: Race, failed: readonly Candidate[], proposer: Prop
   return null;
 }
 
-/** The levels that two failures have in common are their likely cause. Leaves out the candidates that have them too, unless no others are left. */
+/**
+ * The levels that two failures have in common are their likely cause. Leaves out the candidates that have them too,
+ * unless no others are left.
+ */
 function unlikeFailures(failed: readonly Candidate[], open: Candidate[]): Candidate[] {
   const causes = failed
     .flatMap((a, index) => failed.slice(0, index).map((b) => commonLevels(a, b)))
@@ -85,7 +90,9 @@ function commonLevels(a: Candidate, b: Candidate): [axis: number, level: number]
   return [...a.levels.entries()].filter(([axis, level]) => b.levels[axis] === level);
 }
 
-/** One that was near a limit and then a little beyond it has shown how much room other seeds need. None if it has not. */
+/**
+ * One that was near a limit and then a little beyond it has shown how much room other seeds need. None if it has not.
+ */
 function withRoomFor({ search, confirmation }: Candidate, open: readonly Candidate[]): Candidate[] {
   const excess = confirmation?.excess ?? 0;
   if (excess <= 0 || excess > 0.3 || search.excess < -0.5) return [];
@@ -131,7 +138,10 @@ function openByScore(race: Race): Candidate[] {
   return open.includes(race.present) ? open.slice(0, open.indexOf(race.present)) : open;
 }
 
-/** Confirms up to `count` leaders, spread along the front, and replaces those that fail while runs are left. Returns all that were tried. */
+/**
+ * Confirms up to `count` leaders, spread along the front, and replaces those that fail while runs are left. Returns all
+ * that were tried.
+ */
 export async function confirmFront(race: Race, count: number): Promise<Candidate[]> {
   await race.advance("confirmation", [race.present.levels], { isAll: true });
   const tried: Candidate[] = [];
@@ -149,7 +159,10 @@ export async function confirmFront(race: Race, count: number): Promise<Candidate
   }
 }
 
-/** Up to `count` of `open`, each as far as possible from those before it and from `taken`; from one end of the front, that gives the other. */
+/**
+ * Up to `count` of `open`, each as far as possible from those before it and from `taken`; from one end of the front,
+ * that gives the other.
+ */
 function farthestApart(
   open: readonly Candidate[],
   taken: readonly Candidate[],

@@ -3,8 +3,9 @@
 import { logarithm } from "../../../kernel/distributions.ts";
 import type { GridAxis, Levels } from "./problem.ts";
 
-// Gaussian process regression with a Matérn 5/2 kernel and a length scale for each axis (Rasmussen and Williams 2006, algorithm 2.1). The libraries
-// that do this use functions whose last digit depends on the engine, and a search would then take another course on another machine.
+// Gaussian process regression with a Matérn 5/2 kernel and a length scale for each axis (Rasmussen and Williams 2006,
+// algorithm 2.1). The libraries that do this use functions whose last digit depends on the engine, and a search would
+// then take another course on another machine.
 
 export interface Observed {
   readonly levels: Levels;

@@ -10,8 +10,8 @@ export interface Problem {
   /** Whether these settings go together. Asking costs no run. */
   isValid(levels: Levels): boolean;
   /**
-   * Judges each candidate on the first seeds of a stage, and runs those that it has not run yet. The present settings come first in each stage, with all
-   * seeds, so that others can be held against them.
+   * Judges each candidate on the first seeds of a stage, and runs those that it has not run yet. The present settings
+   * come first in each stage, with all seeds, so that others can be held against them.
    */
   assess(stage: SearchStage, requests: readonly SeedRequest[]): Promise<Assessment[]>;
 }

@@ -11,7 +11,10 @@ const maxObserved = 200;
 /** Points of which a round predicts the result. */
 const poolSize = 600;
 
-/** Chooses the settings to try next, by expected improvement times the probability of meeting the requirements (Gardner et al. 2014). */
+/**
+ * Chooses the settings to try next, by expected improvement times the probability of meeting the requirements (Gardner
+ * et al. 2014).
+ */
 export class Proposer {
   readonly #race: Race;
   readonly #random: Random;
@@ -57,7 +60,10 @@ export class Proposer {
     return chosen;
   }
 
-  /** Predicts how far settings are beyond the limits. It draws on their neighbours, so it sees through a candidate's luck. */
+  /**
+   * Predicts how far settings are beyond the limits. It draws on their neighbours, so it sees through a candidate's
+   * luck.
+   */
   risks(): (levels: Levels) => Prediction {
     const data = observedIn(this.#race).map(({ levels, search, confirmation }) => {
       const excess = confirmation?.isRefuted ? Math.max(0.1, confirmation.excess) : search.excess;

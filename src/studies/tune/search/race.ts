@@ -67,7 +67,10 @@ export class Race {
     return this.holds(candidate) && confirmation?.seeds === this.problem.seeds.confirmation;
   }
 
-  /** Gives each candidate, known or new, twice its seeds so far, or all. Leaves out those for which more than `room` runs would be needed. */
+  /**
+   * Gives each candidate, known or new, twice its seeds so far, or all. Leaves out those for which more than `room`
+   * runs would be needed.
+   */
   async advance(
     stage: SearchStage,
     wanted: readonly Levels[],

@@ -20,8 +20,8 @@ export interface Searched {
 export type Proposals = Pick<Proposer, "spread" | "next">;
 
 /**
- * Searches in rounds. Each runs some new candidates on one seed, and doubles the seeds of those that may yet beat the leaders. Its course depends on
- * the problem and `seed` alone, not on how many runs are done at a time.
+ * Searches in rounds. Each runs some new candidates on one seed, and doubles the seeds of those that may yet beat the
+ * leaders. Its course depends on the problem and `seed` alone, not on how many runs are done at a time.
  */
 export async function searchSettings(
   problem: Problem,
@@ -62,7 +62,10 @@ async function runRounds(race: Race, proposals: Proposals): Promise<void> {
   }
 }
 
-/** The rounds leave many points of a front with too few seeds. They are completed one at a time, so that each fills the widest remaining gap. */
+/**
+ * The rounds leave many points of a front with too few seeds. They are completed one at a time, so that each fills the
+ * widest remaining gap.
+ */
 async function fillFront(race: Race): Promise<void> {
   const { search, confirmation } = race.problem.seeds;
   for (;;) {
@@ -79,8 +82,8 @@ async function fillFront(race: Race): Promise<void> {
 const worthReserve = 0.05;
 
 /**
- * Where the cheapest settings fail in few seeds only, they use up the rounds, and sound ones are left with one seed. Those that promise a clear gain are
- * completed, by gain times the probability of meeting the requirements.
+ * Where the cheapest settings fail in few seeds only, they use up the rounds, and sound ones are left with one seed.
+ * Those that promise a clear gain are completed, by gain times the probability of meeting the requirements.
  */
 async function settleContenders(race: Race, proposer: Proposer): Promise<void> {
   for (;;) {
@@ -97,7 +100,8 @@ async function settleContenders(race: Race, proposer: Proposer): Promise<void> {
     const chanceOf = proposer.chances();
     const rate = (one: Candidate) => gainOf(one) * chanceOf(one.levels);
     const next = open.reduce((a, b) => (rate(b) > rate(a) ? b : a));
-    // The present settings and one finalist are confirmed in any case; with a gain in hand, a second try is worth more than a larger gain.
+    // The present settings and one finalist are confirmed in any case; with a gain in hand, a second try is worth more
+    // than a larger gain.
     const confirmed = leader === undefined || leader === race.present ? 2 : 3;
     const room = race.left - confirmed * race.problem.seeds.confirmation;
     if ((await race.advance("search", [next.levels], { room, isAll: true })) === 0) return;

@@ -12,7 +12,10 @@ export function average(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** The candidates that hold and are Pareto-optimal, by their first objective: with one objective, the best. Of equal ones the earliest. */
+/**
+ * The candidates that hold and are Pareto-optimal, by their first objective: with one objective, the best. Of equal
+ * ones the earliest.
+ */
 export function leaders(race: Race): Candidate[] {
   const costsOf = (candidate: Candidate) => {
     const [first = 0, second = 0] = meanCosts(candidate);
@@ -25,7 +28,9 @@ export function leaders(race: Race): Candidate[] {
   return front.filter((one, index) => index === 0 || costsOf(one)[0] !== costsOf(assertDefined(front[index - 1]))[0]);
 }
 
-/** The candidates of a race at one moment, on scales on which objectives and different numbers of seeds can be compared. */
+/**
+ * The candidates of a race at one moment, on scales on which objectives and different numbers of seeds can be compared.
+ */
 export class Standings {
   /** The scores of the leaders. */
   readonly front: readonly (readonly number[])[];
@@ -71,7 +76,10 @@ export class Standings {
   }
 }
 
-/** By how much these scores would have to worsen until a point of the front is as good in all; negative if one is already. */
+/**
+ * By how much these scores would have to worsen until a point of the front is as good in all; negative if one is
+ * already.
+ */
 export function leadOver(front: Standings["front"], scores: readonly number[]): number {
   let least = Number.POSITIVE_INFINITY;
   for (const point of front) {
