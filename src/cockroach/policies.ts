@@ -9,7 +9,7 @@ import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { CustomPolicy } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { addressOf } from "../simulation/address.ts";
-import type { CodeMoment } from "../simulation/code.ts";
+import type { CodeMoment } from "../simulation/hosted/code.ts";
 
 /** A user's policy, ready to run. Of its module a scenario has only the text: the runner makes this of it. */
 export interface PolicyCode {

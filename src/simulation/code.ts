@@ -1,27 +1,17 @@
 import type { Scheduler } from "../kernel/scheduler.ts";
-import type { Time } from "../kernel/time.ts";
 import type { Network, NetworkOptions } from "../network/network.ts";
 import type { ProtocolDeclarations } from "../protocols/protocol.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { HostedCode } from "./hosted/code.ts";
 import type { Machine } from "./machine.ts";
 import type { SystemProtocol } from "./system.ts";
 import type { Probe } from "./trace.ts";
 import type { BrokenInvariant, TracedNode } from "./traced.ts";
 import type { Publishers, Workload } from "./workload/publishers.ts";
 
-/** Where and when a user's code was running. */
-export interface CodeMoment {
-  readonly node: number;
-  readonly time: Time;
-}
-
 /** The protocol of one scenario, ready to run. The optional members are for shipped protocols. */
-export interface ProtocolCode {
+export interface ProtocolCode extends HostedCode {
   readonly protocol: ProtocolDeclarations;
-  /** The protocol's options, in base units. */
-  readonly options: Record<string, unknown>;
-  /** What to throw when an error of the protocol ends the run. */
-  failure(error: unknown, at: CodeMoment): unknown;
   /**
    * The protocol for one more run, with fresh shared state. The run has no machines and workloads until this returns.
    */

@@ -15,7 +15,7 @@ test("nothing leaves the public surface, and a stored format changes its shape o
   const present = await publicSurface(folder);
   const listed = readFileSync(list, "utf8").trim().split("\n");
   const gone = listed.filter((line) => !present.includes(line));
-  expect(gone, "keep these working: src/report/migrations has the deprecated names").toEqual([]);
+  expect(gone, "keep these working: src/library/deprecated has the deprecated names").toEqual([]);
 
   if (isUpdating) {
     writeFileSync(list, `${present.join("\n")}\n`);

@@ -9,7 +9,7 @@ import { workloadKeys } from "../../scenario/cockroach/keys.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fitsAny } from "../../scenario/workload/published-keys.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
-import type { CodeMoment } from "../../simulation/code.ts";
+import type { CodeMoment } from "../../simulation/hosted/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
 import type { Workload } from "../../simulation/workload/publishers.ts";
 import type { CockroachNode } from "../node.ts";

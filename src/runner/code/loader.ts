@@ -4,7 +4,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { asError } from "../../node/app/listeners.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
-import type { CodeMoment } from "../../simulation/code.ts";
+import type { CodeMoment } from "../../simulation/hosted/code.ts";
 import { guardedGlobals, type Substitutes } from "./guarded-globals.ts";
 import { ModuleGraph } from "./module-graph.ts";
 

@@ -6,11 +6,11 @@ import type { Network } from "../../network/network.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
 import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocols/protocol.ts";
-import type { ProtocolCode } from "../code.ts";
 import { Process, type ProcessOptions } from "../process.ts";
 import type { SystemHost, SystemNode, SystemProtocol } from "../system.ts";
 import type { TracedNode } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
+import type { HostedCode } from "./code.ts";
 import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
 import { type Channel, TransferJob } from "./jobs.ts";
 import { HostedMessage } from "./message.ts";
@@ -21,7 +21,7 @@ import type { TimerPool } from "./timers.ts";
 /** What the processes of a run share. */
 export interface HostedRun {
   readonly protocol: SystemProtocol;
-  readonly code: Pick<ProtocolCode, "options" | "failure">;
+  readonly code: HostedCode;
   readonly items: ItemMaker;
   readonly sizes: SizeReader;
   readonly timers: TimerPool;
