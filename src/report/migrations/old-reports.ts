@@ -4,7 +4,10 @@ import { changedAt, isMembers, type Members, withNewNames } from "../../scenario
 /**
  * Both builds of 0.1.0 wrote this version, in two shapes: at commit 2e5641a a run had `figures`, at cbb1cd80 `metrics`.
  */
-export const oldReportFormat = "gossipsim-report/2";
+const version2 = "gossipsim-report/2";
+
+/** The formats of earlier releases that `migratedReport` takes. */
+export const oldReportFormats: readonly unknown[] = [version2, "gossipsim-report/3"];
 
 /** It needs no migration: version 2 only adds a cause of connections. */
 export const oldRecordingFormat = "gossipsim-recording/1";
@@ -15,8 +18,12 @@ export const oldRecordingFormat = "gossipsim-recording/1";
  */
 export function migratedReport<Report>(report: Report): Report {
   const renamed = withNewNames(report, renamedInReport);
-  if (!isMembers(report) || report.format !== oldReportFormat) return renamed;
-  return [...(hasOnlyFigures(report) ? addedByLaterBuild : []), ...addedByVersion3].reduce(
+  if (!isMembers(report) || !oldReportFormats.includes(report.format)) return renamed;
+  return [
+    ...(hasOnlyFigures(report) ? addedByLaterBuild : []),
+    ...(report.format === version2 ? addedByVersion3 : []),
+    ...addedByVersion4,
+  ].reduce(
     (result, [path, absent]) => changedAt(result, path, (members) => ({ ...members, ...without(absent, members) })),
     renamed,
   );
@@ -35,6 +42,9 @@ const noSample = { count: 0, mean: null, min: null, p50: null, p90: null, p99: n
 
 /** Members by the path of their parent. */
 type Additions = readonly (readonly [path: string, members: Members])[];
+
+/** Optional members need no entry. */
+const addedByVersion4: Additions = [];
 
 const addedByVersion3: Additions = [
   ["runs[].measurements.settled", { beforeFaults: null }],

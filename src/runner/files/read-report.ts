@@ -3,7 +3,7 @@ import { maxSeed } from "../../kernel/max-seed.ts";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
 import { formatAge, newerFormat } from "../../report/migrations/formats.ts";
-import { migratedReport, oldReportFormat } from "../../report/migrations/old-reports.ts";
+import { migratedReport, oldReportFormats } from "../../report/migrations/old-reports.ts";
 import { reportFormat as format, type Report } from "../../report/run/report.ts";
 import { unlimitedWord } from "../../scenario/outline.ts";
 
@@ -15,7 +15,7 @@ export function readReport(path: string, shown: string): Report {
   const text = textOf(path, shown).replace(/^\ufeff/, "");
   const found = /^\s*\{\s*"format":\s*"([^"]{0,60})"/.exec(text)?.[1];
   if (found === undefined) throw new UserError(`${shown}: not a gossipsim report`);
-  if (found !== format && found !== oldReportFormat) throw new UserError(`${shown}: ${otherFormat(found)}`);
+  if (found !== format && !oldReportFormats.includes(found)) throw new UserError(`${shown}: ${otherFormat(found)}`);
   const damaged = (where: string) => damagedReport(shown, where);
   let value: unknown;
   try {
