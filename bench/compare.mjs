@@ -1,4 +1,4 @@
-// npm run bench:compare -- ../other-checkout [--rounds 3] -- run scenarios/hundreds.yaml --no-charts
+// npm run bench -- compare ../other-checkout [--rounds 3] -- run scenarios/hundreds.yaml --no-charts
 // Processor time and peak memory of one command line, with the program of another checkout (after `npm ci` there) and with this one.
 //
 // On a shared machine, two runs one after the other differ by a fifth. Here both run at the same time on one core, so that they meet the same disturbances: equal
@@ -22,7 +22,7 @@ const { values: options, positionals } = parseArgs({
 });
 const [other, ...command] = positionals;
 if (command.length === 0)
-  fail("usage: npm run bench:compare -- CHECKOUT [--rounds N] [--core N] [--in-turn] -- COMMAND …");
+  fail("usage: npm run bench -- compare CHECKOUT [--rounds N] [--core N] [--in-turn] -- COMMAND …");
 const programs = [other, fileURLToPath(new URL("..", import.meta.url))].map((root) =>
   resolve(root, "dist/bundle/gossipsim.js"),
 );

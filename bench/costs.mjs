@@ -1,5 +1,5 @@
 // @ts-check
-// npm run bench:costs [-- CASE …] [--rounds 5] [--against CHECKOUT] [--node PROGRAM] [--write]
+// npm run bench -- costs [CASE …] [--rounds 5] [--against CHECKOUT] [--node PROGRAM] [--write]
 // What whole runs cost, beside the C++ model of a message (gossip/model.cpp) and the peers. `--write` puts the table into docs/performance.md.
 // `--against` and `--node` run each case of CockroachDB with another checkout or another Node.js too, in turn, and print how that compares.
 import { mkdtempSync, rmSync } from "node:fs";

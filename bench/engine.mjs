@@ -1,4 +1,4 @@
-// npm run bench [-- --small] [-- --check] [-- --rounds 5] [-- --peers model,cpp,naive,ns3,simgrid,simpy,simpy-callbacks]
+// npm run bench -- engine [--small] [--check] [--rounds 5] [--peers model,cpp,naive,ns3,simgrid,simpy,simpy-callbacks]
 // The event engine against its peers, and a message against a model in C++, in turn on the same machine: only ratios of one run mean anything. With --check, rounds go on until the bounds
 // (engine/bounds.mjs) are kept, and it fails when they still are not after four times as many.
 

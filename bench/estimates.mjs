@@ -1,4 +1,4 @@
-// npm run bench:estimates [-- scenarios/hundreds.yaml …]
+// npm run bench -- estimates [scenarios/hundreds.yaml …]
 // How well `validate` estimates the processor time of a run, and the values of `settledCost` in src/runner/extrapolate.ts that it depends on. Takes some minutes.
 import { runNode } from "./gossip/run-case.mjs";
 

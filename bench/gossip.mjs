@@ -1,4 +1,4 @@
-// npm run bench:gossip [-- --nodes 100,300,1000] [-- --processors free,busy] [-- --rounds 3] [-- --check]
+// npm run bench -- gossip [--nodes 100,300,1000] [--processors free,busy] [--rounds 3] [--check]
 // What a run of the real gossip core costs: a cold start and 60 s of the full background traffic of v2.1 in one site at 0.5 ms, stamps in full; with
 // simulated processors that take no time (free) and that take what they do by default (busy), which makes nodes send a multiple.
 // With --check small clusters for a few seconds, judged by ratios within this run alone.

@@ -1,5 +1,5 @@
 // Measures interactive reports in a browser: size, time until one can use them, seeking and playing.
-// Usage: npm run bench:page -- reports/thirteen-regions/report.html …
+// Usage: npm run bench -- page reports/thirteen-regions/report.html …
 // Needs Debian's package `chromium`, or CHROMIUM with the path of another. Times are those of a wall clock, on an idle machine;
 // the processor time until a page is usable is that of its main thread, and hardly depends on what else the machine does.
 import { statSync } from "node:fs";
@@ -9,7 +9,7 @@ import { chromium } from "playwright-core";
 
 const files = process.argv.slice(2);
 if (files.length === 0) {
-  console.error("usage: npm run bench:page -- REPORT.html …");
+  console.error("usage: npm run bench -- page REPORT.html …");
   process.exit(2);
 }
 

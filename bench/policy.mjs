@@ -1,5 +1,5 @@
 // @ts-check
-// npm run bench:policy [-- CASE … --seeds N --set PATH=VALUE --keep FILE --only POLICY]
+// npm run bench -- policy [CASE … --seeds N --set PATH=VALUE --keep FILE --only POLICY]
 // The regional policy against the shipped one: the tables of docs/policies.md. All cases take about 15 minutes.
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -1,5 +1,5 @@
 // @ts-check
-// npm run bench:probes [-- --rounds 5 --core 0]
+// npm run bench -- probes [--rounds 5 --core 0]
 // What the probes of `gossipsim run` add to the processor time of a simulation. The runs with and without them share one core, as in compare.mjs, since
 // runs in turn differ by more than the probes cost. This needs `taskset` (Linux); --in-turn does without.
 

@@ -1,5 +1,5 @@
 // @ts-check
-// npm run bench:protocols [-- CASE …]
+// npm run bench -- protocols [CASE …]
 // What whole runs of other protocols cost, beside the C++ model of a message (gossip/model.cpp), which stands for the machine's speed.
 import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";

@@ -1,10 +1,9 @@
 // Bundles the program and the library, which load in two thirds of the time that their hundreds of modules take one by one, and install without
 // the packages that are in the bundle.
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { build } from "rolldown";
 import { withPlainFields } from "./plain-fields.mjs";
-import { digestOf, root, sourceFiles } from "./sources.mjs";
+import { digestOf, root, sourceFiles, sourcePath } from "./sources.mjs";
 
 /** What is loaded in one go by nearly everybody. */
 const stages = {
@@ -16,7 +15,7 @@ const stages = {
   library: ["index"],
 };
 /** Small modules of the simulation that reports need, too. They get their own file, or the main thread would load the whole simulation for them. */
-const shared = /[\\/](?:columns\.ts|digest-trail\.ts|crc32\.js)$/;
+const shared = ["measure/recording/columns.ts", "measure/digest-trail.ts"].map(sourcePath);
 /** The modules of each stage. */
 let modulesOf;
 
@@ -101,9 +100,9 @@ function refuseMissingPackages(level, log, report) {
  * 140 files.
  */
 function chunkOf(id, context) {
-  if (shared.test(id)) return "shared";
+  if (shared.includes(id) || id.endsWith("crc32.js")) return "shared";
   modulesOf ??= Object.entries(stages).map(([name, files]) => {
-    const ids = new Set(files.map((file) => join(root, "src", `${file}.ts`)));
+    const ids = new Set(files.map((file) => sourcePath(`${file}.ts`)));
     for (const one of ids) for (const imported of context.getModuleInfo(one)?.importedIds ?? []) ids.add(imported);
     return { name, ids };
   });

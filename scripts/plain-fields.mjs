@@ -3,11 +3,16 @@
 //
 // A declared field starts as `undefined`, so V8 cannot keep the type of what the constructor assigns to it: each read then checks the type, and numbers are
 // boxed. And each use of a private method checks the receiver's brand. So declarations are dropped, and `#size` in class `Queue` becomes `size$Queue`.
+import { normalize } from "node:path";
 import { parseSync, transformSync, Visitor } from "rolldown/utils";
+import { sourcePath } from "./sources.mjs";
 
-/** Objects that a user's code gets are in `node/app` and four files of `simulation/hosted`, and keep their private members. */
-const internal =
-  /[\\/]src[\\/](?:kernel|network|gossip|measure|protocols|cockroach|simulation(?![\\/]hosted[\\/](?:process|stream|items|timers)))[\\/].*\.ts$/;
+const rooms = ["kernel/", "network/", "gossip/", "measure/", "protocols/", "cockroach/", "simulation/"].map(sourcePath);
+
+/** Objects that reach users' code keep their private members: those of `node`, and of these files or folders. */
+const exposed = ["process.ts", "stream.ts", "items.ts", "timers.ts"].map((name) =>
+  sourcePath(`simulation/hosted/${name}`),
+);
 
 /**
  * The `transform` hook of a plugin for the bundler.
@@ -17,7 +22,8 @@ const internal =
  * @returns {string | null}
  */
 export function withPlainFields(code, id) {
-  if (!internal.test(id) || id.includes("node_modules") || !/\bclass\b/.test(code)) return null;
+  const isIn = (/** @type {string} */ path) => normalize(id).startsWith(path);
+  if (!rooms.some(isIn) || exposed.some(isIn) || !/\bclass\b/.test(code)) return null;
   const { code: lowered, errors } = transformSync(id, withoutPrivateNames(code, id), {
     tsconfig: false,
     typescript: { removeClassFieldsWithoutInitializer: true, onlyRemoveTypeImports: true },

@@ -1,8 +1,8 @@
 // @ts-check
 // What the program is built from, and whether that has changed.
 import { createHash, randomUUID } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const root = fileURLToPath(new URL("../", import.meta.url));
@@ -86,4 +86,17 @@ function attempt(action) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * The absolute path of a file or folder in `src`. Throws if it is missing, so that moving it cannot silently turn off a
+ * step of the build.
+ *
+ * @param {string} name
+ * @returns {string}
+ */
+export function sourcePath(name) {
+  const path = join(root, "src", name);
+  if (!existsSync(path)) throw new Error(`a build script names src/${name}, which does not exist`);
+  return path;
 }

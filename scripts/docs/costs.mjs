@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { repository } from "./outputs.mjs";
 
 /**
- * One round of `npm run bench:costs` on this machine, which should be idle.
+ * One round of `npm run bench -- costs` on this machine, which should be idle.
  *
  * @returns {Promise<import("./outputs.mjs").Output[]>}
  */

@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { withPlainFields } from "../../scripts/plain-fields.mjs";
+import { root, sourcePath } from "../../scripts/sources.mjs";
 
 function evaluate(source: string): unknown {
-  const code = withPlainFields(source, "/repository/src/kernel/example.ts");
+  const code = withPlainFields(source, `${root}src/kernel/example.ts`);
   expect(code).not.toMatch(/[.\s]#\w/);
   return new Function(`${code}\nreturn result;`)();
 }
@@ -37,8 +38,12 @@ describe("the build step that makes private members plain", () => {
     ]);
   });
 
+  test("refuses a path that no longer exists", () => {
+    expect(() => sourcePath("real-node/")).toThrow("names src/real-node/, which does not exist");
+  });
+
   test.each(["src/node/app/app-node.ts", "src/simulation/hosted/items.ts", "node_modules/a/src/kernel/b.ts"])(
     "leaves %s alone",
-    (file) => expect(withPlainFields("class A { #secret = 1; }", `/repository/${file}`)).toBeNull(),
+    (file) => expect(withPlainFields("class A { #secret = 1; }", root + file)).toBeNull(),
   );
 });
