@@ -50,7 +50,7 @@ export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compre
 
 /**
  * One life of one node: a gossip core on a simulated host. It is the core's environment (virtual clock and
- * timers, seeded dice, streams) and reports what the core does to the trace.
+ * timers, seeded random numbers, streams) and reports what the core does to the trace.
  */
 export class CockroachNode implements SystemNode, Environment, Scheduling, Observer, StreamHost {
   readonly host: SystemAccess;
@@ -68,7 +68,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
   /** What it was given at its start. */
   joinAddresses: readonly string[] = [];
   // Streams of random numbers, made when first drawn from: what they give depends on their labels alone.
-  #dice: Random | null = null;
+  #rng: Random | null = null;
   #race: Random | null = null;
   #setUp: Random | null = null;
   #wake: Random | null = null;
@@ -200,8 +200,8 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
   }
 
   uniform(): number {
-    this.#dice ??= this.host.randomStream.fork("dice");
-    return this.#dice.uniform();
+    this.#rng ??= this.host.randomStream.fork("dice");
+    return this.#rng.uniform();
   }
 
   activity(owner: Loops, stream: ClientStream | ServerStream | null): Activity {

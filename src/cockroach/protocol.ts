@@ -43,10 +43,10 @@ function knowledgeOf({ outgoing, server, store }: TracedGossip, nodes: readonly 
   // No node has the id 0.
   const none = store.highWater.get(0);
   const origins = nodes.filter((id) => store.highWater.get(id) !== none).length;
-  const inWords = (connections: TracedGossip["outgoing"]) => {
+  const format = (connections: TracedGossip["outgoing"]) => {
     const ids = connections.ids().join(", ");
     return `${connections.size} of ${connections.maxSize}${ids === "" ? "" : ` (${ids})`}`;
   };
-  const ends = `${inWords(server.incoming)} incoming and ${inWords(outgoing)} outgoing connections`;
+  const ends = `${format(server.incoming)} incoming and ${format(outgoing)} outgoing connections`;
   return `has infos of ${origins} ${origins === 1 ? "node" : "nodes"}, and ${ends}`;
 }

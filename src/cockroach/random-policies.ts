@@ -1,4 +1,4 @@
-import type { WorldDice } from "./dice.ts";
+import type { WorldRng } from "./world-rng.ts";
 
 /**
  * Who runs the regional policy: options of the cluster and of its second group, and the policies that upgrades lead to.
@@ -11,34 +11,34 @@ interface PolicyMix {
 
 export const noMix: PolicyMix = { ofCluster: [], ofGroup: [], upgrades: [] };
 
-export function regionalMix(dice: WorldDice, hasGroups: boolean): PolicyMix {
-  const settings = dice.some(0.3, [
-    `rootDelay: ${dice.between(0, 200)} ms`,
-    `treeFanout: ${dice.between(2, 5)}`,
-    `linkTimeout: ${dice.between(300, 2_000)} ms`,
+export function regionalMix(rng: WorldRng, hasGroups: boolean): PolicyMix {
+  const settings = rng.some(0.3, [
+    `rootDelay: ${rng.between(0, 200)} ms`,
+    `treeFanout: ${rng.between(2, 5)}`,
+    `linkTimeout: ${rng.between(300, 2_000)} ms`,
   ]);
   const all = { ...noMix, ofCluster: ["policy: regional", ...settings] };
   const none = { ...noMix, ofCluster: settings };
   const mixed = [
     { ...all, ofGroup: ["policy: shipped"] },
     { ...none, ofGroup: ["policy: regional"] },
-    { ...all, ofGroup: [dice.of(["treeFanout: 2", "linkTimeout: 700 ms"])] },
+    { ...all, ofGroup: [rng.of(["treeFanout: 2", "linkTimeout: 700 ms"])] },
   ];
   const changing = [
     { ...none, upgrades: ["regional"] },
     { ...all, upgrades: ["shipped"] },
     { ...none, upgrades: ["regional", "shipped"] },
   ];
-  if (hasGroups && dice.chance(0.7)) return dice.of(mixed);
-  return dice.chance(0.35) ? dice.of(changing) : all;
+  if (hasGroups && rng.chance(0.7)) return rng.of(mixed);
+  return rng.chance(0.35) ? rng.of(changing) : all;
 }
 
-export function localityOf(dice: WorldDice, world: { nodes: number; groups: boolean; hasSites: boolean }): string {
+export function localityOf(rng: WorldRng, world: { nodes: number; groups: boolean; hasSites: boolean }): string {
   const regions = [
     // A full mesh of many nodes takes long to simulate.
     ...(world.nodes <= 6 ? ["{node}"] : []),
     ...(world.groups ? ["{group}", "{group}{site}"] : []),
     ...(world.hasSites ? ["{site}", "{site}"] : []),
   ];
-  return regions.length === 0 || dice.chance(0.2) ? "" : `, locality: "region=${dice.of(regions)}"`;
+  return regions.length === 0 || rng.chance(0.2) ? "" : `, locality: "region=${rng.of(regions)}"`;
 }

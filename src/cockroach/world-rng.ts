@@ -2,7 +2,7 @@ import { assertDefined } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 
 /** The draws of which random worlds are made. */
-export class WorldDice {
+export class WorldRng {
   readonly #random: Random;
 
   constructor(random: Random) {

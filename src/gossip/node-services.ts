@@ -100,7 +100,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       deletesOnGet: options.deletesOnGet,
       ownMayBeDistant: options.ownMayBeDistant,
       ratchetsClock: options.ratchetsClock,
-      dice: environment,
+      rng: environment,
       observer,
     });
     this.policy = (settings.policy ?? shippedPolicy)(new Facts(this));

@@ -53,7 +53,7 @@ export async function tune(file: string | URL, options: TuneOptions = {}): Promi
   );
   const simulator = await createSimulator({ min: 1, max: jobs });
   try {
-    return await tuneScenario(plan, { runner: localRunner(simulator, jobs), interrupted: signal, skipsHopeless: true });
+    return await tuneScenario(plan, { runner: localRunner(simulator, jobs), interrupted: signal, skipsTooLarge: true });
   } finally {
     await simulator.close();
   }

@@ -1,4 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
+import { sum, sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -65,7 +66,7 @@ export function bytesProbe(options: {
     messages: 0,
   });
   const total = () => component.stamps + component.identity + component.envelope + component.infos;
-  const wireTotal = () => Object.values(wire).reduce((sum, bytes) => sum + bytes, 0);
+  const wireTotal = () => sum(Object.values(wire));
 
   return {
     borrowsMessages: true,
@@ -120,7 +121,7 @@ export function bytesProbe(options: {
     },
     between(from, to) {
       const sum = (name: keyof Sums) => series.sum(name, from, to);
-      const total = components.reduce((bytes, name) => bytes + sum(name), 0);
+      const total = sumBy(components, (name) => sum(name));
       return { total, crossSite: sum("crossSite"), wire: sum("wire"), messages: sum("messages") };
     },
     measurement() {
@@ -131,7 +132,7 @@ export function bytesProbe(options: {
         summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
       return {
         total: total(),
-        messages: byKind.reduce((sum, { messages }) => sum + messages, 0),
+        messages: sumBy(byKind, ({ messages }) => messages),
         crossSite,
         byKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])) as Measured["byKind"],
         byComponent: { ...component },
@@ -218,12 +219,12 @@ class BinnedSums<Name extends string> {
 
   /** Over [from, to), both on bin boundaries. */
   sum(name: Name, from: Time, to: Time): number {
-    return this.#bins.slice(from / this.#bin, to / this.#bin).reduce((sum, bin) => sum + bin[name], 0);
+    return sumBy(this.#bins.slice(from / this.#bin, to / this.#bin), (bin) => bin[name]);
   }
 
   /** All of these together, for each of the first `count` bins. */
   sumsOf(names: readonly Name[], count: number): number[] {
-    return this.#bins.slice(0, count).map((bin) => names.reduce((sum, name) => sum + bin[name], 0));
+    return this.#bins.slice(0, count).map((bin) => sumBy(names, (name) => bin[name]));
   }
 
   values(name: Name): number[] {

@@ -1,4 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every edge, many times.
+import { sumBy } from "../kernel/sum.ts";
 
 /** Up to this many nodes the diameter is exact; beyond that, computing it would take longer than the run. */
 export const exactUpTo = 10_000;
@@ -16,7 +17,7 @@ const maxSources = 32;
  */
 export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): number | null {
   const graph = new Graph(nodes, edges);
-  if (graph.search([1]).reduce((count, level) => count + level.nodes.length, 0) < nodes) return null;
+  if (sumBy(graph.search([1]), (level) => level.nodes.length) < nodes) return null;
   return nodes > exactUpTo ? longestFound(graph) : longest(graph, nodes);
 }
 

@@ -4,8 +4,8 @@ import type { Probe } from "../simulation/trace.ts";
 import type { FaultMeasurement, MembershipMeasurement, RecoveryTimes } from "./measurements.ts";
 import { type CompletedSpread, SpreadWatch } from "./spread-watch.ts";
 
-/** When faults began and ended; `inWords` names them. */
-export function faultsProbe(inWords: (effect: FaultEffect) => string): Probe & {
+/** When faults began and ended; `format` names them. */
+export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
   /** To be called when a version has reached every node. */
   spread(time: Time, spread: CompletedSpread): void;
   measurement(record: RecoveryRecord): FaultMeasurement[];
@@ -30,7 +30,7 @@ export function faultsProbe(inWords: (effect: FaultEffect) => string): Probe & {
       faults.map(({ from, to, effect }, index) => ({
         from,
         to,
-        words: inWords(effect),
+        words: format(effect),
         recovery: recoveryFrom(to, { ...record, spreadAgain: watch.recoveredAt(index) }),
       })),
   };

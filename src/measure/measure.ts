@@ -1,4 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
+import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -116,7 +117,7 @@ export function measure(driver: Driver): {
     ages: () => age.series(),
     measurements() {
       const byteCounts = windowed.bytes.measurement();
-      const sent = Object.values(byteCounts.byKind).reduce((sum, { infos }) => sum + infos, 0);
+      const sent = sumBy(Object.values(byteCounts.byKind), ({ infos }) => infos);
       const record = {
         membership: membership.measurement(),
         quiet: settled.quiet(),

@@ -1,3 +1,4 @@
+import { sum, sumBy } from "../kernel/sum.ts";
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
 import { isApplicable } from "../scenario/metrics/meaning.ts";
 import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCounts } from "./measurements.ts";
@@ -198,7 +199,7 @@ export function infosValues({ bytes, sent, fresh }: { bytes: number; sent: numbe
 }
 
 export function receivedValues({ received, fresh, redundancy, refused }: Omit<Measurements["infos"], "sent">): Values {
-  const count = refused.reduce((sum, { count }) => sum + count, 0);
+  const count = sumBy(refused, ({ count }) => count);
   return { "infos.received": received, "infos.fresh": fresh, "infos.refused": count, redundancy };
 }
 
@@ -267,7 +268,7 @@ export function maxHops(hops: readonly number[]): number | null {
 
 /** Nearest rank over arrivals; null without any. */
 function hopsAt(hops: readonly number[], percent: number): number | null {
-  const arrivals = hops.reduce((sum, count) => sum + count, 0);
+  const arrivals = sum(hops);
   let rank = rankOf(percent, arrivals);
   const distance = hops.findIndex((count) => {
     rank -= count;

@@ -1,3 +1,4 @@
+import { sum, sumBy } from "../kernel/sum.ts";
 import type { Statistic } from "../scenario/metrics/catalog.ts";
 
 /**
@@ -70,9 +71,9 @@ export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
 /** The same for a large sample with few different values, given as how often each occurs. */
 export function summarizeTally(tally: ReadonlyMap<number, { readonly count: number }>): Summary<number> {
   const ascending = [...tally].sort(([a], [b]) => a - b);
-  const count = ascending.reduce((sum, [, times]) => sum + times.count, 0);
+  const count = sumBy(ascending, ([, times]) => times.count);
   if (count === 0) return summarize([]);
-  const sum = ascending.reduce((total, [value, times]) => total + value * times.count, 0);
+  const sum = sumBy(ascending, ([value, times]) => value * times.count);
   const at = (percent: number) => {
     let left = rankOf(percent, count);
     for (const [value, times] of ascending) {
@@ -109,11 +110,11 @@ export function replicate(
   if (runs.length === 0) return null;
   const values = runs.map((run) => run.value).sort((a, b) => a - b);
   const count = values.length;
-  const mean = values.reduce((sum, value) => sum + value, 0) / count;
+  const mean = sum(values) / count;
   const absent = new Array<null>(missing).fill(null);
   const middle = observedQuantile(runs, 50, missing);
   const median = worse === "lower" ? quantile([...absent, ...values], 50) : (middle?.value ?? null);
-  const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
+  const squares = sumBy(values, (value) => (value - mean) * (value - mean));
   const half = count < 2 ? 0 : (studentT975(count - 1) * Math.sqrt(squares / (count - 1))) / Math.sqrt(count);
   const { seed, value } = runs.reduce((a, b) => ((worse === "lower" ? b.value < a.value : b.value > a.value) ? b : a));
   const worst = { seed, value };

@@ -1,3 +1,4 @@
+import { meanBy, sumBy } from "../kernel/sum.ts";
 import { formatCount } from "../kernel/units.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import { countOf } from "./format.ts";
@@ -20,7 +21,7 @@ export function deliveredLess(runs: Runs, others: Runs): boolean {
  * recorded.
  */
 export function formatShortfall(runs: Runs): string | null {
-  const sum = (name: string) => runs.reduce((total, { metrics }) => total + (metrics[name] ?? 0), 0);
+  const sum = (name: string) => sumBy(runs, ({ metrics }) => metrics[name] ?? 0);
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;
   return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "version")} did not reach every node`;
@@ -39,5 +40,5 @@ function completeShare(metrics: MetricValues): number {
 }
 
 function meanOver(runs: Runs, of: (metrics: MetricValues) => number): number {
-  return runs.reduce((sum, { metrics }) => sum + of(metrics), 0) / runs.length;
+  return meanBy(runs, ({ metrics }) => of(metrics));
 }

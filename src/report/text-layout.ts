@@ -1,4 +1,5 @@
-import { assertDefined } from "../kernel/assert.ts";
+import { padCells } from "./text-table.ts";
+
 /** The width of texts if that of the terminal is unknown. */
 export const width = 100;
 
@@ -21,17 +22,9 @@ export function hanging(prefix: string, text: string, room: number): string[] {
   return wrap(text, room - prefix.length).map((line, index) => (index === 0 ? prefix : indent) + line);
 }
 
-/** The first column is aligned left, the others right. */
-export function columns(rows: readonly (readonly string[])[]): string[] {
-  const widths = assertDefined(rows[0]).map((_, column) =>
-    rows.reduce((most, row) => Math.max(most, assertDefined(row[column]).length), 0),
-  );
-  return rows.map((row) => {
-    const cells = row.map((cell, column) =>
-      column === 0 ? cell.padEnd(widths[0] ?? 0) : cell.padStart(widths[column] ?? 0),
-    );
-    return `  ${cells.join("  ")}`.trimEnd();
-  });
+/** An indented table. The first column is aligned left, and the others as `rest` says. */
+export function columns(rows: readonly (readonly string[])[], rest: "l" | "r" = "r"): string[] {
+  return padCells("l".padEnd(rows[0]?.length ?? 0, rest), rows).map((row) => `  ${row.join("  ")}`.trimEnd());
 }
 
 /**

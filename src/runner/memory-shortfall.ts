@@ -19,8 +19,8 @@ export function memoryShortfall(scenario: Scenario, memory: number = machineMemo
   return `${needs}, and this machine has ${formatBytes(memory)}`;
 }
 
-/** Throws `UserError` if a run of one of the scenarios is hopeless. */
-export function refuseHopeless(scenarios: readonly Scenario[], memory: number = machineMemory()): void {
+/** Throws `UserError` if a run of one of the scenarios is too large for the memory. */
+export function refuseIfTooLarge(scenarios: readonly Scenario[], memory: number = machineMemory()): void {
   const problems = scenarios.flatMap((scenario) => {
     const why = memoryShortfall(scenario, memory);
     return why === null ? [] : `${scenario.name}: ${why}; use fewer nodes, or start it anyway with --yes`;
@@ -29,7 +29,7 @@ export function refuseHopeless(scenarios: readonly Scenario[], memory: number = 
 }
 
 /** For commands that have no `--yes` to overrule a refusal. */
-export function warnIfHopeless(scenario: Scenario, io: Pick<Io, "err">): void {
+export function warnIfTooLarge(scenario: Scenario, io: Pick<Io, "err">): void {
   const why = memoryShortfall(scenario);
   if (why !== null) io.err(visibleText(`gossipsim: ${scenario.name}: ${why}; it is unlikely to finish\n`));
 }

@@ -1,4 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
+import { sum, sumBy } from "../kernel/sum.ts";
 import { formatMetric } from "../report/format.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -6,6 +7,7 @@ import { noticeOfCost } from "./cost-notice.ts";
 import { endEstimate } from "./end-estimate.ts";
 import type { Io } from "./io.ts";
 import type { OnProgress } from "./simulator.ts";
+import { createStatusLine } from "./status-line.ts";
 
 /**
  * Shows the runs under way: a line at the bottom of the terminal, or without a terminal, as in a CI log, a new line
@@ -25,12 +27,9 @@ export interface ShownRun {
 }
 
 /** Milliseconds before the progress line appears. */
-const timeoutMs = 1000;
-const redrawInterval = 100;
-/** Without a terminal. */
-export const logInterval = 30_000;
+const initialDelayMs = 1000;
 /** Milliseconds over which the speed is taken. */
-const speedSpan = 3000;
+const speedSpan = { min: 100, max: 3000 };
 
 /**
  * Before this share of a run, its pace is not meaningful: while nodes join, a second takes many times as long as later.
@@ -67,19 +66,7 @@ export function createProgress(
   /** Milliseconds that the runs took that are done, together, and their work. */
   let spent = 0;
   let workDone = 0;
-  let drawnAt = io.terminalWidth() === null ? startedAt : Number.NEGATIVE_INFINITY;
-  let visible = false;
-  const interval = io.terminalWidth() === null ? logInterval : redrawInterval;
-  const draw = (text: string): void => {
-    const width = io.terminalWidth();
-    if (width === null) {
-      io.err(`${text}\n`);
-      return;
-    }
-    // A terminal that does not know its width says 0.
-    io.err(`\r${text.slice(0, (width || 80) - 1)}\x1b[K`);
-    visible = true;
-  };
+  const { update, clear } = createStatusLine(io);
 
   /**
    * Milliseconds until all is done: for the same work, runs to come take as long as those before, or the first as long
@@ -89,15 +76,18 @@ export function createProgress(
     const expected = [...underWay].flatMap(({ scenario, startedAt, left }) =>
       left === null ? [] : [{ time: now - startedAt + left, work: workOf(scenario) }],
     );
-    const sum = (of: (run: (typeof expected)[number]) => number) => expected.reduce((total, run) => total + of(run), 0);
     const pace =
-      done > 0 ? spent / workDone : expected.length > 0 ? sum(({ time }) => time) / sum(({ work }) => work) : null;
+      done > 0
+        ? spent / workDone
+        : expected.length > 0
+          ? sumBy(expected, ({ time }) => time) / sumBy(expected, ({ work }) => work)
+          : null;
     if (pace === null) return null;
     const lefts = [...underWay].map(
       ({ scenario, startedAt, left }) => left ?? Math.max(0, pace * workOf(scenario) - (now - startedAt)),
     );
-    const toCome = runs.slice(begun).reduce((total, scenario) => total + pace * workOf(scenario), 0);
-    return Math.max((lefts.reduce((total, left) => total + left, 0) + toCome) / jobs, ...lefts);
+    const toCome = sumBy(runs.slice(begun), (scenario) => pace * workOf(scenario));
+    return Math.max((sum(lefts) + toCome) / jobs, ...lefts);
   };
 
   const describe = (now: number): string => {
@@ -115,11 +105,6 @@ export function createProgress(
       ...(scenario.cluster.descriptors ? [`${(membership * 100).toFixed(1)} % known`] : []),
       ...left,
     ].join(", ");
-  };
-
-  const clear = (): void => {
-    if (visible) io.err("\r\x1b[K");
-    visible = false;
   };
 
   /** One estimate for each scenario is enough. */
@@ -159,9 +144,7 @@ export function createProgress(
           run.end = end(time, membership);
           const known = left(time, run.end);
           run.left = time < minShare * run.end ? null : known;
-          if (now - startedAt < timeoutMs || now - drawnAt < interval) return;
-          drawnAt = now;
-          draw(describe(now));
+          if (now - startedAt >= initialDelayMs) update(() => describe(now));
         },
         end() {
           underWay.delete(run);
@@ -193,9 +176,9 @@ function timeLeft(now: () => number): (time: number, end: number) => number | nu
   return (time, end) => {
     const at = now();
     passed.push({ at, time });
-    while (passed.length > 2 && at - assertDefined(passed[0]).at > speedSpan) passed.shift();
+    while (passed.length > 2 && at - assertDefined(passed[0]).at > speedSpan.max) passed.shift();
     const first = assertDefined(passed[0]);
-    if (at - first.at < redrawInterval || time <= first.time) return null;
+    if (at - first.at < speedSpan.min || time <= first.time) return null;
     return ((end - time) * (at - first.at)) / (time - first.time);
   };
 }

@@ -5,8 +5,8 @@ import type { FailedRun, Run } from "../report/run/report.ts";
 import { exitCode } from "./exit-code.ts";
 import type { ExportFile } from "./export-files.ts";
 import type { LoadedScenario } from "./files/load-scenarios.ts";
-import { refuseHopeless } from "./hopeless.ts";
 import type { Io } from "./io.ts";
+import { refuseIfTooLarge } from "./memory-shortfall.ts";
 import { createProgress } from "./progress.ts";
 import { type Failed, firstLine, reportFailure } from "./report-failure.ts";
 import type { SimulationJob, Simulator } from "./simulator.ts";
@@ -64,11 +64,11 @@ export interface Console {
 /**
  * Runs every scenario with each of its seeds. A failed run, or a failed `onDone`, is reported at once and does not stop
  * the others. Returns the exit code that the failures ask for; rejects when interrupted, and with `UserError` before
- * the first run when one is hopeless.
+ * the first run when one is too large for the memory.
  */
 export async function runBatch(request: BatchRequest, simulator: Simulator, io: Io): Promise<number> {
   const { scenarios, quiet, reproduction } = request;
-  if (!request.yes) refuseHopeless(scenarios.map(({ scenario }) => scenario));
+  if (!request.yes) refuseIfTooLarge(scenarios.map(({ scenario }) => scenario));
   const allRuns = scenarios.flatMap(({ scenario }) => scenario.seeds.map(() => scenario));
   const total = allRuns.length;
   const jobs = Math.min(request.jobs ?? io.cores, total);

@@ -1,4 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
+import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
 import type { PeerState } from "../protocols/protocol.ts";
 import type { TracedInfo } from "./traced.ts";
@@ -207,7 +208,7 @@ class Pairs {
   /** Takes out all that a node holds; returns how many of its subjects are such. */
   removeHolder(holder: number, is: (subject: number) => boolean): number {
     const row = this.#expiries[holder] ?? noPairs;
-    const count = row.reduce((sum, expiry, subject) => sum + Number(!Number.isNaN(expiry) && is(subject)), 0);
+    const count = sumBy(row, (expiry, subject) => Number(!Number.isNaN(expiry) && is(subject)));
     row.fill(Number.NaN);
     return count;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { noticeOfCost } from "../../src/runner/cost-notice.ts";
-import { refuseHopeless } from "../../src/runner/hopeless.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
+import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
@@ -64,8 +64,8 @@ describe("a run that needs several times the machine's memory", () => {
 
   it("is judged by the machine", () => {
     const scenario = scenarioOf(5000);
-    expect(() => refuseHopeless([scenario], 2 * gibibyte)).toThrow("this machine has 2");
-    expect(() => refuseHopeless([scenario], 8 * gibibyte)).not.toThrow();
+    expect(() => refuseIfTooLarge([scenario], 2 * gibibyte)).toThrow("this machine has 2");
+    expect(() => refuseIfTooLarge([scenario], 8 * gibibyte)).not.toThrow();
   });
 });
 

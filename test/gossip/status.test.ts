@@ -1,7 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { infoStatus } from "../../src/gossip/info-status.ts";
-import { Metrics } from "../../src/gossip/peers/metrics.ts";
-import { describeClient, describeConnectivity, describeServer, describeStatus } from "../../src/gossip/status.ts";
 import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
 import { addressOf, quiet, second, TestNode, v21 } from "./support.ts";
@@ -15,70 +13,6 @@ const firstRequest = (nodeId: number) =>
     delta: [],
   });
 const response = (nodeId: number) => makeResponse({ kind: "response-first", nodeId });
-
-const metrics = (infos: readonly [number, number], bytes: readonly [number, number], refused = 0): Metrics =>
-  Object.assign(new Metrics(), {
-    infosSent: infos[0],
-    infosReceived: infos[1],
-    bytesSent: bytes[0],
-    bytesReceived: bytes[1],
-    connectionsRefused: refused,
-  });
-
-describe("D.1 17: the status in the format of the original's log", () => {
-  const client = {
-    connections: [
-      { nodeId: 1, address: "localhost:1234", age: 17.4 * second, metrics: metrics([10, 20], [1000, 2000]) },
-      { nodeId: 2, address: "localhost:4567", age: 18.5 * second, metrics: metrics([0, 0], [0, 0], 3) },
-    ],
-    maxConnections: 3,
-  };
-  const server = {
-    connections: [
-      { nodeId: 1, address: "localhost:1234", age: 3725 * second },
-      { nodeId: 2, address: "localhost:4567", age: 125 * second },
-    ],
-    maxConnections: 3,
-    metrics: metrics([20, 10], [2000, 1000], 17),
-  };
-
-  test("clients", () => {
-    expect(describeClient(client)).toBe(
-      [
-        "gossip client (2/3 cur/max conns)",
-        "  1: localhost:1234 (17s: infos 10/20 sent/received, bytes 1000B/2000B sent/received)",
-        "  2: localhost:4567 (19s: infos 0/0 sent/received, bytes 0B/0B sent/received, refused 3 conns)",
-        "",
-      ].join("\n"),
-    );
-  });
-
-  test("server", () => {
-    expect(describeServer(server)).toBe(
-      [
-        "gossip server (2/3 cur/max conns, infos 20/10 sent/received, bytes 2000B/1000B sent/received, refused 17 conns)",
-        "  1: localhost:1234 (1h2m5s)",
-        "  2: localhost:4567 (2m5s)",
-        "",
-      ].join("\n"),
-    );
-  });
-
-  test("connectivity", () => {
-    expect(describeConnectivity({ sentinelNodeId: 0, clients: [] })).toBe("gossip connectivity\n");
-    const connectivity = {
-      sentinelNodeId: 1,
-      clients: [
-        [1, 2],
-        [3, 1],
-      ] as const,
-    };
-    expect(describeConnectivity(connectivity)).toBe("gossip connectivity\n  n1 [sentinel];\n  n1 -> n2; n3 -> n1;\n");
-    expect(describeStatus({ client, server, connectivity })).toBe(
-      describeClient(client) + describeServer(server) + describeConnectivity(connectivity),
-    );
-  });
-});
 
 describe("B.13: the counters of a node", () => {
   test("a server's streams count for the node and the server, a client's for the client and the server", () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { millisecond, second } from "../../src/kernel/time.ts";
 import { runPage } from "../../src/report/html/run-page.ts";
 import { briefSummary } from "../../src/report/run/brief.ts";
-import { faultLines, sentenceOf, strikeLines } from "../../src/report/run/fault-lines.ts";
+import { faultLines, occurrenceLines, sentenceOf } from "../../src/report/run/fault-lines.ts";
 import { summaryMarkdown } from "../../src/report/run/summary.ts";
 import { terminalSummary } from "../../src/report/run/terminal.ts";
 import { reportOf } from "./simulated-report.ts";
@@ -80,7 +80,11 @@ describe("what a fault did", { tags: "slow" }, () => {
 
   test("a recurring fault also lists each time, and several seeds show the worst", () => {
     const fault = "{ at: 10 s, crash: { random: 1 }, restart: 1 s, every: 4 s, times: 3 }";
-    expect(strikeLines(line(fault)).map(({ what }) => what.split(",")[0])).toEqual(["at 10 s", "at 14 s", "at 18 s"]);
+    expect(occurrenceLines(line(fault)).map(({ what }) => what.split(",")[0])).toEqual([
+      "at 10 s",
+      "at 14 s",
+      "at 18 s",
+    ]);
     expect(sentences(line(fault, "duration: 30 s\nseeds: 3"))[0]).toContain("(seed 1); worst of 3 seeds: ");
   });
 

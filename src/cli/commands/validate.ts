@@ -89,7 +89,7 @@ async function check(
   runsCode: boolean,
 ): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../../report/format.ts");
-  const { formatReplay } = await import("../../report/run/replay-in-words.ts");
+  const { formatReplay } = await import("../../report/run/format-replay.ts");
   const { formatCost } = await import("../../runner/run-cost.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");

@@ -1,4 +1,5 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { PacketLink } from "../../network/observer.ts";
 import type { Formatter, FormatterOptions } from "../../report/exports/export.ts";
@@ -127,7 +128,7 @@ class OrderedPackets {
 
   /** Most blocks follow each other in memory already, and are copied together. */
   #joined(blocks: readonly PacketBlock[]): Buffer {
-    const length = blocks.reduce((sum, { length }) => sum + length, 0);
+    const length = sumBy(blocks, ({ length }) => length);
     if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
     let at = 0;
     for (let first = 0; first < blocks.length; ) {

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { frameType, preface } from "../../node/grpc/capture/frames.ts";
 import { withHead } from "../../node/grpc/message-reader.ts";
 
@@ -119,5 +120,5 @@ function literal(name: number | string, value: string): Buffer {
 }
 
 function lengthOf(parts: readonly Buffer[]): number {
-  return parts.reduce((sum, part) => sum + part.length, 0);
+  return sumBy(parts, (part) => part.length);
 }

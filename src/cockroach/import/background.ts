@@ -2,6 +2,7 @@ import { sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import { backgrounds, type Release } from "../../gossip/releases/versions.ts";
 import { Random } from "../../kernel/random.ts";
+import { meanBy, sum, sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { exactDuration, exactSize } from "../../kernel/units.ts";
 import { changesUntilPublished } from "../../scenario/cockroach/store-changes.ts";
@@ -75,7 +76,7 @@ function storeOptions({ cluster, release }: Context): Pick<ObservedBackground, "
   const { infos, nodes } = cluster;
   const stores = infos.filter(({ key }) => idWith("store:", key) !== null);
   if (stores.length === 0) return { options: {}, assumptions: [] };
-  const count = nodes.reduce((sum, node) => sum + node.stores.length, 0);
+  const count = sumBy(nodes, (node) => node.stores.length);
   const each = Math.min(1000, Math.round(count / nodes.length));
   const isEven = nodes.every((node) => node.stores.length === each);
   const ttl = stores.map((info) => info.ttl).find((known) => known !== null && Number.isFinite(known));
@@ -126,7 +127,7 @@ function storeChangeInterval(mean: Duration, interval: Duration, release: Releas
   if (!(mean < 0.9 * interval)) return null;
   const random = new Random("store changes");
   const trials = Array.from({ length: 200 }, () => changesUntilPublished(backgrounds[release], random));
-  const needed = trials.reduce((sum, changes) => sum + changes, 0) / trials.length;
+  const needed = sum(trials) / trials.length;
   return Math.max(1, tidied(1 / (1 / mean - 1 / interval) / needed));
 }
 
@@ -147,7 +148,7 @@ function otherOptions({ cluster: { infos }, release, hasNode }: Context): Option
 }
 
 function meanSize(infos: readonly ObservedInfo[]): number {
-  return Math.round(infos.reduce((sum, { size }) => sum + size, 0) / infos.length);
+  return Math.round(meanBy(infos, ({ size }) => size));
 }
 
 function idWith(prefix: string, key: string): number | null {

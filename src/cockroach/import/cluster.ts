@@ -1,4 +1,5 @@
 import type { ServerVersion, Tier } from "../../gossip/wire/descriptors.ts";
+import { sum, sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 
 /** A real cluster as described by its gossip, from a tap or from snapshots of nodes. Collected by `ClusterObserver`. */
@@ -86,7 +87,7 @@ export function publishingInterval(
 ): Duration | null {
   const { originStamps } = info;
   const gaps = originStamps.slice(1).map((stamp, index) => Number(stamp - (originStamps[index] ?? stamp)));
-  const total = gaps.reduce((sum, gap) => sum + gap, 0);
+  const total = sum(gaps);
   if (total === 0) return null;
   if (cluster.isContinuous) return total / gaps.length;
   const seen = commonInterval(gaps);
@@ -101,9 +102,9 @@ export function publishingInterval(
  * interval.
  */
 function commonInterval(gaps: readonly Duration[]): Duration {
-  const total = gaps.reduce((sum, gap) => sum + gap, 0);
+  const total = sum(gaps);
   const shortest = gaps.reduce((least, gap) => Math.min(least, gap));
-  const countFor = (interval: Duration) => gaps.reduce((count, gap) => count + Math.round(gap / interval), 0);
+  const countFor = (interval: Duration) => sumBy(gaps, (gap) => Math.round(gap / interval));
   for (let parts = 1; parts <= maxParts; parts++) {
     const interval = shortest / parts;
     if (gaps.every((gap) => Math.abs(gap / interval - Math.round(gap / interval)) < 0.01))

@@ -1,3 +1,4 @@
+import { meanOrNull } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { type ObservedCluster, type ObservedInfo, publishingInterval } from "./cluster.ts";
 import { tidied } from "./tidied.ts";
@@ -29,8 +30,8 @@ export function keyKinds(cluster: ObservedCluster): KeyKind[] {
   return [...kinds].map(([pattern, members]) => ({
     pattern,
     count: members.length,
-    size: Math.round(meanOf(members.map(({ size }) => size)) ?? 0),
-    interval: tidiedOrNull(meanOf(members.flatMap((info) => publishingInterval(info, cluster) ?? []))),
+    size: Math.round(meanOrNull(members.map(({ size }) => size)) ?? 0),
+    interval: tidiedOrNull(meanOrNull(members.flatMap((info) => publishingInterval(info, cluster) ?? []))),
     ttl: maxOf(members.flatMap(({ ttl }) => ttl ?? [])),
     maxHops: maxOf(members.map(({ hops }) => hops)) ?? 0,
   }));
@@ -38,10 +39,6 @@ export function keyKinds(cluster: ObservedCluster): KeyKind[] {
 
 function tidiedOrNull(duration: Duration | null): Duration | null {
   return duration === null ? null : tidied(duration);
-}
-
-function meanOf(values: readonly number[]): number | null {
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 function maxOf(values: readonly number[]): number | null {

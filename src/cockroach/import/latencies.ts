@@ -1,4 +1,5 @@
 import { millisecond } from "../../kernel/time.ts";
+import { padCells } from "../../report/text-table.ts";
 import type { ObservedCluster } from "./cluster.ts";
 import { regionOf } from "./localities.ts";
 import type { Places } from "./places.ts";
@@ -82,13 +83,5 @@ function rounded(milliseconds: number): number {
 }
 
 function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) =>
-    rows.reduce((most, row) => Math.max(most, row[column]?.length ?? 0), 0),
-  );
-  return rows.map((row) => {
-    const cells = row.map((cell, column) =>
-      column === 0 ? cell.padEnd(widths[0] ?? 0) : cell.padStart(widths[column] ?? 0),
-    );
-    return `  ${cells.join(", ")}`;
-  });
+  return padCells("l".padEnd(rows[0]?.length ?? 0, "r"), rows).map((row) => `  ${row.join(", ")}`);
 }

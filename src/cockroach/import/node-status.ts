@@ -1,3 +1,4 @@
+import { sum } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import type { Absence, ObservedNode } from "./cluster.ts";
 import { idIn, isRecord, listIn, numberIn, recordIn, textIn } from "./json-values.ts";
@@ -13,7 +14,7 @@ export function observeNodeStatus(status: unknown, observer: ClusterObserver): n
   if (states > 0 && listIn(status, "nodes").length === 0) return states;
   const nodes = listIn(status, "nodes");
   if (nodes.length > 0) {
-    const found = nodes.map((node) => observeNodeStatus(node, observer) ?? 0).reduce((sum, count) => sum + count, 0);
+    const found = sum(nodes.map((node) => observeNodeStatus(node, observer) ?? 0));
     return found === 0 ? null : found;
   }
   const descriptor = recordIn(status, "desc");

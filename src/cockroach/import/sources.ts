@@ -25,7 +25,7 @@ export function observeText(text: string, observer: ClusterObserver): string | n
     else observeJson(part.json, { observer, found, lines });
   }
   lines.end();
-  const words = found.inWords();
+  const words = found.describe();
   if (words === null && problems[0] !== undefined) throw new ObservationError(problems[0]);
   for (const problem of problems) observer.skip(problem);
   return words;
@@ -50,7 +50,7 @@ class Findings {
     this.#counts.set(what, (this.#counts.get(what) ?? 0) + count);
   }
 
-  inWords(): string | null {
+  describe(): string | null {
     const words = [...this.#counts].map(([what, count]) => `${formatCount(count)} ${what}${count === 1 ? "" : "s"}`);
     return words.length === 0 ? null : words.join(", ");
   }

@@ -1,4 +1,5 @@
 import type { Release } from "../../gossip/releases/versions.ts";
+import { mean } from "../../kernel/sum.ts";
 import { exactDuration, exactSize } from "../../kernel/units.ts";
 import { keyProblems } from "../../scenario/workload/key-problems.ts";
 import { show } from "../../scenario/written.ts";
@@ -71,13 +72,13 @@ function customItem({ key, infos }: Family, { cluster, idOf }: WorkloadContext):
   const ttl = infos.reduce((most, info) => Math.max(most, info.ttl ?? Number.POSITIVE_INFINITY), 0);
   const seen = infos.flatMap((info) => publishingInterval(info, cluster) ?? []);
   const isGuessed = seen.length === 0 && Number.isFinite(ttl);
-  const every = isGuessed ? ttl / 2 : seen.length === 0 ? null : meanOf(seen);
+  const every = isGuessed ? ttl / 2 : seen.length === 0 ? null : mean(seen);
   const item = inline({
     key: scalar(key),
     from: isEveryone ? "all" : from.length === 1 ? from[0] : `[${from.join(", ")}]`,
     every: every === null ? undefined : exactDuration(Math.max(1, tidied(every))),
     phase: every === null ? undefined : "random",
-    size: exactSize(Math.round(meanOf(infos.map(({ size }) => size)))),
+    size: exactSize(Math.round(mean(infos.map(({ size }) => size)))),
     ttl: Number.isFinite(ttl) && ttl > 0 ? exactDuration(ttl) : undefined,
   });
   const interval = isGuessed ? ["published again after half of its time to live; one version of it was seen"] : [];
@@ -94,8 +95,4 @@ function assumptionsOn(infos: readonly ObservedInfo[], idOf: WorkloadContext["id
     ...(strangers.length > gone.length ? ["node 1 publishes this; the source does not name the publisher"] : []),
     ...(min === max ? [] : [`all values are of the mean size; they have ${min} B to ${max} B`]),
   ];
-}
-
-function meanOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

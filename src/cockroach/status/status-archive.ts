@@ -1,5 +1,6 @@
 import { strToU8, Zip, ZipDeflate } from "fflate";
 import { infoStatus } from "../../gossip/info-status.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
@@ -46,7 +47,7 @@ export class StatusArchive implements Inspection<InspectedNode> {
   /** The archive; to be called once, after the run. */
   finish(): Uint8Array {
     this.#zip.end();
-    const archive = new Uint8Array(this.#chunks.reduce((length, chunk) => length + chunk.length, 0));
+    const archive = new Uint8Array(sumBy(this.#chunks, (chunk) => chunk.length));
     let at = 0;
     for (const chunk of this.#chunks) {
       archive.set(chunk, at);

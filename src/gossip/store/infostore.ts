@@ -40,7 +40,7 @@ export interface InfoStoreOptions {
   /** v2.1: own infos that a peer sends back advance the clock (S5). */
   readonly ratchetsClock: boolean;
   /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
-  readonly dice: Rng;
+  readonly rng: Rng;
   readonly observer: Observer | null;
 }
 
@@ -70,7 +70,7 @@ export class InfoStore {
   readonly #infos: Infos;
   readonly #options: InfoStoreOptions;
   readonly #clock: MonotonicClock;
-  readonly #dice: Rng;
+  readonly #rng: Rng;
   readonly #callbacks: Callbacks;
   readonly #observer: Observer | null;
   /** By the index of the key. The store has a reference to each. */
@@ -95,7 +95,7 @@ export class InfoStore {
     this.#expiry = new ExpiryQueue(this.#infos, this.#held);
     this.#options = options;
     this.#clock = options.clock;
-    this.#dice = options.dice;
+    this.#rng = options.rng;
     this.#callbacks = options.callbacks;
     this.#observer = options.observer;
   }
@@ -150,7 +150,7 @@ export class InfoStore {
     let fresh = 0;
     // Most deltas consist of duplicates, whose order changes nothing.
     if (this.#screen(message, count)) fresh = this.#takeFresh(message, count);
-    else skipShuffle(count, this.#dice);
+    else skipShuffle(count, this.#rng);
     this.#observer?.combined(count, fresh);
     this.#callbacks.wake();
     return fresh;
@@ -183,7 +183,7 @@ export class InfoStore {
   #takeFresh(message: MessageId, count: number): number {
     const { messages, infos } = this.#records;
     let fresh = 0;
-    drawOrder(count, this.#dice, order);
+    drawOrder(count, this.#rng, order);
     for (let place = 0; place < count; place++) {
       const info = messages.infoAt(message, order.at(place));
       if (!this.#accepts(info)) continue;
@@ -231,7 +231,7 @@ export class InfoStore {
 
   /** K2; see Callbacks.register. */
   register(pattern: KeyPattern, callback: InfoCallback, options: ListenerOptions = {}): () => void {
-    const unregister = this.#callbacks.register(pattern, callback, options, shuffled(this.infos(), this.#dice));
+    const unregister = this.#callbacks.register(pattern, callback, options, shuffled(this.infos(), this.#rng));
     this.#callbacks.wake();
     return unregister;
   }
@@ -239,7 +239,7 @@ export class InfoStore {
   /** The same for a callback on all infos that does not look at them. */
   registerSleeper(sleeper: Sleeper): () => void {
     this.#visit();
-    skipShuffle(this.#size, this.#dice);
+    skipShuffle(this.#size, this.#rng);
     const unregister = this.#callbacks.registerSleeper(sleeper, this.#size);
     this.#callbacks.wake();
     return unregister;
@@ -372,12 +372,12 @@ export class InfoStore {
   mostDistant(skip: (nodeId: number) => boolean): { nodeId: number; hops: number } {
     this.#visit();
     const { nodeId: own } = this;
-    const { ownMayBeDistant, dice } = this.#options;
+    const { ownMayBeDistant, rng } = this.#options;
     const isWanted = (key: Key) => {
       const nodeId = this.#infos.originOf(this.#held.infoAt(key.index));
       return (nodeId !== own || ownMayBeDistant) && !skip(nodeId);
     };
-    const key = this.#nodes.farthest(isWanted, () => dice.uniform());
+    const key = this.#nodes.farthest(isWanted, () => rng.uniform());
     if (key === null) return { nodeId: 0, hops: 0 };
     const { nodeId, hops } = this.#read(key.index);
     return { nodeId, hops };
@@ -392,7 +392,7 @@ export class InfoStore {
     for (const [peerId, { size }] of origins) {
       if (size > least.count) continue;
       ties = size < least.count ? 1 : ties + 1;
-      if (ties === 1 || this.#dice.uniform() * ties < 1) least = { peerId, count: size };
+      if (ties === 1 || this.#rng.uniform() * ties < 1) least = { peerId, count: size };
     }
     return least.peerId;
   }

@@ -12,17 +12,17 @@ export type Rng = Pick<Environment, "uniform">;
  *
  * Rules: B.15.
  */
-export function shuffled<T>(items: readonly T[], dice: Rng): readonly T[] {
+export function shuffled<T>(items: readonly T[], rng: Rng): readonly T[] {
   if (items.length < 2) return items;
-  return Array.from(drawOrder(items.length, dice, new IntList()).values(), (place) => items[place]!);
+  return Array.from(drawOrder(items.length, rng, new IntList()).values(), (place) => items[place]!);
 }
 
 /** Fills `order` with the numbers below `count`, in the order in which `shuffled` would put them. */
-export function drawOrder(count: number, dice: Rng, order: IntList): IntList {
+export function drawOrder(count: number, rng: Rng, order: IntList): IntList {
   order.length = 0;
   for (let place = 0; place < count; place++) order.push(place);
   for (let rest = count; rest > 1; rest--) {
-    const chosen = Math.floor(dice.uniform() * rest);
+    const chosen = Math.floor(rng.uniform() * rest);
     const last = order.at(rest - 1);
     order.set(rest - 1, order.at(chosen));
     order.set(chosen, last);
@@ -31,6 +31,6 @@ export function drawOrder(count: number, dice: Rng, order: IntList): IntList {
 }
 
 /** Draws as many numbers as `shuffled` would for so many items, where their order does not matter. */
-export function skipShuffle(count: number, dice: Rng): void {
-  for (let rest = count; rest > 1; rest--) dice.uniform();
+export function skipShuffle(count: number, rng: Rng): void {
+  for (let rest = count; rest > 1; rest--) rng.uniform();
 }

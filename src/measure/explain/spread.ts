@@ -112,7 +112,7 @@ export function spreadProbe(
   const live = new Set<number>();
   const upAt = new Map<number, Time>();
   const faults: { readonly effect: object; readonly what: string; readonly from: Time; to: Time | null }[] = [];
-  const inWords = faultWords(scenario);
+  const format = faultWords(scenario);
   /**
    * When each end of a stream first received something: a client sends infos only then (L3), a server exists only then.
    */
@@ -185,7 +185,7 @@ export function spreadProbe(
       if (received !== null) received.receivedAt = time;
     },
     fault(time, effect, active) {
-      if (active) faults.push({ effect, what: inWords(effect), from: time, to: null });
+      if (active) faults.push({ effect, what: format(effect), from: time, to: null });
       const ended = active ? undefined : faults.find((fault) => fault.effect === effect && fault.to === null);
       if (ended !== undefined) ended.to = time;
     },

@@ -16,17 +16,17 @@ export interface ActiveFault {
   readonly hits: (a: number, b: number) => boolean;
 }
 
-export function strikeOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): ActiveFault {
-  const strike = { effect, source, from, to: null };
+export function activeFaultOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): ActiveFault {
+  const fault = { effect, source, from, to: null };
   if ("nodes" in effect) {
     const nodes = new Set(effect.nodes);
     const action = effect.kind === "slow" || effect.kind === "clock" ? "slows" : "stops";
-    return { ...strike, action, hits: (a, b) => nodes.has(a) || nodes.has(b) };
+    return { ...fault, action, hits: (a, b) => nodes.has(a) || nodes.has(b) };
   }
   const blocking: FaultEffect = effect.kind === "degrade" ? { kind: "linkDown", reach: effect.reach } : effect;
   const cuts = cutsOf(blocking, scenario).map(([a, b]) => [new Set(a), new Set(b)] as const);
   return {
-    ...strike,
+    ...fault,
     action: (effect.kind === "degrade" && effect.loss < 1) || isRerouted(effect, scenario) ? "slows" : "blocks",
     hits: (a, b) => cuts.some(([one, other]) => (one.has(a) && other.has(b)) || (one.has(b) && other.has(a))),
   };

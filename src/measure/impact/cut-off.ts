@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
+import type { ActiveFault } from "./active-fault.ts";
 import { Components } from "./components.ts";
 import type { CutOff } from "./fault-impact.ts";
-import type { ActiveFault } from "./strike.ts";
 
 /** A time for which more nodes are cut off than without the fault. */
 interface Spell {
@@ -31,39 +31,39 @@ export class CutOffWatch {
   }
 
   /** A fault began or ended. */
-  changed(strike: ActiveFault): void {
+  changed(fault: ActiveFault): void {
     if (this.#now > this.#suspectsSince) this.#suspects = [];
     this.#suspectsSince = this.#now;
-    this.#suspects.push(strike);
+    this.#suspects.push(fault);
   }
 
   ended(time: Time): void {
     this.advance(time);
     const atEnd = this.graph.outsiders();
-    for (const [strike, { from }] of this.#spells) this.#note(strike, { longest: time - from, nodes: 0, atEnd });
+    for (const [fault, { from }] of this.#spells) this.#note(fault, { longest: time - from, nodes: 0, atEnd });
   }
 
-  of(strike: ActiveFault): CutOff | null {
-    return this.#found.get(strike) ?? null;
+  of(fault: ActiveFault): CutOff | null {
+    return this.#found.get(fault) ?? null;
   }
 
   #look(): void {
     const { outside } = this.graph;
     const earlier = this.#spells.size > 0 ? this.#outside : 0;
-    for (const strike of this.#suspects) {
-      const base = strike.action === "blocks" && strike.to === null ? 0 : earlier;
-      if (outside > base && !this.#spells.has(strike)) this.#spells.set(strike, { from: this.#now, base });
+    for (const fault of this.#suspects) {
+      const base = fault.action === "blocks" && fault.to === null ? 0 : earlier;
+      if (outside > base && !this.#spells.has(fault)) this.#spells.set(fault, { from: this.#now, base });
     }
-    for (const [strike, { from, base }] of this.#spells) {
-      const nodes = this.#suspects.includes(strike) ? outside - base : 0;
-      this.#note(strike, { longest: this.#now - from, nodes, atEnd: [] });
-      if (outside <= base) this.#spells.delete(strike);
+    for (const [fault, { from, base }] of this.#spells) {
+      const nodes = this.#suspects.includes(fault) ? outside - base : 0;
+      this.#note(fault, { longest: this.#now - from, nodes, atEnd: [] });
+      if (outside <= base) this.#spells.delete(fault);
     }
     this.#outside = outside;
   }
 
-  #note(strike: ActiveFault, { nodes, longest, atEnd }: CutOff): void {
-    const found = this.#found.get(strike) ?? { nodes, longest };
-    this.#found.set(strike, { nodes: Math.max(nodes, found.nodes), longest: Math.max(longest, found.longest), atEnd });
+  #note(fault: ActiveFault, { nodes, longest, atEnd }: CutOff): void {
+    const found = this.#found.get(fault) ?? { nodes, longest };
+    this.#found.set(fault, { nodes: Math.max(nodes, found.nodes), longest: Math.max(longest, found.longest), atEnd });
   }
 }

@@ -7,10 +7,10 @@ import { NumberLog } from "../number-log.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import { rankOf } from "../statistics.ts";
 import { type RunPhases, type Span, settledAt } from "../steady.ts";
+import { type ActiveFault, activeFaultOf } from "./active-fault.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import { timeTolerance } from "./fault-impact.ts";
 import { OverlayWatch } from "./overlay-watch.ts";
-import { type ActiveFault, strikeOf } from "./strike.ts";
 import type { ViewWatch } from "./view-watch.ts";
 
 /** The steady state in which a span ends. */
@@ -30,40 +30,40 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
   if (scenario.faults.length === 0) return { probes: [], spread() {}, impacts: () => [] };
   const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
-  const strikes: ActiveFault[] = [];
+  const faults: ActiveFault[] = [];
   const active = new Map<FaultEffect, ActiveFault>();
-  const faults: Probe = {
+  const faultProbe: Probe = {
     fault(time, effect, isActive, source) {
-      const strike = active.get(effect) ?? strikeOf(time, effect, source, scenario);
+      const fault = active.get(effect) ?? activeFaultOf(time, effect, source, scenario);
       if (isActive) {
-        strikes.push(strike);
-        active.set(effect, strike);
-        overlay.began(strike);
+        faults.push(fault);
+        active.set(effect, fault);
+        overlay.began(fault);
       } else {
-        strike.to = time;
+        fault.to = time;
         active.delete(effect);
-        overlay.ended(time, strike);
+        overlay.ended(time, fault);
       }
     },
   };
   return {
-    probes: [overlay.probe, faults, publications(scenario, window, spreads)],
+    probes: [overlay.probe, faultProbe, publications(scenario, window, spreads)],
     spread: (spread) => spreads.completed(spread),
     impacts(phases, steadyIn) {
-      const around = steadyStates(strikes, phases, steadyIn);
+      const around = steadyStates(faults, phases, steadyIn);
       const compared = new Map<string, FaultImpact["spread"]>();
-      return strikes.map((strike) => {
-        const { effect, source } = strike;
-        const { before, after } = around(strike);
+      return faults.map((fault) => {
+        const { effect, source } = fault;
+        const { before, after } = around(fault);
         const spans = `${before?.to} ${after?.to}`;
         const spread = compared.get(spans) ?? spreads.compare(before, after);
         compared.set(spans, spread);
         const traffic = { before: before?.bytesPerSecond ?? null, after: after?.bytesPerSecond ?? null };
         const nodes = "nodes" in effect ? effect.nodes : [];
-        const includesLater = strikes.some(
-          (other) => other.source !== source && other.from > strike.from && other.from < (after?.to ?? 0),
+        const includesLater = faults.some(
+          (other) => other.source !== source && other.from > fault.from && other.from < (after?.to ?? 0),
         );
-        return { source, nodes, ...overlay.of(strike), traffic, includesLater, spread };
+        return { source, nodes, ...overlay.of(fault), traffic, includesLater, spread };
       });
     },
   };
@@ -73,11 +73,11 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
  * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one
  * only if it settled; the first and the last are those of `recovery.bytes`.
  */
-function steadyStates(strikes: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
-  const [first = 0, ...later] = new Set(strikes.map(({ from }) => from));
+function steadyStates(faults: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
+  const [first = 0, ...later] = new Set(faults.map(({ from }) => from));
   const ends = [first, ...later.filter((time) => settledAt(phases, time) !== null), phases.endTime];
   const states = ends.map((end) => ({ end, steady: steadyIn({ from: 0, to: end }) }));
-  const began = new Map<number, Time>(strikes.toReversed().map(({ source, from }) => [source, from]));
+  const began = new Map<number, Time>(faults.toReversed().map(({ source, from }) => [source, from]));
   return ({ source, from, to }: ActiveFault) => ({
     before: states.findLast(({ end, steady }) => steady !== null && end <= (began.get(source) ?? 0))?.steady ?? null,
     after: states.find(({ end, steady }) => steady !== null && end > (to ?? from))?.steady ?? null,

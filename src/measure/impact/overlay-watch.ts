@@ -3,9 +3,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { End } from "../open-connections.ts";
 import { type OverlayEdge, openConnections } from "../open-connections.ts";
+import type { ActiveFault } from "./active-fault.ts";
 import { CutOffWatch } from "./cut-off.ts";
 import type { FaultDetection, FaultImpact } from "./fault-impact.ts";
-import type { ActiveFault } from "./strike.ts";
 
 /** What faults do to the overlay: when they are noticed, and whom they cut off. */
 export class OverlayWatch {
@@ -49,26 +49,26 @@ export class OverlayWatch {
     ended: (time) => this.#cutOff.ended(time),
   };
 
-  began(strike: ActiveFault): void {
-    const { effect, from } = strike;
+  began(fault: ActiveFault): void {
+    const { effect, from } = fault;
     const near = "nodes" in effect ? effect.nodes : this.#nodes.map((_, index) => index + 1);
     const connections = new Set(near.flatMap((node) => [...this.#connections.of(node)]));
-    const noticing = new Noticing(strike, connections, (node) => this.#cutOff.graph.has(node));
-    this.#noticing.set(strike, noticing);
+    const noticing = new Noticing(fault, connections, (node) => this.#cutOff.graph.has(node));
+    this.#noticing.set(fault, noticing);
     this.#unnoticed.add(noticing);
-    if (strike.action === "blocks") this.#blocking.add(strike);
+    if (fault.action === "blocks") this.#blocking.add(fault);
     this.#review(from, connections);
-    this.#cutOff.changed(strike);
+    this.#cutOff.changed(fault);
   }
 
-  ended(time: Time, strike: ActiveFault): void {
-    this.#review(time, this.#blocking.delete(strike) ? this.#connections.all() : []);
-    this.#cutOff.changed(strike);
+  ended(time: Time, fault: ActiveFault): void {
+    this.#review(time, this.#blocking.delete(fault) ? this.#connections.all() : []);
+    this.#cutOff.changed(fault);
   }
 
-  of(strike: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
-    const detection = this.#noticing.get(strike)?.measurement() ?? { severs: false, connections: 0, time: null };
-    return { detection, cutOff: this.#cutOff.of(strike) };
+  of(fault: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
+    const detection = this.#noticing.get(fault)?.measurement() ?? { severs: false, connections: 0, time: null };
+    return { detection, cutOff: this.#cutOff.of(fault) };
   }
 
   #runs(time: Time, node: number): void {
@@ -117,36 +117,36 @@ export class OverlayWatch {
 
 /** Follows the connections that one fault has hit, until the running nodes have noticed. */
 class Noticing {
-  readonly #strike: ActiveFault;
+  readonly #fault: ActiveFault;
   readonly #connections: number;
   /** The connections that a running node still holds. */
   readonly #held: Readonly<Record<End, Set<OverlayEdge>>>;
   #time: Duration | null = null;
 
-  constructor(strike: ActiveFault, open: Iterable<OverlayEdge>, runs: (node: number) => boolean) {
-    const hit = [...open].filter(({ client, server }) => strike.hits(client, server));
+  constructor(fault: ActiveFault, open: Iterable<OverlayEdge>, runs: (node: number) => boolean) {
+    const hit = [...open].filter(({ client, server }) => fault.hits(client, server));
     const heldBy = (end: End) => new Set(hit.filter((one) => one.heldBy[end] && runs(one[end])));
-    this.#strike = strike;
+    this.#fault = fault;
     this.#held = { client: heldBy("client"), server: heldBy("server") };
     this.#connections = new Set([...this.#held.client, ...this.#held.server]).size;
   }
 
   get isOver(): boolean {
-    return this.#time !== null || this.#connections === 0 || this.#strike.to !== null;
+    return this.#time !== null || this.#connections === 0 || this.#fault.to !== null;
   }
 
   released(time: Time, connection: OverlayEdge, end: End): void {
-    if (this.isOver || this.#strike.action === "slows" || !this.#held[end].delete(connection)) return;
-    if (this.#held.client.size + this.#held.server.size === 0) this.#time = time - this.#strike.from;
+    if (this.isOver || this.#fault.action === "slows" || !this.#held[end].delete(connection)) return;
+    if (this.#held.client.size + this.#held.server.size === 0) this.#time = time - this.#fault.from;
   }
 
   /** A client's connection ended with an error of the transport. */
   broke(time: Time, client: number, server: number): void {
-    if (this.isOver || this.#strike.action !== "slows") return;
-    if (this.#strike.hits(client, server)) this.#time = time - this.#strike.from;
+    if (this.isOver || this.#fault.action !== "slows") return;
+    if (this.#fault.hits(client, server)) this.#time = time - this.#fault.from;
   }
 
   measurement(): FaultDetection {
-    return { severs: this.#strike.action !== "slows", connections: this.#connections, time: this.#time };
+    return { severs: this.#fault.action !== "slows", connections: this.#connections, time: this.#time };
   }
 }

@@ -1,8 +1,8 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ViewsProbe } from "../views.ts";
+import type { ActiveFault } from "./active-fault.ts";
 import type { FaultImpact } from "./fault-impact.ts";
-import type { ActiveFault } from "./strike.ts";
 
 /**
  * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no
@@ -19,7 +19,7 @@ export class ViewWatch {
   };
   readonly #views: ViewsProbe | null;
   readonly #nodes: readonly number[];
-  /** Of the strikes that views can tell of; null until they are noticed. */
+  /** Of the faults that views can tell of; null until they are noticed. */
   readonly #times = new Map<ActiveFault, Duration | null>();
   readonly #severing = new Map<ActiveFault, StaleViews>();
   readonly #slowing = new Set<ActiveFault>();
@@ -29,44 +29,44 @@ export class ViewWatch {
     this.#nodes = Array.from({ length: nodes }, (_, index) => index + 1);
   }
 
-  began(strike: ActiveFault): void {
+  began(fault: ActiveFault): void {
     if (this.#views === null) return;
-    const stale = new StaleViews(strike, this.#views, this.#nodes);
+    const stale = new StaleViews(fault, this.#views, this.#nodes);
     if (stale.remain()) {
-      this.#times.set(strike, null);
-      if (strike.action === "slows") this.#slowing.add(strike);
-      else this.#severing.set(strike, stale);
-    } else if (strike.effect.kind === "stop") {
+      this.#times.set(fault, null);
+      if (fault.action === "slows") this.#slowing.add(fault);
+      else this.#severing.set(fault, stale);
+    } else if (fault.effect.kind === "stop") {
       // Its leave has reached everybody during the drain.
-      this.#times.set(strike, 0);
+      this.#times.set(fault, 0);
     }
     // Its nodes may have been the last not to notice an earlier fault.
-    this.#review(strike.from);
+    this.#review(fault.from);
   }
 
-  ended(_: Time, strike: ActiveFault): void {
-    this.#severing.delete(strike);
-    this.#slowing.delete(strike);
+  ended(_: Time, fault: ActiveFault): void {
+    this.#severing.delete(fault);
+    this.#slowing.delete(fault);
   }
 
-  of(strike: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
-    const time = this.#times.get(strike);
+  of(fault: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
+    const time = this.#times.get(fault);
     const by = time === undefined ? "nothing" : "views";
-    return { detection: { severs: strike.action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
+    return { detection: { severs: fault.action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
   }
 
   #suspected(time: Time, node: number, peer: number): void {
     if (!this.#views?.isLive(peer)) return;
-    for (const strike of this.#slowing) if (strike.hits(node, peer)) this.#noticed(time, strike);
+    for (const fault of this.#slowing) if (fault.hits(node, peer)) this.#noticed(time, fault);
   }
 
   #review(time: Time): void {
-    for (const [strike, stale] of this.#severing) if (!stale.remain()) this.#noticed(time, strike);
+    for (const [fault, stale] of this.#severing) if (!stale.remain()) this.#noticed(time, fault);
   }
 
-  #noticed(time: Time, strike: ActiveFault): void {
-    this.#times.set(strike, time - strike.from);
-    this.ended(time, strike);
+  #noticed(time: Time, fault: ActiveFault): void {
+    this.#times.set(fault, time - fault.from);
+    this.ended(time, fault);
   }
 }
 
@@ -77,14 +77,14 @@ type Pair = readonly [observer: number, peer: number];
  * follows one at a time.
  */
 class StaleViews {
-  readonly #strike: ActiveFault;
+  readonly #fault: ActiveFault;
   readonly #views: ViewsProbe;
   readonly #nodes: readonly number[];
   #rest: Iterator<Pair, undefined> | undefined;
   #witness: Pair | undefined;
 
-  constructor(strike: ActiveFault, views: ViewsProbe, nodes: readonly number[]) {
-    this.#strike = strike;
+  constructor(fault: ActiveFault, views: ViewsProbe, nodes: readonly number[]) {
+    this.#fault = fault;
     this.#views = views;
     this.#nodes = nodes;
   }
@@ -100,7 +100,7 @@ class StaleViews {
   }
 
   *#pairs(): Generator<Pair, undefined> {
-    const { effect, hits, action } = this.#strike;
+    const { effect, hits, action } = this.#fault;
     const peers = "nodes" in effect ? effect.nodes : this.#nodes;
     const stopped = new Set(action === "stops" ? peers : []);
     for (const peer of peers)

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { TracedInfo } from "../../simulation/traced.ts";
 import { Histogram } from "../histogram.ts";
@@ -70,7 +71,7 @@ export class SpreadSamples {
     const deliveries = this.arrivals.total;
     const delivered = deliveries / (deliveries + undelivered);
     return {
-      published: groups.reduce((sum, group) => sum + group.published, 0),
+      published: sumBy(groups, (group) => group.published),
       complete,
       incomplete,
       deliveries,

@@ -1,4 +1,5 @@
 import { notNull } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { HostQueue } from "./host-queue.ts";
 import type { Jitter } from "./topology.ts";
@@ -124,7 +125,7 @@ export class Links {
 }
 
 function latencyOf(links: readonly SiteLink[]): Duration {
-  return links.reduce((sum, { latency }) => sum + latency, 0);
+  return sumBy(links, ({ latency }) => latency);
 }
 
 /**
@@ -138,10 +139,10 @@ function jitterAlong(links: readonly SiteLink[], general: Jitter | null): Jitter
   if (links.length === 1) return first.jitter ?? null;
   const total = latencyOf(links);
   const parts = own.map(({ latency, jitter = null }) => ({ share: latency / total, jitter }));
-  const rest = 1 - parts.reduce((sum, { share }) => sum + share, 0);
+  const rest = 1 - sumBy(parts, ({ share }) => share);
   if (rest > 0) parts.push({ share: rest, jitter: general });
   if (parts.every(({ jitter }) => jitter === null)) return null;
-  return (random) => parts.reduce((factor, { share, jitter }) => factor + share * (jitter?.(random) ?? 1), 0);
+  return (random) => sumBy(parts, ({ share, jitter }) => share * (jitter?.(random) ?? 1));
 }
 
 /** The share of segments hit by at least one of several causes, each of which hits its share independently. */

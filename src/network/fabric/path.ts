@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Rule, Share } from "../rules/rules.ts";
 import type { HostQueue } from "./host-queue.ts";
@@ -75,7 +76,7 @@ export class Path {
   }
 
   #stretchesOf({ hops, jitter }: Way, mean: Duration): Stretch[] {
-    const latency = Math.max(0, mean - hops.reduce((sum, hop) => sum + hop.latency, 0));
+    const latency = Math.max(0, mean - sumBy(hops, (hop) => hop.latency));
     // The queues of rules come first, at the sender.
     return [...new Array(this.length - hops.length).fill({ latency: 0, jitter: null }), ...hops, { latency, jitter }];
   }

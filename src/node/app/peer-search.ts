@@ -74,8 +74,8 @@ export class PeerSearch {
     this.#hasChanged = false;
     const live = this.#roster.others().map(({ address }) => address);
     const absent = [...this.#absent.keys()].reverse();
-    const dice = { uniform: () => platform.random() };
-    platform.gossip.setBootstrapAddresses([...shuffled(live, dice), ...absent]);
+    const rng = { uniform: () => platform.random() };
+    platform.gossip.setBootstrapAddresses([...shuffled(live, rng), ...absent]);
     platform.remember([...live, ...absent].slice(0, maxAbsent));
   }
 

@@ -1,6 +1,7 @@
 import type { Info } from "../../gossip/info.ts";
 import { later, never } from "../../gossip/stamp.ts";
 import { encodeValue, hasData, valueData } from "../../gossip/wire/checksum.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, hour } from "../../kernel/time.ts";
 import { quoted } from "./keys.ts";
 import { limits } from "./limits.ts";
@@ -109,7 +110,7 @@ export class Replica {
     const isFull = () => store.size + this.#own.size >= limits.keys;
     if (!isFull() && this.#bytes + data.length <= limits.totalBytes) return;
     if (old !== undefined && old.value.bytes.length >= data.length) return;
-    this.#bytes = store.infos().reduce((sum, info) => sum + info.entryLength, 0);
+    this.#bytes = sumBy(store.infos(), (info) => info.entryLength);
     for (const [own, { value }] of this.#own) this.count(own, value.bytes);
     const problem = `no room for ${quoted(key)}: a cluster holds at most`;
     if (old === undefined && isFull()) throw new RangeError(`${problem} ${limits.keys} keys`);

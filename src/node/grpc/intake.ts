@@ -5,6 +5,7 @@ import type { KeyTable } from "../../gossip/store/key-table.ts";
 import { FieldReader } from "../../gossip/wire/field-reader.ts";
 import { malformed } from "../../gossip/wire/proto.ts";
 import { integerTag, lengthTag } from "../../gossip/wire/varint.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
 
@@ -94,7 +95,7 @@ export class Intake {
   #admitBytes(length: number): void {
     const { limits, stored } = this.#options;
     if (this.#stored + this.#received + length > limits.maxStore) {
-      this.#stored = stored().reduce((sum, info) => sum + info.entryLength, 0);
+      this.#stored = sumBy(stored(), (info) => info.entryLength);
       this.#received = 0;
     }
     if (this.#stored + length > limits.maxStore) throw refusal(`more than ${limits.maxStore} bytes of infos`);

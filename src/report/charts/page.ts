@@ -1,4 +1,5 @@
 import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
+import { sumBy } from "../../kernel/sum.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
 import { colours, fontFamily } from "./style.ts";
@@ -97,7 +98,7 @@ function drawPanels(chart: Chart, { panels, columns = 1 }: Picture): void {
     const inRow = laidOut.slice(row * columns, (row + 1) * columns);
     return { inRow, above: Math.max(...inRow.map(({ above }) => above)) };
   });
-  const free = chartArea.height - rows.reduce((sum, { above }) => sum + above, 0);
+  const free = chartArea.height - sumBy(rows, ({ above }) => above);
   let { top } = chartArea;
   for (const { inRow, above } of rows) {
     const height = Math.floor(above + free / rows.length);

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sum } from "../../kernel/sum.ts";
 import { attribute } from "../compare/attribution.ts";
 import { formatDifference, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
@@ -111,7 +112,7 @@ function isWorthAWord(change: Change): boolean {
 /** A part that makes up more than half of all that moved is named. */
 function formatSum(name: string, total: Change, parts: readonly Change[]): Telling {
   const amounts = parts.map(({ difference }) => Math.abs(difference ?? 0));
-  const all = amounts.reduce((sum, amount) => sum + amount, 0);
+  const all = sum(amounts);
   const [most] = parts;
   const mainly =
     most !== undefined && assertDefined(amounts[0]) * 2 > all

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { changeSize, formatRelative } from "../compare/change-words.ts";
 import type { Change, Comparison } from "../compare/comparison.ts";
@@ -132,8 +133,8 @@ export function bandwidthOf(all: readonly CheckedScenario[], name: "bytes.total"
   if (pairs.length === 0) return null;
   return {
     scenarios: pairs.length,
-    before: pairs.reduce((sum, { before }) => sum + before, 0),
-    after: pairs.reduce((sum, { after }) => sum + after, 0),
+    before: sumBy(pairs, ({ before }) => before),
+    after: sumBy(pairs, ({ after }) => after),
     more: pairs.filter(({ before, after }) => after > before).length,
     less: pairs.filter(({ before, after }) => after < before).length,
   };

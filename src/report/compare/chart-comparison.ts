@@ -1,3 +1,4 @@
+import { meanBy } from "../../kernel/sum.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { namesAxis } from "../charts/axis.ts";
@@ -115,8 +116,7 @@ function componentPanel(sides: readonly Side[], span: string): Panel {
   const hasOwnParts = sides.every(({ runs }) => !runs.some(isCockroachRun));
   const parts = allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
   const bars = sides.map(({ label, runs, look }): Curve => {
-    const mean = (of: (typeof parts)[number]["of"]) =>
-      runs.reduce((sum, { bytes }) => sum + of(bytes), 0) / runs.length;
+    const mean = (of: (typeof parts)[number]["of"]) => meanBy(runs, ({ bytes }) => of(bytes));
     return { label, points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })), kind: "bars", look, width: 0 };
   });
   return {

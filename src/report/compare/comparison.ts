@@ -1,3 +1,4 @@
+import { meanOrNull } from "../../kernel/sum.ts";
 import { type Divergence, divergenceOf } from "../../measure/digest-trail.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, replicate } from "../../measure/statistics.ts";
@@ -161,7 +162,7 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
   const metric = metricNamed(name);
   // What is infinite, as a ratio to nothing, has no difference from anything.
   const complete = pairs.filter((pair): pair is CompletePair => isNumber(pair.before) && isNumber(pair.after));
-  const before = mean(complete.map((pair) => pair.before));
+  const before = meanOrNull(complete.map((pair) => pair.before));
   const over = replicate(complete.map(({ seed, ...pair }) => ({ seed, value: pair.after - pair.before })));
   const difference = over?.mean ?? null;
   const interval = complete.length < minSeedsForInterval ? null : (over?.interval ?? null);
@@ -176,7 +177,7 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
     metric,
     pairs,
     before,
-    after: mean(complete.map((pair) => pair.after)),
+    after: meanOrNull(complete.map((pair) => pair.after)),
     difference,
     interval,
     relative: before === null || difference === null || before === 0 ? null : difference / Math.abs(before),
@@ -212,8 +213,4 @@ function directionOf(
 /** The last entry that matches the metric applies. */
 function toleranceOf(name: string, tolerances: Scenario["tolerances"]): number {
   return tolerances.findLast(({ metrics }) => wildcard(metrics)(name))?.tolerance ?? 0;
-}
-
-function mean(values: readonly number[]): number | null {
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
 }

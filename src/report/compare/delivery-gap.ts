@@ -1,3 +1,4 @@
+import { meanOrNull } from "../../kernel/sum.ts";
 import { formatPercent } from "../../kernel/units.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { deliveredLess, formatShortfall } from "../delivery.ts";
@@ -113,6 +114,5 @@ const volumes = [
 
 /** Null: no run has a value. */
 function meanOf(runs: Delivery, name: string): number | null {
-  const values = runs.flatMap(({ metrics }) => metrics[name] ?? []);
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
+  return meanOrNull(runs.flatMap(({ metrics }) => metrics[name] ?? []));
 }

@@ -1,3 +1,4 @@
+import { mean } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { absentMetric, formatMetric } from "../format.ts";
@@ -21,7 +22,7 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
     const some = values.length === 0 ? "" : ` (${missing} of ${runs.length} seeds)`;
     return { value: null, isCensored: false, words: `${absentMetric(name)}${some}` };
   }
-  const value = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const value = mean(values);
   const isCensored = runs.some(({ censored }) => censored?.includes(name));
   return { value, isCensored, words: unit === "share" ? formatShare(value) : formatMetric(value, unit, isCensored) };
 }

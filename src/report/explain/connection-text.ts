@@ -1,5 +1,5 @@
 import type { ConnectionHistory, ConnectionSlots, PairEvent } from "../../measure/explain/connection-history.ts";
-import { leftAligned } from "./left-aligned.ts";
+import { columns } from "../text-layout.ts";
 import { exactTime } from "./spread-text.ts";
 
 /** Why two nodes are connected, or are not. Names the rules of docs/protocol.md. */
@@ -18,7 +18,7 @@ export function connectionText([a, b]: readonly [number, number], { events, plac
     formatEvent(event, [a, b], node),
     event.type === "up" || event.type === "down" ? "" : shortPlaces(then),
   ]);
-  const table = rows.length === 0 ? [] : [...leftAligned([["time", "", "", "in, out"], ...rows]), ""];
+  const table = rows.length === 0 ? [] : [...columns([["time", "", "", "in, out"], ...rows], "l"), ""];
   return `${[`Nodes ${a} and ${b}`, "", ...table, end, `${full}.`].join("\n")}\n`;
 }
 

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type DelayCause, type Delays, delayCauses, sumOfDelays } from "../../measure/explain/delays.ts";
 import type { Arrival, Spread } from "../../measure/explain/spread.ts";
@@ -102,7 +103,7 @@ function durationCell(duration: number | undefined): string {
 }
 
 function sumOf(delays: Delays): number {
-  return delayCauses.reduce((sum, cause) => sum + (delays[cause] ?? 0), 0);
+  return sumBy(delayCauses, (cause) => delays[cause] ?? 0);
 }
 
 /** At most three causes that took at least a tenth of the time, the longest first. */
@@ -113,14 +114,14 @@ function reasonsOf(path: readonly Arrival[], delay: number): string[] {
       why: causeWords[cause].explain(`node ${from}`, `node ${node}`),
     })),
   );
-  const latency = path.reduce((sum, { delays }) => sum + (delays.latency ?? 0), 0);
+  const latency = sumBy(path, ({ delays }) => delays.latency ?? 0);
   const bound = path.at(-1)?.bound ?? 0;
   reasons.push(
     { duration: Math.min(bound, latency), why: "the shortest path takes that long" },
     { duration: latency - bound, why: `it took a detour over ${countOf(path.length, "hop")}` },
   );
   // Beside the time for which a node was down, everything else would look like nothing.
-  const rest = delay - path.reduce((sum, { delays }) => sum + (delays.down ?? 0), 0);
+  const rest = delay - sumBy(path, ({ delays }) => delays.down ?? 0);
   return reasons
     .filter(({ duration }) => duration > 0 && duration * 10 >= rest)
     .sort((a, b) => b.duration - a.duration)

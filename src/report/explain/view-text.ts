@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { ViewEvent, ViewHistory } from "../../measure/explain/view-history.ts";
 import { countOf } from "../format.ts";
-import { leftAligned } from "./left-aligned.ts";
+import { columns } from "../text-layout.ts";
 import { exactTime } from "./spread-text.ts";
 
 type Sighting = Extract<ViewEvent, { observer: number }>;
@@ -12,7 +12,7 @@ export function viewText(subject: number, observer: number, history: ViewHistory
   const own = history.filter((event) => "observer" in event && event.observer === observer);
   const seen = own.slice(-maxOwn).map(({ event, time }) => `${event} at ${exactTime(time)}`);
   const earlier = own.length > maxOwn ? `, after ${countOf(own.length - maxOwn, "earlier change")}` : "";
-  const table = leftAligned([["from", "to", ""], ...rows]);
+  const table = columns([["from", "to", ""], ...rows], "l");
   return `${[`Views of node ${subject}`, "", ...table, "", `Node ${observer} saw it ${seen.join(", ")}${earlier}.`].join("\n")}\n`;
 }
 

@@ -10,7 +10,7 @@ export function eventLines(
   { scenario, from, to }: Omit<ExportOptions, "notes">,
   report: (time: Time, line: EventLine) => void,
 ): Probe {
-  const inWords = faultWords(scenario);
+  const format = faultWords(scenario);
   const add = (time: Time, line: EventLine) => {
     if (time >= from && time < to) report(time, line);
   };
@@ -33,7 +33,7 @@ export function eventLines(
       add(time, { event: "connection", node, type, ...details });
     },
     viewChanged: (time, node, peerId, state) => add(time, { event: "view", node, peerId, type: state }),
-    fault: (time, effect, active) => add(time, { event: "fault", what: inWords(effect), active }),
+    fault: (time, effect, active) => add(time, { event: "fault", what: format(effect), active }),
     ended: (time) => add(Math.min(time, to - 1), { event: "ended" }),
   };
 }

@@ -23,7 +23,7 @@ const chunk = 64 * 1024;
  */
 export function perfettoExporter({ scenario, from, to, write }: ContentOptions): Exporter {
   const { cluster, network } = scenario;
-  const inWords = faultWords(scenario);
+  const format = faultWords(scenario);
   const faultTrack = cluster.nodes.length + 1;
   let trace = Writer.create();
   const packet = (encode: Encode) => {
@@ -111,10 +111,10 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     viewChanged: (time, node, peer, state) => event(time, node, "instant", `sees ${peer} ${state}`),
     fault(time, effect, isActive) {
       if (isActive) {
-        active.set(effect, inWords(effect));
-        event(time, faultTrack, "instant", inWords(effect));
+        active.set(effect, format(effect));
+        event(time, faultTrack, "instant", format(effect));
       } else {
-        event(time, faultTrack, "instant", `end of ${active.get(effect) ?? inWords(effect)}`);
+        event(time, faultTrack, "instant", `end of ${active.get(effect) ?? format(effect)}`);
         active.delete(effect);
       }
     },

@@ -5,7 +5,7 @@ import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { countOf, describeMetric } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
-import { type FaultLine, faultLines, strikeLines } from "../run/fault-lines.ts";
+import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag, formatLateRuns } from "../run/real-time.ts";
@@ -148,13 +148,13 @@ export function picturesOf(pictures: readonly RenderedPicture[], isInteractive: 
 }
 
 function faultList(report: Report): Markup | null {
-  const [lines, strikes] = [faultLines(report), strikeLines(report)];
+  const [lines, occurrences] = [faultLines(report), occurrenceLines(report)];
   if (lines.length === 0) return null;
   const item = ({ what, effects, isLasting }: FaultLine) =>
     html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${effect}</span> `)}</li>\n`;
   const seed = report.runs.length > 1 ? `, seed ${report.runs[0]?.seed}` : "";
   return html`<section class="faults" aria-label="faults"><ul>${lines.map(item)}</ul>
-${strikes.length === 0 ? null : html`<details><summary>Each time that a fault struck${seed}</summary><ul>${strikes.map(item)}</ul></details>`}
+${occurrences.length === 0 ? null : html`<details><summary>All faults${seed}</summary><ul>${occurrences.map(item)}</ul></details>`}
 </section>`;
 }
 

@@ -1,3 +1,4 @@
+import { mean, sum } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import type { Point } from "../charts/picture.ts";
@@ -24,7 +25,7 @@ export function byteRates(runs: readonly Measurements[], width: number): ByteRat
     const longest = all.reduce((a, b) => (b.length > a.length ? b : a), []);
     return longest.map(({ x }, index) => {
       const rates = all.flatMap((steps) => steps[index]?.y ?? []);
-      return { x, y: rates.reduce((sum, rate) => sum + rate, 0) / rates.length };
+      return { x, y: mean(rates) };
     });
   };
   const [infos = [], stamps = [], identity = [], envelope = [], wire = []] = names.map(ratesOf);
@@ -43,7 +44,7 @@ function stepsOf(
   const whole = Math.max(1, Math.round(endTime / (together * bin)));
   const steps = Array.from({ length: values.length === 0 ? 0 : whole }, (_, step) => {
     const [from, to] = [step * together, step === whole - 1 ? values.length : (step + 1) * together];
-    const bytes = values.slice(from, to).reduce((sum, bytes) => sum + bytes, 0);
+    const bytes = sum(values.slice(from, to));
     const end = step === whole - 1 ? Math.max(endTime, from * bin + 1) : to * bin;
     return { x: from * bin, y: (bytes * second) / (end - from * bin) };
   });

@@ -1,3 +1,4 @@
+import { sum } from "../../kernel/sum.ts";
 import { formatBytes, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
@@ -65,7 +66,7 @@ function whyLess(report: Report): string {
 }
 
 function sumOfPayload({ infos, stamps, identity, envelope }: BytesMeasurement["perSecond"]): number {
-  return [infos, stamps, identity, envelope].flat().reduce((sum, bytes) => sum + bytes, 0);
+  return sum([infos, stamps, identity, envelope].flat());
 }
 
 function curvesOf({ wire, infos, stamps, identity, envelope }: ByteRates, hasStamps: boolean): Curve[] {

@@ -1,3 +1,4 @@
+import { meanBy } from "../../kernel/sum.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { median } from "../../measure/statistics.ts";
 import { namesAxis } from "../charts/axis.ts";
@@ -19,7 +20,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
   const sent = meanOf(runs.map(({ bytes }) => bytes.sentPerNode));
   const received = meanOf(runs.map(({ bytes }) => bytes.receivedPerNode));
   if (maxOf([...sent, ...received]) === 0) return null;
-  const inWords = (name: string, values: readonly number[]) =>
+  const format = (name: string, values: readonly number[]) =>
     `${name}: median ${formatBytes(median(values) ?? 0)}, max ${formatBytes(maxOf(values))}`;
   const curve = (label: string, values: readonly number[], colour: string): Curve => ({
     label,
@@ -35,7 +36,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
     file: "bytes-per-node",
     title,
     heading: headingOf(report, title),
-    notes: [runConditions(report), `${mean}${inWords("sent", sent)} · ${inWords("received", received)}`],
+    notes: [runConditions(report), `${mean}${format("sent", sent)} · ${format("received", received)}`],
     panels: [
       {
         x: isById
@@ -57,7 +58,7 @@ function fromTheBusiest(values: readonly number[]): readonly number[] {
 
 function meanOver(lists: readonly (readonly number[])[]): number[] {
   const longest = lists.reduce((a, b) => (b.length > a.length ? b : a));
-  return longest.map((_, index) => lists.reduce((sum, list) => sum + (list[index] ?? 0), 0) / lists.length);
+  return longest.map((_, index) => meanBy(lists, (list) => list[index] ?? 0));
 }
 
 /** How many nodes have at least so much. Steps of the same height are one: drawing 100,000 would take seconds. */

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import type { ChartAxis, Picture, Point } from "../charts/picture.ts";
@@ -12,7 +13,7 @@ export function disseminationPicture(report: Report): Picture | null {
   const x = delayAxis(runs);
   const title = "how long infos take to arrive";
   const sum = (of: "published" | "complete" | "incomplete" | "overtaken") =>
-    formatCount(runs.reduce((total, { dissemination }) => total + (dissemination[of] ?? 0), 0));
+    formatCount(sumBy(runs, ({ dissemination }) => dissemination[of] ?? 0));
   return {
     file: "dissemination",
     title,

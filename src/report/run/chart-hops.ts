@@ -1,3 +1,4 @@
+import { sum, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
 import { namesAxis } from "../charts/axis.ts";
 import type { Picture } from "../charts/picture.ts";
@@ -9,8 +10,8 @@ import type { Report } from "./report.ts";
 export function hopsPicture(report: Report): Picture | null {
   const lists = measurementsOf(report).map(({ hops }) => hops);
   const length = Math.max(...lists.map((list) => list.findLastIndex((count) => count > 0) + 1));
-  const hops = Array.from({ length }, (_, index) => lists.reduce((sum, list) => sum + (list[index] ?? 0), 0));
-  const arrivals = hops.reduce((sum, count) => sum + count, 0);
+  const hops = Array.from({ length }, (_, index) => sumBy(lists, (list) => list[index] ?? 0));
+  const arrivals = sum(hops);
   if (arrivals === 0) return null;
   const points = hops.map((count, x) => ({ x, y: count / arrivals }));
   const title = "hops until an info arrives";

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { formatEffect, namesOf } from "../../measure/fault-words.ts";
 import type { FaultMeasurement } from "../../measure/measurements.ts";
-import { formatFault } from "./fault-in-words.ts";
+import { formatFault } from "./format-fault.ts";
 import { formatImpact, type ImpactText } from "./impact-words.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -35,7 +35,7 @@ export function faultLines({
     const shown = bySeed.findIndex((struck) => struck.length > 0);
     if (shown < 0)
       return { what: `${formatFault(fault, namesOf(scenario))}: ${unmeasured}`, effects: [], isLasting: false };
-    const what = bySeed.map((struck) => (struck.length === 0 ? "" : formatStrikes(struck, scenario, source)));
+    const what = bySeed.map((struck) => (struck.length === 0 ? "" : formatOccurrences(struck, scenario, source)));
     const seed = what.every((text) => text === what[0]) ? "" : ` (seed ${assertDefined(runs[shown]).seed})`;
     const worst = runs.length === 1 ? "" : `; worst of ${runs.length} seeds`;
     return { what: `${what[shown]}${seed}${worst}`, ...formatImpact(bySeed) };
@@ -43,23 +43,23 @@ export function faultLines({
 }
 
 /** A line for each time that a fault struck in the first run; none where `faultLines` has said it all. */
-export function strikeLines({ runs }: Pick<Report, "runs">): FaultLine[] {
+export function occurrenceLines({ runs }: Pick<Report, "runs">): FaultLine[] {
   const first = assertDefined(runs[0]);
   const sources = first.measurements.faults.flatMap(({ impact }) => impact?.source ?? []);
   return new Set(sources).size === sources.length ? [] : linesOfEach(first);
 }
 
 function linesOfEach({ measurements }: ReportedRun): FaultLine[] {
-  return measurements.faults.map((fault) => ({ what: formatStrike(fault), ...formatImpact([[fault]]) }));
+  return measurements.faults.map((fault) => ({ what: formatOccurrence(fault), ...formatImpact([[fault]]) }));
 }
 
-function formatStrike({ from, to, words }: FaultMeasurement): string {
+function formatOccurrence({ from, to, words }: FaultMeasurement): string {
   return `at ${formatDuration(from)}, ${words}, ${to === null ? "until the end" : `for ${formatDuration(to - from)}`}`;
 }
 
-function formatStrikes(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string {
+function formatOccurrences(struck: readonly FaultMeasurement[], scenario: ReportedScenario, source: number): string {
   const [first, last] = [assertDefined(struck[0]), assertDefined(struck.at(-1))];
-  if (struck.length === 1) return formatStrike(first);
+  if (struck.length === 1) return formatOccurrence(first);
   const lengths = struck.flatMap(({ from, to }) => (to === null ? [] : to - from));
   const longest = lengths.reduce((a, b) => Math.max(a, b), 0);
   const open = struck.length - lengths.length;

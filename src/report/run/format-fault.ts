@@ -3,7 +3,7 @@ import { formatDuration, formatPercent, formatPpm, formatRate } from "../../kern
 import type { Names } from "../../measure/fault-words.ts";
 import type { Affected, Fault, LinkReach } from "../../scenario/faults/settings.ts";
 import { countOf } from "../format.ts";
-import { formatQuantity } from "../quantity-in-words.ts";
+import { formatQuantity } from "../format-quantity.ts";
 
 /** What goes wrong, and when, in a clause: `at 10 s a crash of node 3, back 8 s later`. */
 export function formatFault(fault: Fault, names: Names): string {

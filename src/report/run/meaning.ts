@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
@@ -29,8 +30,7 @@ const components = {
 
 /** What most bytes are for, and the setting that would save them where there is one. */
 function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
-  const sum = (of: (bytes: Measurements["bytes"]) => number) =>
-    runs.reduce((total, run) => total + of(run.measurements.bytes), 0);
+  const sum = (of: (bytes: Measurements["bytes"]) => number) => sumBy(runs, (run) => of(run.measurements.bytes));
   const total = sum((bytes) => bytes.total);
   if (total === 0) return ["No node sent anything."];
   if (!isCockroach(protocol)) {
@@ -64,8 +64,8 @@ function formatSpread(report: Report): string[] {
   // The cause of the shortfall states it, unless membership was incomplete as well.
   if (shortfall !== null) return whyUnconverged(report)?.startsWith(shortfall) ? [] : [`${shortfall}.`];
   const runs = measurementsOf(report);
-  const published = runs.reduce((sum, { dissemination }) => sum + dissemination.published, 0);
-  const complete = runs.reduce((sum, { dissemination }) => sum + dissemination.complete, 0);
+  const published = sumBy(runs, ({ dissemination }) => dissemination.published);
+  const complete = sumBy(runs, ({ dissemination }) => dissemination.complete);
   if (complete < published / 2)
     return [
       complete === 0

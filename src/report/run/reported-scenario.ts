@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
 import { type Summary, summarize } from "../../measure/statistics.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
@@ -135,7 +136,7 @@ export function reportedReplay({ replay, leftOut }: Recording): ReportedReplay {
       nodes: [...new Set(replay.map(({ node }) => node))].sort((a, b) => a - b),
       first: assertDefined(replay[0]).at,
       last: assertDefined(replay.at(-1)).at,
-      bytes: replay.reduce((sum, { size }) => sum + size, 0),
+      bytes: sumBy(replay, ({ size }) => size),
       checksum: fnv1a(rows.join()),
     },
     leftOut,

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf } from "../format.ts";
@@ -48,7 +49,7 @@ export function warningRows(report: Report): Row[] {
 export function viewRows({ runs }: Report): Row[] {
   const all = runs.flatMap(({ measurements }) => measurements.protocol?.views ?? []);
   if (all.length === 0) return [];
-  const sum = (name: keyof ViewCounts) => all.reduce((total, views) => total + views[name], 0);
+  const sum = (name: keyof ViewCounts) => sumBy(all, (views) => views[name]);
   const ofLive = sum("suspicions") === 0 ? "" : ` (${formatCount(sum("falseSuspicions"))} of live nodes)`;
   const over = `summed over observers${runs.length > 1 ? " and seeds" : ""}`;
   const counts = `${countOf(sum("suspicions"), "suspicion")}${ofLive}, ${countOf(sum("falseDeaths"), "false death")}`;

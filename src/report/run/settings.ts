@@ -10,9 +10,9 @@ import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
-import { formatQuantity } from "../quantity-in-words.ts";
-import { formatFault } from "./fault-in-words.ts";
-import { formatReplay } from "./replay-in-words.ts";
+import { formatQuantity } from "../format-quantity.ts";
+import { formatFault } from "./format-fault.ts";
+import { formatReplay } from "./format-replay.ts";
 import type { ReportedProtocol, ReportedScenario } from "./reported-scenario.ts";
 
 /** The scenario's settings in a few lines for people; all of them, exactly, are in report.json. */
@@ -123,9 +123,9 @@ function formatLinks(links: readonly Link[]): string {
   if (links.length === 0) return "no links";
   const latencies = links.map(({ latency }) => latency);
   const rates = links.map(({ rate }) => rate);
-  const between = (values: readonly number[], inWords: (value: number) => string) => {
+  const between = (values: readonly number[], format: (value: number) => string) => {
     const [low, high] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
-    return low === high ? inWords(low) : `${inWords(low)} to ${inWords(high)}`;
+    return low === high ? format(low) : `${format(low)} to ${format(high)}`;
   };
   const of = `of ${between(latencies, formatDuration)} and ${between(rates, formatRate)}`;
   return `along the shortest path over ${countOf(links.length, "link")} (each direction counted) ${of}`;

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
@@ -8,7 +9,7 @@ import { countOf, describeMetric, formatMetric, formatStatistic, shareOf } from 
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
 import { byteComponents } from "./components.ts";
-import { type FaultLine, faultLines, sentenceOf, strikeLines } from "./fault-lines.ts";
+import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { formatClock, formatLag, formatLateRuns } from "./real-time.ts";
@@ -51,7 +52,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     ...charts.map(({ file, title }) => `![${title}](${file})`),
     many ? `The tables below show seed ${first.seed}.` : "",
     ...details(first.measurements),
-    ...strikes(report),
+    ...occurrences(report),
     "## Reproduce",
     reproduce(runs, command),
   ];
@@ -138,7 +139,7 @@ function sumTable(
   rows: readonly { readonly name: string; readonly counts: readonly number[]; readonly bytes: number }[],
   total: number,
 ): string {
-  const sum = rows.reduce((all, { bytes }) => all + bytes, 0);
+  const sum = sumBy(rows, ({ bytes }) => bytes);
   const row = (name: string, counts: readonly string[], bytes: number) => [
     name,
     ...counts,
@@ -146,8 +147,7 @@ function sumTable(
     formatBytes(bytes),
     shareOf(bytes, total),
   ];
-  const sums =
-    rows[0]?.counts.map((_, column) => rows.reduce((all, { counts }) => all + assertDefined(counts[column]), 0)) ?? [];
+  const sums = rows[0]?.counts.map((_, column) => sumBy(rows, ({ counts }) => assertDefined(counts[column]))) ?? [];
   const lines = rows.map(({ name, counts, bytes }) => row(name, counts.map(formatCount), bytes));
   lines.push(row("**sum**", sums.map(formatCount), sum));
   if (sum !== total)
@@ -217,8 +217,8 @@ function byKey({ byComponent, infosByKey }: BytesMeasurement): string {
     .map(({ key, bytes, infos }) => ({ name: code(key), counts: [infos], bytes }));
   const rest = infosByKey.slice(maxKeys);
   if (rest.length > 0) {
-    const infos = rest.reduce((sum, entry) => sum + entry.infos, 0);
-    const bytes = rest.reduce((sum, entry) => sum + entry.bytes, 0);
+    const infos = sumBy(rest, (entry) => entry.infos);
+    const bytes = sumBy(rest, (entry) => entry.bytes);
     rows.push({ name: `${countOf(rest.length, "other key")}`, counts: [infos], bytes });
   }
   return sumTable(["key", "infos"], rows, byComponent.infos);
@@ -279,9 +279,9 @@ function faults(report: Report): string[] {
   return lines.length === 0 ? [] : ["## Faults", faultList(lines)];
 }
 
-function strikes(report: Report): string[] {
-  const lines = strikeLines(report);
-  return lines.length === 0 ? [] : ["## Each time that a fault struck", faultList(lines)];
+function occurrences(report: Report): string[] {
+  const lines = occurrenceLines(report);
+  return lines.length === 0 ? [] : ["## All faults", faultList(lines)];
 }
 
 function faultList(lines: readonly FaultLine[]): string {

@@ -6,7 +6,7 @@ import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.
 import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
 import { byteComponents } from "./components.ts";
-import { sentenceOf, strikeLines } from "./fault-lines.ts";
+import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { formatLag } from "./real-time.ts";
@@ -70,15 +70,16 @@ export function noMembership({ protocol }: Measurements): string {
 
 /** The faults, the first times that recurring ones struck, and refused values. */
 function eventRows(report: Report): Row[] {
-  const strikes = report.runs.length > 1 ? [] : strikeLines(report);
-  const shown = strikes
-    .slice(0, maxStrikes)
+  const occurrences = report.runs.length > 1 ? [] : occurrenceLines(report);
+  const shown = occurrences
+    .slice(0, maxOccurrences)
     .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
-  const more: Row[] = strikes.length > maxStrikes ? [["", `and ${strikes.length - maxStrikes} more`]] : [];
+  const more: Row[] =
+    occurrences.length > maxOccurrences ? [["", `and ${occurrences.length - maxOccurrences} more`]] : [];
   return [...faultRows(report), ...shown, ...more, ...refusalRows(report)];
 }
 
-const maxStrikes = 20;
+const maxOccurrences = 20;
 
 function runLines(report: Report, width: number): string[] {
   const run = assertDefined(report.runs[0]);

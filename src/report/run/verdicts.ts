@@ -1,4 +1,5 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
+import { meanBy } from "../../kernel/sum.ts";
 import { exactDuration, exactPercent, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
@@ -139,7 +140,7 @@ function outcomeOver(over: Expectation["over"], outcomes: readonly MetricReading
 }
 
 function meanOf(observed: readonly Observation[]): Observation {
-  const value = observed.reduce((sum, { value }) => sum + value, 0) / observed.length;
+  const value = meanBy(observed, ({ value }) => value);
   return observed.some(({ censored }) => censored) ? { value, censored: true } : { value };
 }
 

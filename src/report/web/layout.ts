@@ -1,3 +1,5 @@
+import { sumBy } from "../../kernel/sum.ts";
+
 /** Where nodes are drawn, in pixels, with a circle around those of each site. */
 export interface Layout {
   readonly x: Float64Array;
@@ -75,7 +77,7 @@ function siteRadius(nodes: number, nodeRadius: number, only: number): number {
 
 /** Few sites are drawn larger than their nodes need: connections within them are then easier to see. */
 function enlarge(circles: { radius: number }[], width: number, height: number): void {
-  const area = circles.reduce((sum, { radius }) => sum + Math.PI * radius * radius, 0);
+  const area = sumBy(circles, ({ radius }) => Math.PI * radius * radius);
   const largest = Math.max(...circles.map(({ radius }) => radius));
   const factor = Math.min(2.2, Math.sqrt((0.42 * width * height) / area), (0.4 * Math.min(width, height)) / largest);
   if (factor > 1) for (const circle of circles) circle.radius *= factor;

@@ -1,3 +1,4 @@
+import { sum } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { RunData } from "../html/run-data.ts";
 import type { RunModel } from "./run-model.ts";
@@ -44,7 +45,7 @@ function refusalBursts({ links, header }: RunModel): TimelineMark[] {
     const window = Math.floor(ended / width);
     if (end === "refused") counts[window] = (counts[window] ?? 0) + 1;
   }
-  const threshold = Math.max(10, (3 * counts.reduce((sum, count) => sum + count, 0)) / 100);
+  const threshold = Math.max(10, (3 * sum(counts)) / 100);
   return counts.flatMap((count, window): TimelineMark[] => {
     const isPeak = count >= threshold && count >= (counts[window - 1] ?? 0) && count > (counts[window + 1] ?? 0);
     return isPeak ? [{ time: window * width, label: `${count} connections refused`, kind: "refusals" }] : [];

@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { microsecond } from "../../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type ColumnName, messageKinds } from "../../measure/recording/recording.ts";
@@ -131,8 +132,7 @@ function kindSeries({ run }: ReportedModel): Series[] {
     label,
     colour,
     points() {
-      const inFrame = (_: unknown, index: number) =>
-        members.reduce((sum, kind) => sum + (bytes[index * kinds.length + kind] ?? 0), 0);
+      const inFrame = (_: unknown, index: number) => sumBy(members, (kind) => bytes[index * kinds.length + kind] ?? 0);
       return ratesOf(Float64Array.from({ length: bytes.length / kinds.length }, inFrame), frame);
     },
   }));

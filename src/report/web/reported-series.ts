@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import type { PackedColumns } from "../../measure/recording/columns.ts";
 import type { RunData, RunDataColumn } from "../html/run-data.ts";
@@ -39,7 +40,7 @@ export function trafficSeries({ data }: ReportedModel, names: readonly RunDataCo
   const { bin, endTime } = data.header;
   const starts = Array.from({ length: Math.ceil(endTime / bin) }, (_, index) => index * bin);
   const rates = starts.map((start, index) => {
-    const bytes = names.reduce((sum, name) => sum + (data.columns[name]?.[index] ?? 0), 0);
+    const bytes = sumBy(names, (name) => data.columns[name]?.[index] ?? 0);
     return (bytes * second) / Math.min(bin, endTime - start);
   });
   return upToTheEnd(

@@ -6,7 +6,7 @@ import { prefix } from "./run-queue.ts";
 /** Milliseconds between heartbeats. */
 export const heartbeatInterval = 5000;
 /** Seconds after the last heartbeat until a participant counts as gone. */
-const timeoutMs = 20;
+const timeoutSeconds = 20;
 
 export type Role = "workers" | "studies";
 
@@ -17,8 +17,8 @@ export type Role = "workers" | "studies";
 export async function heartbeat(redis: Redis, role: Role, who: Participant): Promise<void> {
   const now = await serverTime(redis);
   await redis.zadd(keyOf(role), now, JSON.stringify(who));
-  await redis.zremrangebyscore(keyOf(role), "-inf", now - timeoutMs);
-  await redis.pexpire(keyOf(role), 1000 * timeoutMs);
+  await redis.zremrangebyscore(keyOf(role), "-inf", now - timeoutSeconds);
+  await redis.pexpire(keyOf(role), 1000 * timeoutSeconds);
   await keepQueue(redis);
 }
 
@@ -29,7 +29,7 @@ export async function deregister(redis: Redis, role: Role, who: Participant): Pr
 
 export async function listActive(redis: Redis, role: Role): Promise<Participant[]> {
   const now = await serverTime(redis);
-  const found = await redis.zrangebyscore(keyOf(role), now - timeoutMs, "+inf", "LIMIT", 0, maxShown);
+  const found = await redis.zrangebyscore(keyOf(role), now - timeoutSeconds, "+inf", "LIMIT", 0, maxShown);
   return found.flatMap((text) => {
     const read = participant.safeParse(parsed(text));
     return read.success ? [read.data] : [];

@@ -75,7 +75,7 @@ export async function queueRunner(
       run.failures = 0;
     } catch (error) {
       // A lost connection, or a conflict with another sweep: the next check will tell.
-      if (++run.failures < timeoutMs) return;
+      if (++run.failures < maxFailures) return;
       run.end(() => run.reject(isRefusal(error) ? new UserError(formatRefusal(error, address)) : (error as Error)));
     }
   };
@@ -128,7 +128,7 @@ const maxPause = 2000;
 /** Milliseconds after which a waiting request is renewed, so that it does not expire. */
 const renewal = 3_600_000;
 /** Consecutive checks that may fail. */
-const timeoutMs = 10;
+const maxFailures = 10;
 
 /** A run that this sweep waits for. */
 interface WaitingRun {

@@ -1,5 +1,6 @@
 import { countOf, formatMetric } from "../../report/format.ts";
 import type { Io } from "../io.ts";
+import { createStatusLine } from "../status-line.ts";
 
 /** Shows what a worker does: a line at the bottom of a terminal, and a summary at the end. */
 export interface QueueProgress {
@@ -24,11 +25,9 @@ export function createWorkerProgress(io: Io): QueueProgress {
   const startedAt = io.now();
   const counts: Counts = { done: 0, failed: 0, returned: 0 };
   let underWay = 0;
-  const clear = (): void => {
-    if (io.terminalWidth() !== null) io.err("\r\x1b[K");
-  };
+  const { show, clear } = createStatusLine(io);
   const draw = (): void => {
-    if (io.terminalWidth() !== null) io.err(`\r${inWords(counts)}, ${underWay} under way\x1b[K`);
+    if (io.terminalWidth() !== null) show(`${formatCounts(counts)}, ${underWay} under way`);
   };
   return {
     begin() {
@@ -49,12 +48,12 @@ export function createWorkerProgress(io: Io): QueueProgress {
     close() {
       clear();
       const time = formatMetric(Math.round((io.now() - startedAt) / 1000) * 1e9, "ns");
-      io.err(`${inWords(counts)} in ${time}\n`);
+      io.err(`${formatCounts(counts)} in ${time}\n`);
     },
   };
 }
 
-function inWords({ done, failed, returned }: Counts): string {
+function formatCounts({ done, failed, returned }: Counts): string {
   const others = [...(failed === 0 ? [] : [`${failed} failed`]), ...(returned === 0 ? [] : [`${returned} returned`])];
   return [`${countOf(done, "run")} done`, ...others].join(", ");
 }

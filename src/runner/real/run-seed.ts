@@ -1,3 +1,4 @@
+import { mean } from "../../kernel/sum.ts";
 import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
 import { statusesOf } from "../simulate-writing.ts";
@@ -37,7 +38,7 @@ async function warmUp({ scenario, seed }: SimulationJob, threads: GrpcThreads): 
 function tolerated({ scenario }: SimulationJob): number {
   const { latency, sites } = scenario.network;
   const between = latency.filter((_, index) => sites.length === 1 || index % (sites.length + 1) > 0);
-  return Math.max(5e5, between.reduce((sum, each) => sum + each, 0) / between.length / 20);
+  return Math.max(5e5, mean(between) / 20);
 }
 
 /** Nanoseconds. */

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import { defaults } from "../defaults.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { FixedOverlay } from "../overlay/settings.ts";
@@ -69,7 +70,7 @@ function writtenNodes(declared: DeclaredCluster, sites: readonly string[], probl
   if (declared.placement !== undefined) {
     problems.add(["cluster", "placement"], 'goes with "nodes"; a group has its own "site"');
   }
-  const total = groups.reduce((sum, group) => sum + group.nodes, 0);
+  const total = sumBy(groups, (group) => group.nodes);
   if (total > maxNodes) {
     problems.add(["cluster", "groups"], `expected at most ${maxNodes} nodes, found ${total}`);
     problems.throwIfAny();

@@ -108,7 +108,9 @@ function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
     list.knows = [...new Set([...list.knows, ...several.flatMap((text) => idsOf(row, "knows", text))])];
     found.set(name, list);
   }
-  source.note([table.inWords(), `${found.size} ${found.size === 1 ? "list" : "lists"}`, ...table.remarks()].join("; "));
+  source.note(
+    [table.describe(), `${found.size} ${found.size === 1 ? "list" : "lists"}`, ...table.remarks()].join("; "),
+  );
   return [...found.values()];
 }
 

@@ -74,7 +74,7 @@ export function resolveNodeNames(
     const found = new Set(names.flatMap((name, index) => [...find(name, [...path, index])]));
     return [...found].sort((a, b) => a - b);
   };
-  return { find, findAll, seek, known, regions: () => regions.inWords() };
+  return { find, findAll, seek, known, regions: () => regions.describe() };
 }
 
 /** A region is the value of a tier of localities, or else what the names of its zones begin with. */
@@ -101,7 +101,7 @@ class Regions {
     return [...this.#tiers().keys(), ...regionsAmong(this.#sites)];
   }
 
-  inWords(): string[] {
+  describe(): string[] {
     return [...this.#used].map(([name, ids]) => {
       const sites = [...new Set(ids.map((id) => this.#sites[this.#nodes[id - 1]?.site ?? 0]))];
       const some = `${sites.slice(0, 5).map(show).join(", ")}${sites.length > 5 ? ", …" : ""}`;

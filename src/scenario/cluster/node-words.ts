@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import type { NodePlace } from "./settings.ts";
 
 /** The nodes of one group on one site. */
@@ -41,7 +42,7 @@ export type NodeWords = (ids: readonly number[]) => string;
  */
 export function nodeWords(places: readonly NodeSite[], preferred: readonly NamedNodes[] = []): NodeWords {
   const sets = [...preferred.toSorted(largestFirst), ...namedSets(places)];
-  const count = places.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const count = sumBy(places, ({ nodes }) => nodes.length);
   return (ids) => {
     const left = new Set(ids);
     if (left.size === count && count > 1) return "all nodes";

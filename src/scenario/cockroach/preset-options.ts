@@ -1,12 +1,7 @@
-import { backgrounds, type Release, releases } from "../../gossip/releases/versions.ts";
+import { type Release, releases } from "../../gossip/releases/versions.ts";
 import { writtenOptions } from "../protocol/written-options.ts";
 
 /** The protocol options of a release as a scenario would write them. */
 export function presetOptions(release: Release): ReadonlyMap<string, unknown> {
   return writtenOptions(releases[release], ["protocol"]);
-}
-
-/** The options of what the nodes of a release publish by themselves, as a scenario would write them. */
-export function backgroundOptions(release: Release): ReadonlyMap<string, unknown> {
-  return writtenOptions(backgrounds[release], ["workload", "0", "use"]);
 }

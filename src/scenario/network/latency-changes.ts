@@ -69,7 +69,7 @@ export function parseLatencyChanges(
     const problem = `expected a time before ${exactDuration(options.duration)}, found ${table.text(first, "time")}`;
     failAt(first, table.index("time"), `all rows are past the end of the run: ${problem}`);
   }
-  source.note(`${table.inWords()}; ${reader.inWords()}; ${formatChanges(during, changes.length)}`);
+  source.note(`${table.describe()}; ${reader.describe()}; ${formatChanges(during, changes.length)}`);
   const silent = written.filter(({ links }) => links.length === 0).length;
   const leftOut = silent === 0 ? [] : [`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
   return { changes: during, remarks: [...table.remarks(), ...leftOut, ...implausibleChange(during)] };
@@ -136,7 +136,7 @@ class ChangeReader {
     return { at, links };
   }
 
-  inWords(): string {
+  describe(): string {
     return `${this.#isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(this.#unit ?? millisecond)}`;
   }
 

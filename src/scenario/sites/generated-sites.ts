@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { defaults } from "../defaults.ts";
 import type { Problems } from "../problems.ts";
@@ -29,7 +30,7 @@ export function generatedSites(declared: DeclaredGenerated, problems: Problems):
   problems.throwIfAny();
   const random = new Random(`sites ${declared.seed ?? defaults.sitesSeed}`);
   const bundles = bundlesOf(declared, random, problems);
-  const count = bundles.reduce((sum, { pairs }) => sum + pairs.length, 0);
+  const count = sumBy(bundles, ({ pairs }) => pairs.length);
   const most = maxLinks / 2;
   if (count > most) problems.add([...path, "generate"], `expected at most ${most} links, found ${count}`);
   problems.throwIfAny();

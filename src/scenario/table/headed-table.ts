@@ -126,7 +126,7 @@ export class HeadedTable<Column extends string> {
   }
 
   /** Which columns are read, and which are not. */
-  inWords(): string {
+  describe(): string {
     const used = new Set(this.#indexOf.values());
     const names = (isUsed: boolean) =>
       this.header.fields.flatMap(({ text }, index) => (used.has(index) === isUsed && text !== "" ? show(text) : []));

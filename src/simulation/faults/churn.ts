@@ -5,14 +5,14 @@ import type { Fault } from "../../scenario/faults/settings.ts";
 import { draw } from "../draw.ts";
 
 /**
- * Outages that come as a Poisson process. Each calls `strike` with the downtime. The caller chooses the node, if one is
+ * Outages that come as a Poisson process. Each calls `takeDown` with the downtime. The caller chooses the node, if one is
  * left. `at` arranges for an action at a time.
  */
 export function scheduleChurn(
   fault: Fault & { kind: "churn" },
   random: Random,
   at: (time: Time, action: () => void) => void,
-  strike: (down: Duration) => void,
+  takeDown: (down: Duration) => void,
 ): void {
   const gaps = random.fork("gaps");
   const downs = random.fork("down");
@@ -20,7 +20,7 @@ export function scheduleChurn(
     const moment = time + Math.max(1, Math.round(fault.every * exponential(gaps)));
     if (moment >= fault.until) return;
     at(moment, () => {
-      strike(Math.max(1, draw(downs, fault.down, Number.MAX_SAFE_INTEGER)));
+      takeDown(Math.max(1, draw(downs, fault.down, Number.MAX_SAFE_INTEGER)));
       next(moment);
     });
   };

@@ -259,7 +259,7 @@ class Schedule {
   #churn(fault: Kind<"churn">, random: Random): void {
     const { by, keep } = fault;
     const draws = random.fork("nodes");
-    const strike = (down: Duration) => {
+    const takeDown = (down: Duration) => {
       const live = this.#world.live();
       const candidates = live.filter((id) => fault.nodes.includes(id));
       if (candidates.length <= keep || live.length === 1) return;
@@ -267,7 +267,7 @@ class Schedule {
       const effect: FaultEffect = by === "powerOff" ? { kind: by, nodes } : { kind: by, nodes, memory: "lost" };
       this.#hold(this.#machines(nodes), { state: "down", lasts: down, effect });
     };
-    scheduleChurn(fault, random, (time, action) => this.#timeline.at(time, action), strike);
+    scheduleChurn(fault, random, (time, action) => this.#timeline.at(time, action), takeDown);
   }
 
   /** In ascending order of ids. */

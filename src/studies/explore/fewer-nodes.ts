@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { assign } from "../../scenario/layers.ts";
 import { type FieldPath, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 import { withValue } from "./edits.ts";
@@ -53,7 +54,7 @@ export function withLimits(tree: WrittenMapping, limits: Readonly<Record<string,
 }
 
 export function totalNodes(tree: WrittenMapping): number {
-  return nodeCounts(tree).reduce((sum, path) => sum + (countAt(tree, path) ?? 0), 0);
+  return sumBy(nodeCounts(tree), (path) => countAt(tree, path) ?? 0);
 }
 
 /** The keys under which a whole number is the id of a node. */

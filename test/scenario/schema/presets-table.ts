@@ -9,7 +9,8 @@ import {
   steps,
 } from "../../../src/gossip/releases/versions.ts";
 import { exactDuration } from "../../../src/kernel/units.ts";
-import { backgroundOptions, presetOptions } from "../../../src/scenario/cockroach/preset-options.ts";
+import { presetOptions } from "../../../src/scenario/cockroach/preset-options.ts";
+import { writtenOptions } from "../../../src/scenario/protocol/written-options.ts";
 
 /** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
 const rules: Readonly<Record<string, string>> = {
@@ -64,7 +65,11 @@ function changesOf(name: Release, index: number): string[][] {
 /** Options as a scenario writes them, and the others as they are. */
 function valuesOf(release: Release): ReadonlyMap<string, unknown> {
   const plain = Object.entries({ ...releases[release], ...backgrounds[release], ...connectionTimers[release] });
-  return new Map<string, unknown>([...plain, ...presetOptions(release), ...backgroundOptions(release)]);
+  return new Map<string, unknown>([
+    ...plain,
+    ...presetOptions(release),
+    ...writtenOptions(backgrounds[release], ["workload", "0", "use"]),
+  ]);
 }
 
 function shown(option: string, values: ReadonlyMap<string, unknown>): string {

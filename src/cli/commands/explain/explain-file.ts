@@ -13,8 +13,8 @@ import { exitCode } from "../../../runner/exit-code.ts";
 import type { Answer, Question } from "../../../runner/explain.ts";
 import { loadScenarios } from "../../../runner/files/load-scenarios.ts";
 import { checkReportFile, writeReportFile } from "../../../runner/files/report-file.ts";
-import { refuseHopeless } from "../../../runner/hopeless.ts";
 import type { Io } from "../../../runner/io.ts";
+import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
@@ -59,7 +59,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);
   }
   if (picture !== null) checkReportFile(resolve(io.cwd, picture), picture);
-  if (!request.yes) refuseHopeless([scenario]);
+  if (!request.yes) refuseIfTooLarge([scenario]);
 
   const ask = async <Asked extends Question>(asked: Asked): Promise<Answer<Asked>> => {
     const progress = createProgress(io, { runs: [scenario], jobs: 1, quiet: request.quiet });

@@ -3,8 +3,8 @@ import { Random } from "../../../kernel/random.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
-import { warnIfHopeless } from "../../../runner/hopeless.ts";
 import type { Io } from "../../../runner/io.ts";
+import { warnIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
@@ -31,7 +31,7 @@ export async function exploreFile(
   const { source, space } = readFile(file, request.overrides, io);
   const goal = goalOf(space);
   const folder = folderFor(request, space.scenario.name);
-  if (!request.quiet) warnIfHopeless(space.scenario, io);
+  if (!request.quiet) warnIfTooLarge(space.scenario, io);
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
     const runs = await search(space, goal, trials, request, io);
     const asWritten = worstOf(runs.filter(isAsWritten));

@@ -35,7 +35,7 @@ export interface NodeRequest {
 export function settingsOfRequest(request: NodeRequest, random: Random): Omit<RealNodeSettings, "credentials" | "log"> {
   const { listen, advertise, join, nodeId, release, locality, imitates } = request;
   const founds = join.length === 0;
-  const dice = random.fork("dice");
+  const rng = random.fork("dice");
   // A real cluster hands out the next free id itself.
   const chooseId = (gossip: Gossip, hashed: number) =>
     imitates || isImitationCluster(gossip) ? nextFreeId(gossip) : hashed;
@@ -52,7 +52,7 @@ export function settingsOfRequest(request: NodeRequest, random: Random): Omit<Re
     timing: { ...timingOf(defaultFailureTimeout), sentinelTtl: backgrounds[release].sentinelTtl },
     locality,
     addressFile: null,
-    uniform: () => dice.uniform(),
+    uniform: () => rng.uniform(),
   };
 }
 

@@ -1,3 +1,4 @@
+import { sumBy } from "../../../kernel/sum.ts";
 import { countOf } from "../../../report/format.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import type { SweepEstimate } from "../../../studies/sweep/plan/estimate.ts";
@@ -24,11 +25,11 @@ export function announce(
  * A row for the runs, one for each of `points`, that this machine is too small for. The sweep goes on, since the other
  * points are still of use.
  */
-export function hopelessRows({ study, hopeless }: Plan, points: readonly number[]): [name: string, text: string][] {
-  const [first, ...more] = points.filter((point) => hopeless.has(point));
+export function tooLargeRows({ study, tooLarge }: Plan, points: readonly number[]): [name: string, text: string][] {
+  const [first, ...more] = points.filter((point) => tooLarge.has(point));
   if (first === undefined) return [];
   const which = `${countOf(more.length + 1, "run")}${more.every((point) => point === first) ? "" : ", such as those"}`;
-  return [["too large", `${which} with ${study.settingsAt(first).join(", ")}: ${hopeless.get(first)}`]];
+  return [["too large", `${which} with ${study.settingsAt(first).join(", ")}: ${tooLarge.get(first)}`]];
 }
 
 /** `12 runs, about 18 s on 1 thread`: `seeds` runs of each point. The time is left out when there is no estimate. */
@@ -40,7 +41,7 @@ export function formatRuns(
   const runs = countOf(points.length * seeds, "run");
   if (estimate === null) return `${runs} ${where}`;
   const { perRun, isLowerBound } = estimate;
-  const work = points.reduce((sum, point) => sum + perRun(point), 0) * seeds;
+  const work = sumBy(points, (point) => perRun(point)) * seeds;
   const time = formatTime({ milliseconds: work / runner.width, isLowerBound });
   return `${runs}, ${time} ${where}${isLowerBound ? " (lower bound: no trial finished)" : ""}`;
 }

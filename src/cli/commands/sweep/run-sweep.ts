@@ -13,7 +13,7 @@ import { type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/e
 import { isOlderJournal } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
-import { announce, formatRuns, hopelessRows } from "./announce.ts";
+import { announce, formatRuns, tooLargeRows } from "./announce.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 import { isInShard, type Shard } from "./shard.ts";
 
@@ -64,7 +64,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       ...(older === null ? [] : [["older", formatOlder(older, journal)] as const]),
       ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
       ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
-      ...(options.executor.kind === "threads" ? hopelessRows(plan, points) : []),
+      ...(options.executor.kind === "threads" ? tooLargeRows(plan, points) : []),
       ["to do", missing.length === 0 ? "nothing" : formatRuns(points, { seeds: 1, estimate }, executor)],
     ]);
     if (dryRun) {

@@ -19,8 +19,8 @@ export function tuningProgress(budget: number, quiet: boolean, io: Io) {
         : { milliseconds: ((io.now() - startedAt) * (budget - counts.done)) / ran, isLowerBound: false };
     },
   };
-  const inWords = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;
-  const { tick, clear } = createSweepProgress(io, { total: budget, timeLeft, quiet, inWords });
+  const format = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;
+  const { tick, clear } = createSweepProgress(io, { total: budget, timeLeft, quiet, format });
   const onRun = (stage: SearchStage, from: "journal" | "runner"): void => {
     if (stage === "confirmation") doing = "confirming";
     counts.done++;

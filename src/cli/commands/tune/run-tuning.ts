@@ -8,9 +8,9 @@ import { hanging } from "../../../report/text-layout.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
-import { refuseHopeless } from "../../../runner/hopeless.ts";
 import type { Io } from "../../../runner/io.ts";
 import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { reportFailure } from "../../../runner/report-failure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
@@ -48,13 +48,13 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
   const { dryRun, quiet } = options;
   const folder = `${options.out}/${scenario.name}-tune`;
   checkReportFolder(resolve(io.cwd, folder), folder);
-  const skipsHopeless = !options.yes && options.executor.kind === "threads";
-  if (skipsHopeless) refuseHopeless([scenario]);
+  const skipsTooLarge = !options.yes && options.executor.kind === "threads";
+  if (skipsTooLarge) refuseIfTooLarge([scenario]);
   const work = { study: presentStudy(scenario), seed: assertDefined(seeds.search[0]), runs: budget, quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
     if (dryRun) return exitCode.ok;
-    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsHopeless }, io);
+    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsTooLarge }, io);
     await writeTuning(result, folder, options, io);
     const isMet = result.outcome === "tuned" || result.outcome === "unchanged";
     return Math.max(code, isMet ? exitCode.ok : exitCode.violated);
@@ -64,14 +64,14 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
 interface SearchOptions {
   readonly executor: Executor;
   readonly journal: string;
-  readonly skipsHopeless: boolean;
+  readonly skipsTooLarge: boolean;
   readonly quiet: boolean;
 }
 
 /** `code` is what the failures of runs ask for. */
 async function search(
   plan: TuningPlan,
-  { executor: { runner }, journal, quiet, skipsHopeless }: SearchOptions,
+  { executor: { runner }, journal, quiet, skipsTooLarge }: SearchOptions,
   io: Io,
 ) {
   const progress = tuningProgress(plan.budget, quiet, io);
@@ -88,7 +88,7 @@ async function search(
   };
   try {
     const { tick, onRun } = progress;
-    const means = { runner, interrupted: io.interrupted, tick, onRun, onFailure, skipsHopeless };
+    const means = { runner, interrupted: io.interrupted, tick, onRun, onFailure, skipsTooLarge };
     const result = await withJournal(journal, io.cwd, (opened) => tuneScenario(plan, { ...means, journal: opened }));
     return { result, code };
   } finally {

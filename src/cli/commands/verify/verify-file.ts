@@ -13,8 +13,8 @@ import type { EventsQuestion } from "../../../runner/explain.ts";
 import { parseEvents, type RecordedEvents, readEvents, serializeEvents } from "../../../runner/files/events-file.ts";
 import { loadScenarios } from "../../../runner/files/load-scenarios.ts";
 import { checkReportFile, writeReportFile } from "../../../runner/files/report-file.ts";
-import { warnIfHopeless } from "../../../runner/hopeless.ts";
 import type { Io } from "../../../runner/io.ts";
+import { warnIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
@@ -61,7 +61,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   if (first === undefined) throw new UserError(...problems);
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
-  if (!request.quiet) warnIfHopeless(scenario, io);
+  if (!request.quiet) warnIfTooLarge(scenario, io);
   if (events !== null) return printEvents({ scenario, seed, events, json: request.json }, simulator, io);
 
   const other = against === null ? null : readOther(against, { scenario, seed }, io);

@@ -19,11 +19,6 @@ const pcapKinds: ReadonlyMap<number, { readonly isLittle: boolean; readonly unit
 /** The first four bytes of a pcapng file, and the type of its first block. */
 const sectionHeader = 0x0a0d0d0a;
 
-/** Whether a file is a packet capture, as tcpdump and Wireshark write it: pcap or pcapng. */
-export function isCapture(file: Buffer): boolean {
-  return file.length >= 24 && (file.readUInt32BE(0) === sectionHeader || pcapKinds.has(file.readUInt32BE(0)));
-}
-
 /** The packets of a capture in their order; what is cut off at its end is left out. */
 export function packetsIn(file: Buffer): Generator<CapturedPacket, undefined> {
   return file.readUInt32BE(0) === sectionHeader ? packetsInPcapng(file) : packetsInPcap(file);

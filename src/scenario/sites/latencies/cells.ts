@@ -140,7 +140,7 @@ export class LatencyCells {
   }
 
   /** "round trips in ms (assumed)" */
-  inWords(): string {
+  describe(): string {
     const what = this.#isOneWay ? "one-way latencies" : "round trips";
     return this.#seen.bare === 0 ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
   }

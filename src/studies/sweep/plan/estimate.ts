@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { meanBy } from "../../../kernel/sum.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { RunEstimate, Simulator } from "../../../runner/simulator.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
@@ -158,5 +159,5 @@ function likeNearestTrial(
 }
 
 function mean(trials: readonly TrialRun[]): number {
-  return trials.reduce((sum, { milliseconds }) => sum + milliseconds, 0) / trials.length;
+  return meanBy(trials, ({ milliseconds }) => milliseconds);
 }

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
+import { sumBy } from "../../../kernel/sum.ts";
 import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import {
@@ -49,7 +50,7 @@ export async function readOlderJournals(
       for (const line of reader.entries())
         runs.set(line.key, { ...line, journal: reader.shown, planned: plannedByKey.get(line.key) ?? null });
     }
-    return { runs: [...runs.values()], dropped: readers.reduce((sum, { dropped }) => sum + dropped, 0) };
+    return { runs: [...runs.values()], dropped: sumBy(readers, ({ dropped }) => dropped) };
   });
 }
 

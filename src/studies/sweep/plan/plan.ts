@@ -4,8 +4,8 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { codeOption, runCommand, sweepCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
-import { memoryShortfall } from "../../../runner/hopeless.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
+import { memoryShortfall } from "../../../runner/memory-shortfall.ts";
 import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
@@ -30,7 +30,7 @@ export interface Plan extends SeededStudy {
   /** Each point once for each seed, grouped by seed, so that the first runs cover the whole grid. */
   readonly runs: readonly PlannedRun[];
   /** The points that need far more memory than this machine has, with what they need. */
-  readonly hopeless: ReadonlyMap<number, string>;
+  readonly tooLarge: ReadonlyMap<number, string>;
 }
 
 export interface PlannedRun {
@@ -66,18 +66,18 @@ export function loadSweep(
  */
 export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
-  const hopeless = new Map<number, string>();
+  const tooLarge = new Map<number, string>();
   for (const point of sweep.study.sweep.points.keys()) {
     const scenario = expectingScenarioOf(sweep.study, point);
     keys.push(runKeys(scenario));
     const why = memoryShortfall(scenario);
-    if (why !== null) hopeless.set(point, why);
+    if (why !== null) tooLarge.set(point, why);
     if (point % pointsPerTurn !== 0) continue;
     await setImmediate();
     interrupted.throwIfAborted();
   }
   const runs = sweep.seeds.flatMap((seed) => keys.map((keyFor, point) => ({ point, seed, key: keyFor(seed) })));
-  return { ...sweep, runs, hopeless };
+  return { ...sweep, runs, tooLarge };
 }
 
 /** Points resolved between two checks for an interrupt. */

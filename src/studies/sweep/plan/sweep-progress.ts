@@ -1,6 +1,6 @@
 import { countOf } from "../../../report/format.ts";
 import type { Io } from "../../../runner/io.ts";
-import { logInterval } from "../../../runner/progress.ts";
+import { createStatusLine } from "../../../runner/status-line.ts";
 import type { TimeLeft, UnderWay } from "./time-left.ts";
 import { formatTime } from "./time-words.ts";
 
@@ -16,38 +16,21 @@ export interface SweepProgress {
   readonly clear: () => void;
 }
 
-/** Milliseconds. */
-const redrawInterval = 100;
-
 export interface ProgressOptions {
   /** The runs to do. */
   readonly total: number;
   readonly timeLeft: TimeLeft;
   readonly quiet: boolean;
   /** In place of "3 of 20 runs done". */
-  readonly inWords?: () => string;
+  readonly format?: () => string;
 }
 
-export function createSweepProgress(io: Io, { total, timeLeft, quiet, inWords }: ProgressOptions): SweepProgress {
+export function createSweepProgress(io: Io, { total, timeLeft, quiet, format }: ProgressOptions): SweepProgress {
   if (quiet) return { begin: () => ({ end: () => {} }), tick: () => {}, clear: () => {} };
-  const interval = io.terminalWidth() === null ? logInterval : redrawInterval;
+  const { update, clear } = createStatusLine(io);
   let done = 0;
-  let drawnAt = io.now();
-  let visible = false;
-  const tick = (): void => {
-    const now = io.now();
-    if (now - drawnAt < interval) return;
-    drawnAt = now;
-    const line = (inWords?.() ?? `${done} of ${countOf(total, "run")} done`) + formatLeft(timeLeft.now());
-    const width = io.terminalWidth();
-    if (width === null) {
-      io.err(`${line}\n`);
-      return;
-    }
-    // A terminal that does not know its width says 0.
-    io.err(`\r${line.slice(0, (width || 80) - 1)}\x1b[K`);
-    visible = true;
-  };
+  const text = () => (format?.() ?? `${done} of ${countOf(total, "run")} done`) + formatLeft(timeLeft.now());
+  const tick = (): void => update(text);
   return {
     begin(point) {
       const underWay = timeLeft.begin(point);
@@ -61,10 +44,7 @@ export function createSweepProgress(io: Io, { total, timeLeft, quiet, inWords }:
       };
     },
     tick,
-    clear() {
-      if (visible) io.err("\r\x1b[K");
-      visible = false;
-    },
+    clear,
   };
 }
 

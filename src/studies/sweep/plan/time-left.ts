@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { sum } from "../../../kernel/sum.ts";
 import type { SweepEstimate } from "./estimate.ts";
 
 /** Estimates the remaining time of a sweep. */
@@ -85,7 +86,3 @@ export function timeLeftByPace(total: number, clock: () => number): TimeLeft {
 
 /** Share of the runs that must be finished before the pace means anything. */
 const minShare = 1 / 50;
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
-}

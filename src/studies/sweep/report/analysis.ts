@@ -1,3 +1,4 @@
+import { sumBy } from "../../../kernel/sum.ts";
 import { type Best, bestOf } from "./best.ts";
 import { type LevelDifference, levelDifferences } from "./differences.ts";
 import { type Growth, growths } from "./growth.ts";
@@ -35,7 +36,7 @@ export function analyseSweep(sweep: SweepResult): SweepAnalysis {
 /** The number of runs by result. */
 export function runCounts({ sweep, points }: SweepStatistics): RunCounts {
   const total = sweep.points.length * sweep.seeds.length;
-  const finished = points.reduce((sum, { seeds }) => sum + seeds.length, 0);
+  const finished = sumBy(points, ({ seeds }) => seeds.length);
   const failed = sweep.failed.length;
   return { total, finished, failed, missing: total - finished - failed };
 }

@@ -1,3 +1,4 @@
+import { sumBy } from "../../../kernel/sum.ts";
 import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours, looksOf, maxLines, paler } from "../../../report/charts/style.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -243,8 +244,8 @@ function boundCurves(all: readonly Placed[], bound: Metric, along: Axis): Curve[
 function marksOf(points: readonly PointStatistics[], name: MetricName, { axis, index }: Numbered): Mark[] {
   return axis.levels.flatMap((_, level) => {
     const here = points.filter(({ levels }) => levels[index] === level);
-    const missing = here.reduce((sum, { metrics }) => sum + (metrics.get(name)?.missing.length ?? 0), 0);
-    const all = here.reduce((sum, { seeds }) => sum + seeds.length, 0);
+    const missing = sumBy(here, ({ metrics }) => metrics.get(name)?.missing.length ?? 0);
+    const all = sumBy(here, ({ seeds }) => seeds.length);
     return missing === 0
       ? []
       : { x: levelPosition(axis, level), label: `${missing}/${all}`, kind: "cross", colour: colours.second };

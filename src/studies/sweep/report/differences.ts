@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { meanBy } from "../../../kernel/sum.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -85,7 +86,7 @@ export function pairedDifference(name: MetricName, before: PointStatistics, afte
       return { seed, value: b.value - a.value, censored: a.censored || b.censored };
     }),
   );
-  const base = pairs.reduce((sum, seed) => sum + assertDefined(old.get(seed)).value, 0) / pairs.length;
+  const base = meanBy(pairs, (seed) => assertDefined(old.get(seed)).value);
   // What never happens, or had not yet, is worse than any value.
   const cost = (found: SeedValue | undefined) =>
     found === undefined || found.censored ? Number.POSITIVE_INFINITY : worse === "lower" ? -found.value : found.value;

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
 import { deliveryGapOf, formatDeliveredLess, formatLoss } from "../../../report/compare/delivery-gap.ts";
@@ -53,7 +54,7 @@ function censoring({ points }: SweepAnalysis, name: MetricName): string[] {
 
 function absence({ sweep, points, runs }: SweepAnalysis, name: MetricName): string[] {
   const absent = points.map((point) => ({ ...point, missing: metricAt(point, name).missing.length }));
-  const count = absent.reduce((sum, { missing }) => sum + missing, 0);
+  const count = sumBy(absent, ({ missing }) => missing);
   if (count === 0) return [];
   if (count === runs.finished) return [`${name} has no value in any run`];
   const most = absent.reduce((a, b) => (b.missing > a.missing ? b : a));

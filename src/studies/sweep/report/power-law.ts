@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { mean, sum } from "../../../kernel/sum.ts";
 import { studentT975 } from "../../../measure/statistics.ts";
 
 /**
@@ -53,14 +54,6 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
         ),
       ),
   };
-}
-
-function mean(values: readonly number[]): number {
-  return sum(values) / values.length;
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 /** Adding 0 makes -0 a plain one. */

@@ -18,7 +18,7 @@ export interface TuningMeans {
   };
   readonly interrupted: AbortSignal;
   /** Skips candidates that need several times the memory of this machine. */
-  readonly skipsHopeless: boolean;
+  readonly skipsTooLarge: boolean;
   /** Called often. */
   readonly tick?: () => void;
   readonly onRun?: (stage: SearchStage, from: "journal" | "runner") => void;

@@ -1,5 +1,6 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
+import { mean } from "../../../kernel/sum.ts";
 import { exactPercent, formatCount } from "../../../kernel/units.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
 import { percentDown, tallyOf } from "../../../report/run/tally.ts";
@@ -11,7 +12,6 @@ import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { valuesIn } from "../report/compared.ts";
 import { leastShare, versionsToShow } from "../report/confidence.ts";
 import type { Requirement } from "../report/result.ts";
-import { average } from "../search/standings.ts";
 
 /** A requirement on some seeds, with what a search needs to know beyond the verdict; see `Assessment`. */
 export interface Judged extends Requirement {
@@ -119,5 +119,5 @@ export function logRatio(amount: number, allowed: number): number {
 /** Null unless every run has a value. */
 export function meanIn(runs: readonly SweepRun[], name: string): number | null {
   const values = valuesIn(runs, name);
-  return values === null ? null : average(values);
+  return values === null ? null : mean(values);
 }

@@ -66,14 +66,14 @@ export function tuningResult(
   };
 }
 
-function described(plan: TuningPlan, runsOf: RunsOf, entrant: Candidate, stage: SearchStage): TunedSettings {
+function described(plan: TuningPlan, runsOf: RunsOf, candidate: Candidate, stage: SearchStage): TunedSettings {
   const { space, objectives } = plan;
-  const { levels } = entrant;
+  const { levels } = candidate;
   const settings = space.settingsAt(levels);
   const runs = finishedAmong(runsOf(stage, levels));
   const usual = finishedAmong(runsOf(stage, space.presentPoint));
   // Only the present settings get to the confirmation without having met the requirements before.
-  const judgedOn = !entrant.search.meets && entrant.confirmation?.meets !== false ? "search" : stage;
+  const judgedOn = !candidate.search.meets && candidate.confirmation?.meets !== false ? "search" : stage;
   const { requirements, meets } = judgeCandidate(plan, runsOf, judgedOn, levels);
   const seeds = runsOf(stage, levels).map(({ seed }) => seed);
   return {

@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { memoryShortfall } from "../../../runner/hopeless.ts";
+import { memoryShortfall } from "../../../runner/memory-shortfall.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { mistakeAt } from "../../../scenario/tune/space.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
@@ -28,7 +28,7 @@ export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promis
     budget,
     isValid(levels) {
       const mistake = mistakeAt(levels, space.scenarioAt);
-      const reason = mistake ?? (means.skipsHopeless ? memoryShortfall(space.scenarioAt(levels)) : null);
+      const reason = mistake ?? (means.skipsTooLarge ? memoryShortfall(space.scenarioAt(levels)) : null);
       if (reason !== null) unrun.push({ levels, reason, kind: mistake === null ? "abandoned" : "invalid" });
       return reason === null;
     },

@@ -1,3 +1,4 @@
+import { mean } from "../../../kernel/sum.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 
@@ -16,7 +17,7 @@ export function underWayIn(runs: readonly SweepRun[]): number | null {
     const count = (name: string) => metrics[`dissemination.${name}`] ?? 0;
     return count("published") === 0 ? [] : 1 - (count("complete") + count("incomplete")) / count("published");
   });
-  return shares.length === 0 ? null : shares.reduce((sum, share) => sum + share, 0) / shares.length;
+  return shares.length === 0 ? null : mean(shares);
 }
 
 /** Null unless `runs` leave clearly more under way than the `usual` ones. */

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import { type Levels, offGrid, type Problem } from "./problem.ts";
 import type { Proposer } from "./proposer.ts";
 import type { Candidate, Race } from "./race.ts";
@@ -171,9 +172,7 @@ function farthestApart(
 ): Candidate[] {
   const distance = (a: Candidate, b: Candidate) => {
     const other = standings.scores(b);
-    return standings
-      .scores(a)
-      .reduce((sum, score, objective) => sum + Math.abs(score - assertDefined(other[objective])), 0);
+    return sumBy(standings.scores(a), (score, objective) => Math.abs(score - assertDefined(other[objective])));
   };
   const chosen: Candidate[] = [];
   const gapOf = (one: Candidate) => Math.min(...[...taken, ...chosen].map((other) => distance(one, other)));

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices into the triangle are in range by construction.
 
 import { logarithm } from "../../../kernel/distributions.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import type { GridAxis, Levels } from "./problem.ts";
 
 // Gaussian process regression with a Matérn 5/2 kernel and a length scale for each axis (Rasmussen and Williams 2006,
@@ -71,7 +72,7 @@ export class GaussianProcess {
 
 /** Length scales are log-normal around the length of their axis. */
 function priorMisfit(shape: Shape): number {
-  return shape.slice(0, -1).reduce((sum, length) => sum + logarithm(length) * logarithm(length), 0);
+  return sumBy(shape.slice(0, -1), (length) => logarithm(length) * logarithm(length));
 }
 
 function posterior(axes: readonly GridAxis[], shape: Shape, data: readonly Observed[]) {
@@ -88,7 +89,7 @@ function posterior(axes: readonly GridAxis[], shape: Shape, data: readonly Obser
     lower[at + i] = Math.sqrt(rest);
     logDeterminant += logarithm(rest);
   }
-  const mean = data.reduce((sum, { value }) => sum + value, 0) / count;
+  const mean = sumBy(data, ({ value }) => value) / count;
   const whitened = Float64Array.from(data, ({ value }) => value - mean);
   solveInPlace(lower, whitened, count);
   const variance = Math.max(1e-9, dot(whitened, whitened) / count);

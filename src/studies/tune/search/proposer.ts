@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import type { Random } from "../../../kernel/random.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import { decay, GaussianProcess, type Prediction } from "./gaussian-process.ts";
 import { type Levels, offGrid } from "./problem.ts";
 import type { Candidate, Race } from "./race.ts";
@@ -187,7 +188,7 @@ function normalBelow(z: number): number {
 
 /** 1/2 for neighbours on the grid, near 1 for distant points. */
 function apartness(a: Levels, b: Levels): number {
-  const steps = a.reduce((sum, level, axis) => sum + Math.abs(level - assertDefined(b[axis])), 0);
+  const steps = sumBy(a, (level, axis) => Math.abs(level - assertDefined(b[axis])));
   return steps / (steps + 1);
 }
 

@@ -1,15 +1,12 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
+import { mean } from "../../../kernel/sum.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import type { Candidate, Race } from "./race.ts";
 
 /** The mean of each objective over the first seeds of the search; by default over all that it has run. */
 export function meanCosts({ search }: Candidate, seeds = search.seeds): number[] {
-  return notNull(search.costs).map((costs) => average(costs.slice(0, seeds)));
-}
-
-export function average(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
+  return notNull(search.costs).map((costs) => mean(costs.slice(0, seeds)));
 }
 
 /**
@@ -99,16 +96,16 @@ interface SeedError {
 function seedError(samples: readonly (readonly number[])[], seeds: number, scale: (cost: number) => number): SeedError {
   const [first] = samples;
   if (first === undefined) return { bias: 0, deviation: 0 };
-  const errors = samples.map((costs) => scale(average(costs.slice(0, seeds))) - scale(average(costs)));
-  const bias = (average(errors) * errors.length) / (errors.length + 1);
+  const errors = samples.map((costs) => scale(mean(costs.slice(0, seeds))) - scale(mean(costs)));
+  const bias = (mean(errors) * errors.length) / (errors.length + 1);
   // What independent seeds would give counts as one more observation.
-  const independent = average(samples.map((costs) => varianceOf(costs.map(scale)))) * (1 / seeds - 1 / first.length);
+  const independent = mean(samples.map((costs) => varianceOf(costs.map(scale)))) * (1 / seeds - 1 / first.length);
   return { bias, deviation: Math.sqrt(varianceOf(errors) + independent / errors.length) };
 }
 
 function varianceOf(values: readonly number[]): number {
-  const mean = average(values);
-  return average(values.map((value) => (value - mean) * (value - mean)));
+  const centre = mean(values);
+  return mean(values.map((value) => (value - centre) * (value - centre)));
 }
 
 /** Logarithmic where the costs allow it, and in standard deviations among the candidates. */
@@ -116,6 +113,6 @@ function scaleOf(ranked: readonly Candidate[], objective: number): (cost: number
   const costs = ranked.map(({ search }) => assertDefined(search.costs?.[objective]));
   const sign = [1, -1].find((sign) => costs.every((some) => some.every((cost) => sign * cost > 0)));
   const bend = (cost: number) => (sign === undefined ? cost : sign * logarithm(sign * cost));
-  const deviation = Math.sqrt(varianceOf(costs.map((some) => bend(average(some))))) || 1;
+  const deviation = Math.sqrt(varianceOf(costs.map((some) => bend(mean(some))))) || 1;
   return (cost) => bend(cost) / deviation;
 }

@@ -1,0 +1,29 @@
+// All of these add from left to right. Floating-point addition is not associative, and baselines hold the last digit.
+
+export function sum(values: Iterable<number>): number {
+  let total = 0;
+  for (const value of values) total += value;
+  return total;
+}
+
+export function sumBy<Item>(items: Iterable<Item>, select: (item: Item, index: number) => number): number {
+  let total = 0;
+  let index = 0;
+  for (const item of items) total += select(item, index++);
+  return total;
+}
+
+/** The arithmetic mean; NaN for an empty list. */
+export function mean(values: readonly number[]): number {
+  return sum(values) / values.length;
+}
+
+/** The arithmetic mean of one value per item; NaN for an empty list. */
+export function meanBy<Item>(items: readonly Item[], select: (item: Item, index: number) => number): number {
+  return sumBy(items, select) / items.length;
+}
+
+/** The arithmetic mean; null for an empty list. */
+export function meanOrNull(values: readonly number[]): number | null {
+  return values.length === 0 ? null : mean(values);
+}
