@@ -8,7 +8,7 @@ export const chartOptions = {
   format: { type: "string", describe: 'Pictures as "png" (the default), or as "svg" beside the PNG' },
 } as const satisfies Command["options"];
 
-/** The same for reports that have tables as well. */
+/** The options that choose a report's charts and tables. */
 export const reportOptions = {
   ...chartOptions,
   format: {

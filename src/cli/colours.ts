@@ -7,7 +7,7 @@ const colours: readonly (readonly [string, string])[] = [
 
 const begins = new RegExp(`^( *)(?:${colours.map(([words]) => `(${words})`).join("|")})(?=[ :])`, "gm");
 
-/** The same text for a terminal, with the verdicts at the beginning of lines in colour. */
+/** Colours the verdicts at the start of lines, for a terminal. */
 export function coloured(text: string): string {
   return text.replace(begins, (whole, indent: string, ...groups: (string | undefined)[]) => {
     const code = colours[groups.findIndex((word) => word !== undefined)]?.[1];

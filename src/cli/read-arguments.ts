@@ -72,7 +72,7 @@ function createParser() {
   return (
     yargs()
       .scriptName("gossipsim")
-      // The same messages in every locale.
+      // Keep messages in English whatever the locale.
       .locale("en")
       .exitProcess(false)
       .wrap(100)

@@ -17,7 +17,7 @@ export type CockroachProbe = Probe<{
  * A live view of a node's connections. Its infos are reported by `stored`: looking them up would tick its clock (C3).
  */
 export interface TracedGossip extends OverlayNode {
-  /** Of its release, with those of the scenario. */
+  /** The options of the node's release, with the scenario's overrides. */
   readonly options: GossipOptions;
   /** Null under the shipped policy and in a fixed overlay. */
   readonly policyName: string | null;

@@ -164,7 +164,7 @@ export class Gossip {
     this.#node.dial(address, "call");
   }
 
-  /** The same, unless there is a connection with that address already, in either direction. */
+  /** Connects to an address, unless a connection with it already exists in either direction. */
   connectOnce(address: string): void {
     if (!this.#node.isDialled(address) && !this.server.isConnected(address)) this.connect(address);
   }

@@ -64,7 +64,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   readonly bootstrap: Bootstrap;
   readonly manageLoop: ManageLoop;
   clients: readonly Client[] = [];
-  /** Of the clients whose connections have ended. */
+  /** The summed counters of the clients whose connections have ended. */
   readonly endedClients = new Metrics();
   isStalled = false;
   avoids: ((nodeId: number) => boolean) | null = null;

@@ -33,10 +33,7 @@ export function stampOf(nanosecondsSince1970: bigint): Stamp {
   return nanosecondsSince1970 >= int64Max ? never : inOneForm(nanosecondsSince1970 - epoch);
 }
 
-/**
- * The same from the signed upper and the unsigned lower half of the int64, and without a bigint where the stamp is a
- * number.
- */
+/** Decodes a stamp from the signed upper and unsigned lower half of an int64, avoiding a bigint where possible. */
 export function stampOfHalves(high: number, low: number): Stamp {
   const stamp = (high - epochHigh) * two32 + (low - epochLow);
   return Number.isSafeInteger(stamp) ? stamp : stampOf((BigInt(high) << 32n) + BigInt(low));

@@ -19,7 +19,7 @@ export interface ClientStatus {
 export interface ServerStatus {
   readonly connections: readonly ConnectionStatus[];
   readonly maxConnections: number;
-  /** Of this node's clients too, as in the original's log (B.13). */
+  /** Counters that include this node's clients, as in CockroachDB's log (B.13). */
   readonly metrics: Metrics;
 }
 

@@ -17,7 +17,7 @@ export function positionOf(latitude: number, longitude: number): Coordinates {
 
 /** Length of the great circle between two places, in metres. */
 export function distance(from: Coordinates, to: Coordinates): number {
-  // Of all formulas for the angle this one is exact for small angles as well as for opposite places.
+  // This formula for the angle is accurate both for nearby and for antipodal points.
   const across = Math.sqrt(
     square(from.y * to.z - from.z * to.y) +
       square(from.z * to.x - from.x * to.z) +

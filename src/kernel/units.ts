@@ -93,12 +93,12 @@ export function exactDuration(duration: Duration): string {
   return duration === 0 ? "0 s" : exactly(duration, durations, "ns");
 }
 
-/** The same for bytes: `64 KiB`, `261 B`. */
+/** Formats a size without rounding: `64 KiB`, `261 B`. */
 export function exactSize(bytes: number): string {
   return exactly(bytes, sizes, "B");
 }
 
-/** The same for bits per second: `10 Mbit/s`. */
+/** Formats bits per second without rounding: `10 Mbit/s`. */
 export function exactRate(bitsPerSecond: number): string {
   return exactly(bitsPerSecond, rates, "bit/s");
 }

@@ -10,7 +10,7 @@ import { everything, type Part } from "./part.ts";
 import type { Summary } from "./statistics.ts";
 
 interface Held {
-  /** Of the latest publications, in their order: the stamp of the value, and when it was. */
+  /** The stamps and times of the latest publications, oldest first. */
   readonly stamps: ClockTime[];
   readonly times: Time[];
   /** When the latest publication expires. After that, no node is expected to hold the key. */

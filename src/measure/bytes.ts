@@ -37,7 +37,7 @@ export function bytesProbe(options: {
   /** Over which nodes those metrics are that are by node; all of them by default. */
   isOf?: (node: number) => boolean;
 }): Probe & {
-  /** Of what left by now all is in it, in the end: an acknowledgement that is told of later is added. */
+  /** The bytes sent up to now. Acknowledgements that are reported late are added to the result afterwards. */
   soFar(now: Time): BytesSoFar;
   /** Over [from, to), which must lie on bin boundaries. */
   between(from: Time, to: Time): Traffic;

@@ -15,7 +15,7 @@ export interface ConvergenceCurves {
   readonly bytes: readonly CurvePoint[];
 }
 
-/** Of each curve. */
+/** The most points that one curve keeps. */
 export const maxCurvePoints = 80;
 
 export function convergenceCurves(measurements: Measurements): ConvergenceCurves {

@@ -41,11 +41,11 @@ export interface DetectionHooks {
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
   /** `isSplit`: whether the live nodes are at the end. */
   measurement(isSplit?: boolean): DetectionMeasurement;
-  /** The same if all that is still awaited had happened at the last moment. */
+  /** A lower bound: the measurement as if every pending detection had happened at the last moment. */
   least(): DetectionMeasurement;
 } {
   const live = new Set<number>();
-  /** Of every node that ever ran, its latest start. */
+  /** The latest start of every node that ever ran. */
   const upSince = new Map<number, Time>();
   /** By node: the live nodes at the other ends of its connections, with the number of these. */
   const peers = new Map<number, Map<number, number>>();

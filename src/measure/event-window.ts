@@ -45,9 +45,9 @@ export interface ReplayJob extends EventWindow {
 /** What a window's probe throws once the window is over: nothing after it is needed, so it unwinds the whole run. */
 export const windowIsOver = new Error("the window is over");
 
-/** Of the events' lines. */
+/** The most event lines to show. */
 const maxLines = 40;
-/** Of a description; with the columns before it a line has at most 150 characters. */
+/** The longest description, which keeps a whole line within 150 characters. */
 const maxChars = 112;
 
 /** Records the events of a window, and throws `windowIsOver` after the last one. */

@@ -11,7 +11,7 @@ export interface Names {
   readonly sites: readonly string[];
 }
 
-/** Of a scenario as a report keeps it. */
+/** The names to describe faults with, taken from a report's scenario. */
 export function namesOf(
   scenario: Pick<Scenario, "faultTargets"> & {
     readonly cluster: { readonly places: readonly NodeSite[] };

@@ -96,7 +96,7 @@ export class Histogram {
   }
 }
 
-/** Of 2, exact. */
+/** Exact powers of two. */
 const powers = [1];
 while (powers.length < 64) powers.push(2 * assertDefined(powers.at(-1)));
 

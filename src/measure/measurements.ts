@@ -41,7 +41,7 @@ export interface Measurements {
   };
   /** Callbacks that the nodes ran on changes of their stores. */
   readonly callbacks: number;
-  /** Of callbacks that take time. */
+  /** The queues of callbacks that take time. */
   readonly callbackQueues: CallbackQueuesMeasurement;
   /**
    * hops[h]: how many arrivals of a version that was still spreading, at a node without it or a newer one, came over h
@@ -177,9 +177,12 @@ export interface MembershipMeasurement {
 export interface DisseminationMeasurement {
   /** Info versions published. */
   readonly published: number;
-  /** Of those that had somebody to reach: every node that was live throughout got it or a newer one. */
+  /**
+   * Versions with at least one receiver that reached every node that was live throughout, or were replaced there by a
+   * newer one.
+   */
   readonly complete: number;
-  /** Of those: a live node lacks it at the end, and it is not merely under way. Each is a censored sample. */
+  /** Versions that a live node lacks at the end, and that are not just in flight. Each is a censored sample. */
   readonly incomplete: number;
   /**
    * Pairs of a version and a node that it, or a newer one, reached; and those of incomplete versions that it did not.
@@ -219,7 +222,7 @@ export interface BytesMeasurement {
   /** Protobuf bytes sent, and messages. */
   readonly total: number;
   readonly messages: number;
-  /** Of `total`: sent to a node at another site. */
+  /** The part of `total` that was sent to a node at another site. */
   readonly crossSite: number;
   readonly byKind: Readonly<
     Record<string, { readonly messages: number; readonly bytes: number; readonly infos: number }>
@@ -267,7 +270,7 @@ export interface BytesMeasurement {
   readonly perNodeDown: Summary<number>;
   /** Over the directed pairs of nodes of which the one ever sent to the other: protobuf bytes sent. */
   readonly perLink: Summary<number>;
-  /** The same over directed pairs of sites, of which the two may be the same. */
+  /** Payload bytes per directed pair of sites, including each site with itself. */
   readonly perSitePair: Summary<number>;
   /** Over the whole bins of `perSecond`: protobuf bytes, and bytes on the wire, a second. */
   readonly rate: Summary<number>;

@@ -204,8 +204,8 @@ export function receivedValues({ received, fresh, redundancy, refused }: Omit<Me
 }
 
 /**
- * Of the fault after which it took longest; null where something never recovered, or nothing had to. A cluster that
- * ends split has not recovered.
+ * The slowest recovery from any fault; null where something never recovered, or nothing had to. A cluster that ends
+ * split has not recovered.
  */
 function recoveryValues({ faults, isSplit }: Pick<Measurements, "faults" | "isSplit">): Values {
   const recoveries = isSplit ? [] : faults.flatMap(({ recovery }) => recovery ?? []);

@@ -39,7 +39,7 @@ export class PairTraffic {
     if (batch.length === 3 * batchSize) this.sums();
   }
 
-  /** Of all messages so far. */
+  /** The totals of all messages so far. */
   sums(): PairSums {
     const { pairs, messages, bytes, active } = this.#sums;
     const batch = this.#batch;

@@ -29,7 +29,7 @@ export function processorsProbe(options: { nodes: number }): Probe & { measureme
 
 interface Life {
   readonly load: ProcessorLoad;
-  /** Of a shared processor: how long it had worked by then. */
+  /** How long a shared processor had already worked when this life began. */
   readonly before: Time;
   readonly from: Time;
   to: Time | null;

@@ -11,8 +11,8 @@ export interface Reach {
   /** Whether a fault still cuts links or freezes a node. */
   readonly isCut: boolean;
   /**
-   * Of a live node and the origin of an info. If the origin is down, the info may be anywhere, so only a split
-   * separates them.
+   * Whether a live node is cut off from an info's origin. If the origin is down, the info may be anywhere, so only a
+   * split separates them.
    */
   separates(origin: number, node: number): boolean;
 }
@@ -55,8 +55,8 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & { reach():
 }
 
 /**
- * The same where any node may send to any other. Nodes of one class are on the same sides of all cuts, so one of them
- * stands for all.
+ * The connected components when any node may send to any other. Nodes of one class are on the same sides of all cuts,
+ * so one of them stands for all.
  */
 function unconnectedComponents(
   live: ReadonlyMap<number, TracedNode>,

@@ -68,7 +68,7 @@ export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
   return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
 }
 
-/** The same for a large sample with few different values, given as how often each occurs. */
+/** Summarizes a large sample with few different values, given as how often each occurs. */
 export function summarizeTally(tally: ReadonlyMap<number, { readonly count: number }>): Summary<number> {
   const ascending = [...tally].sort(([a], [b]) => a - b);
   const count = sumBy(ascending, ([, times]) => times.count);
@@ -94,7 +94,9 @@ export interface Replicated {
   readonly mean: number;
   /** A run without a value counts as worse than any other; null where the median is one of those. */
   readonly median: number | null;
-  /** Of the mean, 95 % (Student's t); null for fewer than two values, and for a censored mean. */
+  /**
+   * The 95 % confidence interval of the mean (Student's t); null for fewer than two values, and for a censored mean.
+   */
   readonly interval: readonly [number, number] | null;
   /** The first of the highest, or of the lowest. */
   readonly worst: { readonly seed: number; readonly value: number };

@@ -24,7 +24,7 @@ export interface RunPhases {
   readonly isSplit: boolean;
   /** When faults began or ended. */
   readonly faultChanges: readonly Time[];
-  /** The same without those of faults that recur, such as churn, apart from their first beginning. */
+  /** When faults began or ended. A recurring fault, such as churn, counts only when it first begins. */
   readonly regimeChanges: readonly Time[];
   readonly bin: Duration;
   /** The protocol's slowest regular round; Infinity for none. */

@@ -23,7 +23,7 @@ export interface PacketObserver {
 
 /** One direction of a connection. */
 export interface PacketLink {
-  /** The same object for both directions. */
+  /** Identifies the connection; both directions share this object. */
   readonly connection: object;
   /** 0: the side that dialled sends. */
   readonly side: 0 | 1;

@@ -140,7 +140,7 @@ export interface Stream<Message = unknown> {
   send(message: Message, size: Size | number): void;
   /** The peer still gets what was sent before. This end's listener hears nothing more. */
   close(): void;
-  /** The same, but gives up a connection whose handshake is not over, with what waits for it. For timeouts. */
+  /** Like `close`, but also abandons an unfinished handshake and the messages waiting for it. Use it for timeouts. */
   abort(): void;
 }
 
@@ -160,7 +160,7 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly configuration?: ConfigurationReader;
   /** As `Protocol.tunable`, for one scenario. */
   tunable?(context: TuningContext): Tunable;
-  /** Of the options that no preset holds, as a scenario would write them. */
+  /** The defaults of the options that no preset holds, as a scenario would write them. */
   readonly defaults?: Readonly<Record<string, OptionValue>>;
   /** Options that contradict each other. */
   problems?(options: Options): readonly { readonly option: string; readonly message: string }[];

@@ -24,7 +24,7 @@ export function formatMetric(value: number, unit: MetricUnit, censored = false):
   }
 }
 
-/** The same where it may be missing. */
+/** Formats a metric's value, which may be missing. */
 export function describeMetric(
   { name, unit }: Pick<Metric, "name" | "unit">,
   value: number | null,

@@ -16,7 +16,10 @@ export function visibleText(text: string): string {
   return text.replace(invisible, escaped);
 }
 
-/** The same on one line of at most `maxLength` characters; a longer one loses its middle, as both ends tell most. */
+/**
+ * Like `visibleText`, but on one line of at most `maxLength` characters. Longer text loses its middle, since the ends
+ * say most.
+ */
 export function visibleLine(text: string, maxLength = Number.POSITIVE_INFINITY): string {
   const line = visibleText(text.replace(/\s+/g, " "));
   if (line.length <= maxLength) return line;

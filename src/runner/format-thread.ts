@@ -10,7 +10,7 @@ export type FormatRequest =
   | { readonly type: "finish" | "abandon" };
 
 export interface FormatAnswer {
-  /** Of the page; null when there was none. */
+  /** The page's buffer; null when there was no page. */
   readonly memory: ArrayBuffer | null;
   /** Null when it went well; see `toThread`. */
   readonly error: unknown;

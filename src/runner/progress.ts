@@ -39,7 +39,7 @@ const minShare = 0.1;
 interface RunUnderWay {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** Of all runs of the command, from 1. */
+  /** The run's position among all runs of the command, from 1. */
   readonly number: number;
   readonly startedAt: number;
   /** Virtual, as is the moment at which it will end. */

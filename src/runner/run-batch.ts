@@ -19,9 +19,9 @@ export interface FinishedScenario {
   /** By seed, without failed runs. */
   readonly runs: readonly Run[];
   readonly failed: readonly FailedRun[];
-  /** Of the first seed, where it was asked for; null where there is none. */
+  /** The recording of the first seed; null unless one was requested and made. */
   readonly recording: Uint8Array | null;
-  /** The same of what each node knew. */
+  /** What each node knew in the first seed; null unless requested. */
   readonly statuses: Uint8Array | null;
 }
 

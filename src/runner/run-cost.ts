@@ -52,8 +52,7 @@ export function memoryOf({ cluster: { nodes, descriptors }, protocol }: Scenario
  */
 function untriedTime({ cluster: { nodes, descriptors }, protocol }: Scenario): number {
   const thousands = nodes.length / 1000;
-  // Of another protocol only this is known: a microsecond at least for each node, and for each pair that gets to know
-  // each other.
+  // For other protocols there is only a lower bound: a microsecond per node, and per pair of nodes that meet.
   if (!isCockroach(protocol)) return thousands + (descriptors ? 1000 * thousands * thousands : 0);
   return descriptors ? 627_000 * thousands * thousands * thousands : 245 * thousands;
 }

@@ -79,7 +79,7 @@ function compressed(bytes: Uint8Array): Uint8Array {
   return deflateSync(bytes, { strategy: constants.Z_RLE });
 }
 
-/** The same, but keeps only what a sweep needs. */
+/** Simulates a job, and keeps only what a sweep needs. */
 export function summarizeRun(job: SimulationJob, onProgress: OnProgress): RunSummary {
   const { run, events, milliseconds } = simulateSeed(job, onProgress);
   const measured = runMetrics(run.measurements);

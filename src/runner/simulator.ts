@@ -16,7 +16,7 @@ export interface Simulator {
    * and the share of membership known.
    */
   simulate(job: SimulationJob, onProgress: OnProgress): Promise<SimulationResult>;
-  /** The same, but keeps only the metrics: for thousands of runs. Aborting `limit` ends the run. */
+  /** Like `simulate`, but keeps only the metrics: for thousands of runs. Aborting `limit` ends the run. */
   summarize(job: SimulationJob, onProgress: OnProgress, limit?: AbortSignal): Promise<RunSummary>;
   /** Estimates how long a run takes, within about `timeoutMs` milliseconds. */
   estimate(job: SimulationJob, timeoutMs: number): Promise<RunEstimate>;
@@ -24,7 +24,7 @@ export interface Simulator {
   replay(job: ReplayJob): Promise<ReplayedWindow>;
   /** Answers a question about a run, by running it once more. Rejects as `simulate` does. */
   explain<Asked extends Question>(job: ExplainJob<Asked>, onProgress: OnProgress): Promise<Answer<Asked>>;
-  /** Also ends the runs under way; they reject. */
+  /** Closes the simulator. Runs in progress reject. */
   close(): Promise<void>;
 }
 

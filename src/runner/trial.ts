@@ -25,7 +25,7 @@ export interface Trial {
 }
 
 export interface Failure {
-  /** The same for the same defect, whatever the scenario. */
+  /** Identifies the defect, whatever the scenario. */
   readonly name: string;
   readonly text: string;
 }

@@ -7,7 +7,7 @@ export interface Context {
   readonly problems: Problems;
   /** What is accepted and does nothing, for the scenario's remarks. */
   readonly remarks: string[];
-  /** Of the run. */
+  /** The duration of the run. */
   readonly duration: Duration;
   /** The value at a path as its author wrote it, for messages; `nothing` for one that is not written. */
   readonly written: (path: FieldPath) => string;

@@ -18,7 +18,7 @@ export type WholeScenario = Fixed<Omit<Fields, "extends">> & { readonly extends?
 /** The differences from the scenario file that `extends` names; null removes a field. */
 export type ScenarioLayer = Layer<Omit<Fields, "extends">> & { readonly extends: string };
 
-/** The same at every depth, and read-only. */
+/** Makes a type read-only at every depth. */
 type Fixed<Value> = Value extends object ? { readonly [Key in keyof Value]: Fixed<Value[Key]> } : Value;
 
 /** Mappings merge key by key, lists and scalars replace. */
@@ -42,7 +42,7 @@ export function writtenDefinition(definition: unknown): WrittenMapping {
   return asMapping(written(definition, []));
 }
 
-/** The same for a single value of it. */
+/** Like `writtenDefinition`, for a single value. */
 export function writtenValue(value: unknown): Written {
   return written(value, []);
 }

@@ -23,17 +23,17 @@ export function parseScenario(source: ScenarioSource): Scenario {
   return completeScenario(readLayers(source), source.read);
 }
 
-/** The same for a scenario that is written in code, whose places are the paths of its fields. */
+/** Resolves a scenario written in code. Errors give the path of a field in place of a line. */
 export function defineScenario(definition: ScenarioDefinition, read: (path: string) => string): Scenario {
   return completeScenario(layOverBase(writtenDefinition(definition), read), read);
 }
 
-/** The same for layers that were read and merged. */
+/** Resolves a scenario from layers that are already read and merged. */
 export function completeScenario(tree: WrittenMapping, read: (path: string) => string): Scenario {
   return completeStudy(tree, read).scenario;
 }
 
-/** The same with its sweep, null when it has none, and what is to be explored of it. */
+/** Like `completeScenario`, but also resolves the sweep (null if there is none) and the exploration. */
 export function completeStudy(tree: WrittenMapping, read: (path: string) => string): Resolved {
   const upgraded = withPresentFields(tree);
   return resolve(checkFields(upgraded, read), upgraded, read);
@@ -165,7 +165,7 @@ function misplacedKey(path: FieldPath, key: string, message: string): string | n
   const below = path.length === 1 ? sections.filter((section) => section.startsWith(`${here}.`)) : [];
   const candidates = below.length > 0 ? below : sections;
   const depth = (section: string) => (section === "" ? 0 : section.split(".").length);
-  // Of several places the highest is the best known.
+  // If the key fits in several places, the least nested one is the most familiar.
   const highest = Math.min(...candidates.map(depth));
   const [section, ...others] =
     path.length > 1 ? candidates : candidates.filter((section) => depth(section) === highest);

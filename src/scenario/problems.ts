@@ -22,7 +22,7 @@ export class Problems {
     this.#found.push({ place, problem: said ? words : `${name}: ${words}` });
   }
 
-  /** Of two keys of one mapping only one may be given. */
+  /** Reports that two mutually exclusive keys were both given. */
   addBoth(parent: FieldPath, one: string, other: string): void {
     const hint = inheritedHint(this.#tree, parent, one) || inheritedHint(this.#tree, parent, other);
     this.add([...parent, other], `expected either ${show(one)} or ${show(other)}, found both${hint}`);

@@ -149,7 +149,7 @@ const unknownSites: Sites = { names: ["unknown"], latency: [millisecond], links:
 
 const nobody: Join = { kind: "nodes", nodes: [] };
 
-/** The same scenario with nothing in it that speaks of sites, apart from the names of nodes. */
+/** Removes every reference to sites from a scenario, except in the names of nodes. */
 function withoutSites(declared: Declared): Declared {
   const { placement: _, groups, ...cluster } = declared.cluster;
   const { reroute: __, latencyChanges: ___, ...network } = declared.network;

@@ -24,7 +24,7 @@ const maxLength = 400;
  */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
-  /** Of the first mistake, as are line, column and problem. */
+  /** The file of the first mistake. `line`, `column` and `problem` describe that mistake too. */
   readonly file: string;
   readonly line: number;
   readonly column: number;

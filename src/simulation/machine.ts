@@ -165,7 +165,7 @@ export class Machine {
     this.#holds[state] += change;
     const after = this.#state();
     if (after === "down") {
-      // Also when it was down before: a node that has not started yet may be listening.
+      // Even a node that was down must be ended: it may be listening before its start.
       if (change > 0) this.#end(graceful);
     } else if (before !== after) {
       const host = before === "down" ? this.#start() : this.host;

@@ -76,7 +76,7 @@ export abstract class Process implements Worker {
     this.endpoint.pause();
   }
 
-  /** The same with its sockets closed, which it notices when it resumes. */
+  /** Pauses the process and closes its sockets, which it notices when it resumes. */
   suspend(graceful: boolean): void {
     this.#suspend();
     if (graceful) this.endpoint.close();

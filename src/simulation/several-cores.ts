@@ -29,7 +29,7 @@ export class SeveralCores implements Processor {
     this.#idle = Array.from({ length: cores }, () => new Core(this));
   }
 
-  /** Of the average core. */
+  /** The mean busy time per core. */
   get busy(): Duration {
     return Math.round(this.#spent / this.#cores);
   }

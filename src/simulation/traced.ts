@@ -45,7 +45,7 @@ export interface TracedMessage {
   readonly length: number;
   /** They add up to `length`. */
   readonly lengths: Readonly<Record<"infos" | "stamps" | "identity" | "envelope", number>>;
-  /** Of the envelope: the bytes of a protocol's own parts. */
+  /** The bytes of the envelope, split into the protocol's own parts. */
   readonly parts?: Readonly<Record<string, number>> | undefined;
   /** Its sender's id as a node of the cluster; 0 while that has none. */
   readonly nodeId: number;
@@ -69,7 +69,7 @@ export interface TracedNode {
   clientPeers(): readonly number[];
 }
 
-/** The same where it has lasting connections, and so reports `connection` events. */
+/** A node with lasting connections, which therefore reports `connection` events. */
 export interface OverlayNode extends TracedNode {
   readonly outgoing: PeerSlots;
   readonly server: { readonly incoming: PeerSlots };
@@ -86,7 +86,7 @@ export interface TracedStreamEnd {
   /** 0: the end that dialled. */
   readonly side: 0 | 1;
   readonly isOpen: boolean;
-  /** The same object at both ends. */
+  /** Identifies the stream; both ends share this object. */
   readonly stream: { readonly dialler: number; readonly listener: number };
 }
 

@@ -18,7 +18,7 @@ export class CapturedDirection {
   #begin = 0;
   #end = 0;
   #keptFrom = 0;
-  /** Of the payloads that they were. */
+  /** The length of each payload that is kept. */
   readonly #lengths: number[] = [];
 
   constructor(start: number) {
@@ -82,7 +82,7 @@ export class CapturedDirection {
   }
 }
 
-/** Of packets that add up to so many bytes. */
+/** The payload bytes in packets of this total size. */
 export function payloadOf(packetBytes: number): number {
   return packetBytes - segmentHead * Math.ceil(packetBytes / (segmentHead + maxPayload));
 }

@@ -13,7 +13,7 @@ export interface PacketBlock {
 
 export interface Chunk {
   readonly bytes: Buffer;
-  /** The same memory. */
+  /** A 32-bit view of the chunk's bytes. */
   readonly words: Uint32Array;
   /** Bytes of blocks that are still in use. */
   used: number;

@@ -3,7 +3,7 @@ import type { PacketBlock, PacketBuffer } from "./packet-buffer.ts";
 import { packetBlock, packetStart } from "./pcapng.ts";
 
 export interface Address {
-  /** Of the node. */
+  /** The node's id. */
   readonly id: number;
   readonly port: number;
 }

@@ -10,7 +10,7 @@ import { comment, inline } from "./yaml-text.ts";
 /** A preset, and how a build differs from it. */
 export interface Build extends Patched {
   readonly release: Release;
-  /** Of one node that runs it; empty if unknown. */
+  /** The build tag of one node that runs it; empty if unknown. */
   readonly tag: string;
 }
 

@@ -93,7 +93,7 @@ export interface Handling {
 export interface LedgerEntry {
   readonly info: Info;
   readonly origin: number;
-  /** Of the origin. */
+  /** Which incarnation of the origin published the info. */
   readonly life: number;
   readonly time: number;
 }

@@ -79,7 +79,7 @@ export class Callbacks {
     return this.#add({ matches, redundant, listener, queue });
   }
 
-  /** The same for a sleeper, which is called for all infos, changed or not. `present`: how many are in the store. */
+  /** Registers a sleeper, which is called for all infos, changed or not. `present`: how many are in the store. */
   registerSleeper(listener: Sleeper, present: number): () => void {
     const only = [listener];
     for (let left = present; left > 0; left--) this.#shared.addUnread(only);

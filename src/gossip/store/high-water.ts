@@ -92,7 +92,7 @@ export class HighWater {
     return entries;
   }
 
-  /** The same as fields of a message; the next change writes over them. */
+  /** All stamps, encoded as fields of a message. The next change overwrites the bytes. */
   encoded(field: number, version = this.version): Uint8Array {
     this.#mustBeCurrent(version);
     this.#encoded ??= [];

@@ -59,7 +59,7 @@ const lacked = new InfoTable();
  * Rules: S1 to S7, S9 to S11, B.15.
  */
 export class InfoStore {
-  /** Of the node itself; 0 until the cluster has assigned one. */
+  /** This node's id; 0 until the cluster has assigned one. */
   nodeId: number;
   readonly highWater: HighWater;
   /** That of its records, so it may have keys that only other nodes or messages hold. */
@@ -156,7 +156,7 @@ export class InfoStore {
     return fresh;
   }
 
-  /** The same for infos that come without a message. */
+  /** Merges infos that come without a message, and returns how many were accepted. */
   combineList(delta: readonly Info[], peerId: number): number {
     const message = this.#records.keep(makeResponse({ kind: "response-delta", nodeId: peerId, delta }));
     try {
@@ -236,7 +236,7 @@ export class InfoStore {
     return unregister;
   }
 
-  /** The same for a callback on all infos that does not look at them. */
+  /** Registers a callback that wakes on every info but does not read it. */
   registerSleeper(sleeper: Sleeper): () => void {
     this.#visit();
     skipShuffle(this.#size, this.#rng);

@@ -143,7 +143,7 @@ export class PeerViews implements MessageSender {
     return message;
   }
 
-  /** The same with exactly these stamps, and the identity in the first Request alone. */
+  /** Like `compose`, but with exactly these stamps, and with the identity only in the first Request. */
   composeWith(stamps: StampEntries, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
     const { messages } = this.#records;
     const { nodeId } = this.#store;

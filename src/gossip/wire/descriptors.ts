@@ -66,7 +66,7 @@ function nodeMessage(descriptor: NodeDescriptor, fields: DescriptorFields): obje
   return fields === "19.2" ? since192 : { ...since192, http_address: address };
 }
 
-/** The same descriptor with a label that makes it about `size` bytes long; as it is where its fields take as much. */
+/** Pads a descriptor with a label to about `size` bytes, unless it is that long already. */
 export function filledNodeDescriptor(
   descriptor: NodeDescriptor,
   fields: DescriptorFields,

@@ -37,7 +37,7 @@ export class FieldWriter {
     if (value !== 0) this.present(field, value);
   }
 
-  /** The same, written in any case. */
+  /** Writes an int32 or uint32, even when it is 0. */
   present(field: number, value: number): void {
     this.#bytes[this.#at++] = integerTag(field);
     if (value < 0) this.#int64(BigInt(value));

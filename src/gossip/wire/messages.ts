@@ -54,7 +54,7 @@ export interface GossipMessage<Kind = RequestKind | ResponseKind> extends Messag
   /** How many stamps are in `stamps.changes`. */
   readonly changeCount: number;
   readonly infoCount: number;
-  /** Of the info at that place in the delta. */
+  /** The key index of the info at that place in the delta. */
   keyIndexAt(place: number): number;
   entryLengthAt(place: number): number;
 }

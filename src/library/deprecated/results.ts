@@ -40,7 +40,7 @@ interface OldMet {
 
 /** No union, so that programs that read CockroachDB's options still compile. */
 type PublicProtocol = ProtocolSettings & {
-  /** Of any other protocol, which has only this and `preset`. */
+  /** The options of a protocol other than CockroachDB's, which has only these and `preset`. */
   readonly options?: HostedSettings["options"];
 };
 

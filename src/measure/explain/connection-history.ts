@@ -16,7 +16,7 @@ export interface PairEvent {
   /** To which node it happened: one of the two, or a third one that forwarded one of them to the other. */
   readonly node: number;
   readonly event: OverlayEvent | { readonly type: "up" | "down" };
-  /** Of that node, after the event; null when it is down. */
+  /** The node's connection slots after the event; null when it is down. */
   readonly places: ConnectionSlots | null;
 }
 

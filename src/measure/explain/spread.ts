@@ -40,7 +40,7 @@ export interface Arrival {
   readonly hops: number;
   /** The node from which it came. */
   readonly from: number;
-  /** Of this hop: from its arrival at `from` until `time`. */
+  /** What delayed this hop, from the arrival at `from` until `time`. */
   readonly delays: Delays;
   /**
    * Mean latency of the shortest path from the publisher, over any number of relays: nothing can be faster without

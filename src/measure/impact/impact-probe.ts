@@ -146,8 +146,8 @@ function isIn({ from, to }: Span, time: Time): boolean {
 }
 
 /**
- * Of `count` versions, of which these arrived. The median jumps between numbers of hops, and the tail of a few seconds
- * is noise.
+ * The upper quartile of the times of `count` versions, of which these arrived. The median jumps between numbers of
+ * hops, and the tail of a few seconds is noise.
  */
 function upperQuartile(arrived: readonly { readonly took: Duration }[], count: number): Duration | null {
   return count === 0 ? null : (arrived.map(({ took }) => took).sort((a, b) => a - b)[rankOf(75, count) - 1] ?? null);

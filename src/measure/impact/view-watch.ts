@@ -19,7 +19,7 @@ export class ViewWatch {
   };
   readonly #views: ViewsProbe | null;
   readonly #nodes: readonly number[];
-  /** Of the faults that views can tell of; null until they are noticed. */
+  /** Detection times of the faults that show in views; null until detected. */
   readonly #times = new Map<ActiveFault, Duration | null>();
   readonly #severing = new Map<ActiveFault, StaleViews>();
   readonly #slowing = new Set<ActiveFault>();

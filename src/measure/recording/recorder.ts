@@ -20,7 +20,7 @@ import { TrafficLog } from "./traffic-log.ts";
 
 /** Larger clusters are not recorded, since the page could not draw them. */
 export const maxRecordedNodes = 20_000;
-/** Of larger clusters it is not recorded whom each node knows: the pairs are too many. */
+/** Larger clusters do not record whom each node knows, since there are too many pairs. */
 const maxKnowledgeNodes = 1024;
 // As many rows as leave the page small, and the memory of a long run.
 const maxArrivals = 200_000;

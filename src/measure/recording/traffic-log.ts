@@ -203,7 +203,7 @@ function addRows(values: Float64Array, width: number): void {
   values.fill(0, half);
 }
 
-/** The same with the greater value of each two. */
+/** Merges each two rows into one that holds their maxima, in place. */
 function maxRows(values: Float64Array, width: number): void {
   const half = values.length / 2;
   for (let target = 0, source = 0; target < half; source += width)

@@ -10,7 +10,7 @@ export class Audience {
   readonly #upSince: Float64Array;
   readonly #startNumber: Float64Array;
   readonly #clusters: Int32Array;
-  /** The same, but -1 for nodes that do not count. */
+  /** Indexed by node id; -1 for nodes that do not count. */
   readonly #countsIn: Int32Array;
   readonly #liveByCluster = new Map<number, number>();
   #starts = 0;
@@ -40,7 +40,7 @@ export class Audience {
     this.#count(node, -1);
   }
 
-  /** Of a version that this node publishes now. */
+  /** The size of the audience of a version that this node publishes now. */
   sizeFor(origin: number): number {
     return this.#liveByCluster.get(this.#clusters[origin] ?? 0) ?? 0;
   }

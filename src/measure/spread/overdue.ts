@@ -7,7 +7,7 @@ import type { SpreadVersion } from "./version.ts";
 export const leastPatience: Duration = second;
 /** So many times the shortest path covers the hops and round trips of a healthy overlay. */
 const detour = 8;
-/** Of a healthy run's versions, next to none is so many times as slow as all others. */
+/** In a healthy run, hardly any version is this many times slower than all the others. */
 export const margin = 2;
 
 /**
@@ -35,7 +35,7 @@ export class Patience {
     if (publishedAt >= this.#lastFault && took > this.#slowestSince) this.#slowestSince = took;
   }
 
-  /** Of a live node that has lacked the version for `waited` when the run ends. */
+  /** Whether a version is overdue at a live node that has lacked it for `waited` when the run ends. */
   isOverdue({ origin }: SpreadVersion, node: number, waited: Duration, reach: Reach): boolean {
     const isSeparated = reach.separates(origin, node);
     if (isSeparated && reach.isCut) return waited > 0;

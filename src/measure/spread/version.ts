@@ -31,7 +31,7 @@ export interface SpreadVersion {
   readonly expiry: Time;
   /** Another node had published a value that is as new, so stores reject this one. */
   readonly isOutranked: boolean;
-  /** Of its entry in a delta, at the origin, where it is shortest. */
+  /** The length of its entry in a delta, at the origin, where it is shortest. */
   readonly length: number;
   /** Null: it was published outside of the window, and is followed for the sake of others. */
   readonly group: GroupSamples | null;

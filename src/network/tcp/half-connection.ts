@@ -230,8 +230,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   }
 
   /**
-   * The same over a path. What its queues have not let through counts as not having left, since TCP's window would keep
-   * it back.
+   * Sends a packet over a path. Bytes still in the path's queues count as unsent, since TCP's window would hold them
+   * back.
    */
   #setOut(packet: Packet, path: Path): void {
     const { now } = this.#network.scheduler;

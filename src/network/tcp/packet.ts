@@ -13,7 +13,7 @@ export interface Carrier {
 
 /** An end of a stream, as the messages that it sends and receives see it. It limits how many bytes wait to leave. */
 export interface MessageEnd {
-  /** The same object at both ends. */
+  /** Identifies the stream; both ends share this object. */
   readonly stream: object;
   readonly peer: MessageEnd;
   readonly carrier: Carrier;

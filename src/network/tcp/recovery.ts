@@ -37,7 +37,7 @@ export interface LossyLink {
   acknowledge(): void;
   /** Hands a packet to the receiver, and has it acknowledged. */
   handOver(packet: Packet): void;
-  /** The same for one that is acknowledged already. */
+  /** Hands an already acknowledged packet to the receiver. */
   deliver(packet: Packet): void;
   drop(packet: Packet): void;
 }

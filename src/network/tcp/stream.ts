@@ -121,7 +121,7 @@ export class StreamEnd implements MessageEnd {
     this.sendPacket(packet);
   }
 
-  /** The same for a message that is a packet already. */
+  /** Sends a message that is a packet already. */
   sendPacket(packet: MessagePacket): void {
     if (!this.#open) {
       packet.discard();

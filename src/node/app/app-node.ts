@@ -64,7 +64,7 @@ export class AppNode implements GossipNode {
       ready: () => this.#ready.resolve(),
       collided: (error) => this.#collided(error),
     });
-    // Also for renewals, which move an expiry.
+    // Renewals must reach the callback too, since they move an expiry.
     this.#unregister = platform.gossip.registerCallback(".*", this.#arrived.bind(this), { redundant: true });
   }
 
@@ -216,7 +216,7 @@ export class AppNode implements GossipNode {
     this.#subscriptions.changed(key);
   }
 
-  /** Of what reaches the core, the core tells. */
+  /** Handles a local write. Writes that reach the core are announced by its callback. */
   #wrote(key: string): void {
     if (this.#replica.isHolding) this.timers.after(0, () => this.#subscriptions.changed(key));
   }

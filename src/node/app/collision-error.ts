@@ -2,7 +2,7 @@
 export class IdCollisionError extends Error {
   override readonly name = "IdCollisionError";
   readonly id: number;
-  /** Of the other node. */
+  /** The address of the other node. */
   readonly address: string;
   /** Whether this node is the one that stops. */
   readonly stops: boolean;

@@ -43,7 +43,7 @@ export class Replica {
     return newest !== undefined && newest.ttlStamp > this.#platform.wallTime() ? newest : undefined;
   }
 
-  /** The same without tombstones. */
+  /** The newest unexpired version, unless it is a tombstone. */
   live(key: string): KeyVersion | undefined {
     const version = this.version(key);
     return version !== undefined && hasData(version.value.bytes) ? version : undefined;

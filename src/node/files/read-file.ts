@@ -10,7 +10,7 @@ export const sizeLimit = {
   scenario: 64 * mebibytes(1),
   baseline: 16 * mebibytes(1),
   report: 256 * mebibytes(1),
-  /** Of what a node told of its gossip. */
+  /** A dump of a node's gossip state. */
   observation: 128 * mebibytes(1),
 } as const;
 
@@ -32,7 +32,7 @@ export function readTextFile(path: string, limit: number): string {
   }
 }
 
-/** The same for a file that may be no text. Throws `UnsuitableFile` or the error of the operating system. */
+/** Reads a regular file of at most `limit` bytes. Throws `UnsuitableFile` or the error of the operating system. */
 export function readRegularFile(path: string, limit: number): Buffer {
   const file = openRegularFile(path);
   try {

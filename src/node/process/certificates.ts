@@ -19,7 +19,7 @@ export function readNodeCredentials(folder: string, cwd: string): Credentials {
   };
 }
 
-/** The same for a client: the certificate of `user`, or by default that of root or else of node. */
+/** Reads a client's identity: the certificate of `user`, or by default that of root or else of node. */
 export function readClientIdentity(folder: string, user: string | null, cwd: string): TlsIdentity {
   const files = new CertificateFolder(folder, cwd);
   const [ofNode, own] = [["client.node", "node"], `client.${user ?? "root"}`];

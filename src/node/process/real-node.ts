@@ -72,7 +72,7 @@ function listen(
     ...settings,
     ...own,
     nodeId: 0,
-    // Of two nodes at one address, this one cannot tell which is alive: it never erases either.
+    // This node cannot tell which of two nodes at one address is alive, so it erases neither.
     options: { ...settings.protocol, addressReuse: "keep" },
     compresses: true,
     pingInterval: pingIntervalOf(settings.release) / 1e6,

@@ -126,7 +126,10 @@ const maxNodeId = 0x7fff_ffff;
 /** CockroachDB counts its ids from 1. */
 const leastHashedId = 1_000_000;
 
-/** The same after a restart at the same address: nodes keep a stamp for every id that they have ever heard of. */
+/**
+ * Derives an id from the address, so that a restart reuses it: nodes keep a stamp for every id that they have ever
+ * heard of.
+ */
 export function hashedId(address: string): number {
   return leastHashedId + (sha256(address).readUInt32BE() % (maxNodeId - leastHashedId));
 }

@@ -73,7 +73,7 @@ export class Prober {
     this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
   }
 
-  /** Of the ticks that fell into a probe, one is remembered and runs right after it. */
+  /** Waits for the next tick. If ticks fell during a probe, one of them runs right after it. */
   #awaitTick(): void {
     this.#context.host.after(Math.max(0, this.#nextTick - this.#context.host.now()), this.#tick);
   }

@@ -11,7 +11,7 @@ export interface Picture {
   readonly hasSvg?: boolean;
   /** What it shows, for captions and alternative texts. */
   readonly title: string;
-  /** Of one line or more. */
+  /** The heading, which may have several lines. */
   readonly heading: string;
   /** Lines below the heading. */
   readonly notes: readonly string[];

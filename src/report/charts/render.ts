@@ -29,7 +29,7 @@ export async function renderPng(picture: Picture): Promise<Uint8Array> {
   return png(pageConfig(picture));
 }
 
-/** The same as SVG. Its texts can be selected. */
+/** Renders a picture as SVG, with selectable text. */
 export async function renderSvg(picture: Picture): Promise<Uint8Array> {
   const { svg } = await load();
   return svg(pageConfig(picture));

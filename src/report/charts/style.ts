@@ -22,7 +22,7 @@ export const colours = {
   second: "#d1603d",
   third: "#efb54a",
   fourth: "#f3e7c1",
-  /** Of one run among several. */
+  /** The colour of one run among several. */
   one: "rgba(70, 120, 165, 0.45)",
 } as const;
 
@@ -57,7 +57,7 @@ const hues = [
   ..."#0072b2 #d55e00 #009e73 #cc79a7 #e69f00 #56b4e9 #8a5fd0 #7f7f7f #a6761d #d81b60 #8db600 #17becf".split(" "),
 ] as [string, ...string[]];
 
-/** The same colour for an area through which others can be seen. */
+/** A translucent version of a colour, for overlapping areas. */
 export function paler(colour: string): string {
   return `${colour}26`;
 }

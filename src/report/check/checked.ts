@@ -16,7 +16,7 @@ export interface CheckedScenario {
   readonly current: Recorded | null;
   /** Null: there is no baseline to compare with. */
   readonly comparison: Comparison | null;
-  /** Of the first seed whose events differ. */
+  /** Where the events first differ, for the first seed in which they do. */
   readonly divergence: ShownDivergence | null;
   /** Failed runs. With any, the scenario has no other result. */
   readonly failed: readonly FailedRun[];

@@ -93,7 +93,7 @@ function tellingChanges(comparison: Comparison): Telling[] {
   const telling: Telling[] = [];
   if (bytes?.total != null) telling.push(formatSum("payload bytes", bytes.total, bytes.parts));
   else if (wire?.total != null) telling.push(formatSum("bytes on the wire", wire.total, wire.parts));
-  // Of those that stand for the others; the one that moved most is first.
+  // The representative time metrics, with the largest change first.
   const times = areas.get("time")?.parts ?? [];
   const shown = new Set(mostSignificant(times));
   const time = times.find((change) => shown.has(change) && change.direction !== "neither" && isWorthAWord(change));

@@ -144,7 +144,7 @@ function violatedExpectations({ failed, expectations }: CheckedScenario): string
   return [markdownTable("ll", ["violated expectation", "result"], rows), ...rest(violated)];
 }
 
-/** Of failed runs and of violated expectations. */
+/** The most failed runs, and the most violated expectations, to list. */
 const maxListed = 20;
 
 function rest(listed: readonly unknown[]): string[] {

@@ -73,7 +73,7 @@ function magnitude(value: number, unit: MetricUnit): string {
     case "B":
       return value < 10_000 ? `${formatMean(value)} B` : formatBytes(value);
     case "share":
-      // Of percentages, which have percentages of their own.
+      // Say "points", since a percentage of a percentage is ambiguous.
       return `${formatPercent(value).replace(" %", "")} points`;
     case "ratio":
       return `${Number(value.toPrecision(3))} ×`;

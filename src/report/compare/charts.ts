@@ -18,7 +18,7 @@ export function sidesPicture(compared: ComparedReports): Picture | null {
   }));
   const sizes = [...new Set(sides.map(({ report }) => report.scenario.cluster.nodes))];
   const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
-  // Of a fault that does not end alike on all sides, only the beginning is marked.
+  // If a fault ends at different times on different sides, only its start is marked.
   const endsAlike = (end: number) => runs.every(({ faults }) => faults.some(({ to }) => to === end));
   const faults = faultBands(runs);
   return convergencePicture(series, {

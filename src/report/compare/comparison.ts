@@ -40,7 +40,7 @@ export interface Change {
   readonly before: number | null;
   readonly after: number | null;
   readonly difference: number | null;
-  /** Of the mean paired difference, 95 %; null for fewer than five seeds. */
+  /** The 95 % confidence interval of the mean paired difference; null for fewer than five seeds. */
   readonly interval: readonly [number, number] | null;
   /** Difference over `before`; null where that is 0. */
   readonly relative: number | null;

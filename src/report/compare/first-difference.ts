@@ -34,7 +34,7 @@ export async function firstDifference(a: ReplayableRun, b: ReplayableRun): Promi
   return divergence === null ? null : differenceNear(divergence, a.replay, b.replay, defaultLinesBefore);
 }
 
-/** The same where it is known already about where the runs differ. `linesBefore`: how many events to show before. */
+/** Finds the first differing event when its rough position is known. `linesBefore`: how many events to show before. */
 export async function differenceNear(
   divergence: Divergence,
   a: Replay,

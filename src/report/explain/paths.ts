@@ -9,7 +9,7 @@ export function pathTo(spread: Spread, node: number): Arrival[] {
   return afterRestart?.node === node ? [...find(afterRestart.from), afterRestart] : find(node);
 }
 
-/** The same for many nodes. */
+/** Like `pathTo`, but indexes the arrivals once for many look-ups. */
 export function pathFinder({ arrivals }: Spread): (node: number) => Arrival[] {
   const byNode = new Map(arrivals.map((arrival) => [arrival.node, arrival]));
   return (node) => {

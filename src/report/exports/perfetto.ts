@@ -9,7 +9,7 @@ import type { ContentOptions, Exporter } from "./export.ts";
 const { Writer } = protobuf;
 type Encode = (writer: protobuf.Writer) => void;
 
-/** Of TrackEvent.Type. */
+/** Values of Perfetto's TrackEvent.Type. */
 const type = { begin: 1, end: 2, instant: 3 } as const;
 
 /** Bytes that are written together. */

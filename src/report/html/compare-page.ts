@@ -30,7 +30,7 @@ import { picturesOf, type RenderedPicture } from "./run-page.ts";
 export function comparePage(
   compared: ComparedReports,
   options: {
-    /** Of the first run of each side; null: there is none. */
+    /** The recording of each side's first run; null if there is none. */
     readonly recordings: readonly (Uint8Array | null)[];
     readonly convergence: Picture | null;
     readonly pictures: readonly RenderedPicture[];

@@ -13,7 +13,7 @@ export interface RunData {
   /** The report's own series, so that the page shows the numbers of series.csv. */
   readonly membership: ReportedRun["measurements"]["membership"]["series"];
   readonly settledTime: Time | null;
-  /** Of the series of bytes. */
+  /** The bin width of the series of bytes. */
   readonly bin: Duration;
   /** What the bytes by node cover, in words. */
   readonly measuredSpan: string;

@@ -27,7 +27,7 @@ export interface RenderedPicture {
 }
 
 export interface RunPageOptions {
-  /** Of the first run; null: there is none. */
+  /** The recording of the first run; null if there is none. */
   readonly recording: Uint8Array | null;
   /** Shown instead of the interactive part on paper, and where scripts do not run. */
   readonly pictures: readonly RenderedPicture[];

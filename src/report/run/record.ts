@@ -14,7 +14,7 @@ export interface Recorded {
   /** Digest of all settings that influence a run, except for its seed. */
   readonly settings: string;
   readonly runs: readonly RecordedRun[];
-  /** Of an old baseline or report, whose fingerprints were computed in another way. */
+  /** Set for an old baseline or report, whose fingerprints were computed in another way. */
   readonly hasOldFingerprints?: true;
 }
 

@@ -27,7 +27,7 @@ export interface Report {
   readonly verdicts: readonly Verdict[];
   /** Seeds of the scenario that are missing above. Absent from a complete report. */
   readonly failed?: readonly FailedRun[];
-  /** Of a migrated report whose fingerprints were computed in another way, and cannot be compared with today's. */
+  /** Set for a migrated report whose fingerprints were computed in another way, and cannot be compared with today's. */
   readonly hasOldFingerprints?: true;
 }
 

@@ -56,7 +56,7 @@ export interface ReportedReplay {
     readonly nodes: readonly number[];
     readonly first: Time;
     readonly last: Time;
-    /** Of all values together. */
+    /** The size of all values together. */
     readonly bytes: number;
     readonly checksum: string;
   };

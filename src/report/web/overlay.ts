@@ -156,7 +156,7 @@ class OpenLinks {
       links.every((link, index) => link === this.#drawn[index]);
     if (!isSame) {
       [this.#look, this.#layout, this.#drawn] = [look, layout, links];
-      // Also clears it.
+      // Setting the size also clears the canvas.
       [this.#canvas.width, this.#canvas.height] = [width, height];
       const layer = this.#canvas.getContext("2d");
       if (layer === null) return;

@@ -190,7 +190,7 @@ function backlogSeries({ run }: ReportedModel) {
   return highestOfNodes(run, "backlogUs", microsecond);
 }
 
-/** Of what is recorded by frame and node, the highest of each frame in other units. */
+/** The maximum over all nodes in each frame of a recorded column, converted by `unit`. */
 function highestOfNodes(run: RunModel, name: ColumnName, unit: number) {
   const { nodes, frame } = run.header;
   const column = run.column(name);

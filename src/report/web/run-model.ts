@@ -142,7 +142,7 @@ export class RunModel {
     return states.filter((state) => state !== "down").length;
   }
 
-  /** Of how many live nodes it holds the descriptor. */
+  /** How many live nodes' descriptors this node holds. */
   knownBy(node: number, time: Time): number {
     return this.#known.at(node, time);
   }

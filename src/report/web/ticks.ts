@@ -23,7 +23,7 @@ function binaryStep(max: number): number {
   return 2 ** Math.ceil(Math.log2(Math.max(1, max) / 4.001));
 }
 
-/** The same for logarithmic scales: each tick is the same power of two times the one before. */
+/** Ticks for logarithmic scales: each tick is the same power of two times the one before. */
 export const logarithmicBinaryTicks = {
   afterBuildTicks(scale: Scale) {
     const [low, high] = [Math.log2(scale.min), Math.log2(scale.max)];

@@ -121,7 +121,7 @@ export class Timeline {
       const totals = run.totalByFrame;
       const { frame } = run.header;
       const [first, last] = [run.frameAt(from), run.frameAt(to)];
-      // Of frames that share a pixel the busiest counts.
+      // Where frames share a pixel, the busiest one counts.
       const heights = new Float64Array(Math.ceil(width) + 1);
       for (let at = first; at <= last; at++) {
         const end = Math.min(

@@ -19,7 +19,7 @@ export function isName(text: string): boolean {
   return /^[\w-]+(?:\/[\w-]+)?$/.test(text);
 }
 
-/** Of the scenarios that `list` shows. */
+/** The names of the scenarios that `list` shows. */
 export function builtInNames(): string[] {
   const files = readdirSync(builtInFolder).filter((name) => name.endsWith(".yaml"));
   return files.sort().map((file) => file.slice(0, -".yaml".length));

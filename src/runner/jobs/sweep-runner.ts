@@ -7,7 +7,7 @@ export interface SweepRunner {
   readonly width: number;
   /** Rejects with the error of the run; the others continue. */
   run(job: SweepJob, onProgress: OnProgress): Promise<RunSummary>;
-  /** Also ends the runs under way; they reject. */
+  /** Closes the runner. Runs in progress reject. */
   close(): Promise<void>;
 }
 

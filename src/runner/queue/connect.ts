@@ -9,7 +9,7 @@ export interface QueueConnection {
   readonly redis: Redis;
   readonly isThere: () => boolean;
   readonly refusals: Refusals;
-  /** Also ends all duplicates of the connection. */
+  /** Closes the connection and all its duplicates. */
   close(): void;
 }
 

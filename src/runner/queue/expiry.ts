@@ -16,7 +16,8 @@ export function keepRun(redis: Redis, jobId: string): Promise<void> {
 }
 
 /**
- * The same for the queue's own keys. A list that was empty meanwhile has lost its expiry, so this has to be repeated.
+ * Renews the expiry of the queue's own keys. A list that was empty meanwhile has lost its expiry, so this has to be
+ * repeated.
  */
 export function keepQueue(redis: Redis): Promise<void> {
   return keep(redis, queueKeys);

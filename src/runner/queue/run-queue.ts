@@ -13,7 +13,7 @@ export function queueName(): string {
   return `runs-${engineVersion()}`;
 }
 
-/** The same for every request of a run, so that it is done once. */
+/** A job id that depends only on the run, so that repeated requests run it once. */
 export function jobIdOf(runKey: string): string {
   return `run-${runKey}`;
 }

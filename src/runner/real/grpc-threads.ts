@@ -19,7 +19,7 @@ export function startGrpcThreads(): GrpcThreads {
   return { all: Array.from({ length: count }, () => new GrpcThread(start())), waker };
 }
 
-/** The same in the calling thread. */
+/** Like `startGrpcThreads`, but does the work in the calling thread. */
 export function inlineGrpcThreads(): GrpcThreads {
   const { port1, port2 } = new MessageChannel();
   const waker = new Waker();

@@ -11,7 +11,7 @@ import type { Localities, NodePlace } from "./settings.ts";
 export interface NodeNames {
   /** Ids in ascending order; empty after a problem, which is then on record. */
   find(name: string | number, path: FieldPath): readonly number[];
-  /** The same for a list, each node once. */
+  /** The ids of the nodes that a list names, without duplicates. */
   findAll(names: string | number | readonly (string | number)[], path: FieldPath): readonly number[];
   /** The ids, or in words what is wrong with the name. */
   seek(name: string | number): readonly number[] | string;

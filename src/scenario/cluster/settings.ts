@@ -7,7 +7,7 @@ export type Tiers = readonly { readonly key: string; readonly value: string }[];
 export interface Localities {
   /** Locality tiers of a node's descriptor; empty for none. */
   readonly locality: Tiers;
-  /** Of the groups that have their own; absent where none has. */
+  /** The localities of the groups that have their own; absent where none has. */
   readonly groupLocalities?: readonly { readonly group: string; readonly locality: Tiers }[];
 }
 

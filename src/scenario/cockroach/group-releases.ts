@@ -13,8 +13,8 @@ export function clusterRelease(protocol: ProtocolSettings, workload: readonly Wo
 }
 
 /**
- * The same node after an upgrade: options that the scenario set to something else than the old release's stay, and so
- * does its policy.
+ * A node's settings after an upgrade. It keeps its policy, and any option that the scenario changed from the old
+ * release's default.
  */
 export function upgraded(
   { protocol, background }: NodeRelease,

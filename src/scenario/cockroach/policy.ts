@@ -5,7 +5,8 @@ import type { DeclaredRelease } from "./schema.ts";
 import { cockroachSettings, type PolicyName, type ProtocolSettings } from "./settings.ts";
 
 /**
- * The same settings under that policy. The shipped one is left out, as every default is that came after the baselines.
+ * Returns the settings with this policy. The shipped one is left out, as every default is that came after the
+ * baselines.
  */
 export function withPolicy(
   { policy: _, ...settings }: Omit<ProtocolSettings, "policy"> & { readonly policy?: unknown },

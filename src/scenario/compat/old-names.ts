@@ -20,7 +20,7 @@ export const renamedInReport: readonly Renamed[] = [
   ["verdicts[].bounds[].met", "kept"],
 ];
 
-/** Of the library's `Comparison` and of its JSON, which lacks some of them. */
+/** The renamed members of the library's `Comparison` and of its JSON, which lacks some of them. */
 export const renamedInComparison: readonly Renamed[] = [
   ["before.runs[].metrics", "figures"],
   ["after.runs[].metrics", "figures"],

@@ -31,7 +31,7 @@ export function withNewNames<Value>(value: Value, renamed: readonly Renamed[]): 
   }, value);
 }
 
-/** The same members one level further in. */
+/** Moves a list of renamed members under `path`. */
 export function under(path: string, renamed: readonly Renamed[]): Renamed[] {
   return renamed.map(([inner, old]) => [`${path}.${inner}`, old]);
 }

@@ -13,7 +13,7 @@ export interface Expectation {
   readonly min: number | null;
   readonly max: number | null;
   /**
-   * Of a dissemination time: the share of the versions that must be within `max`. Absent: the metric itself must be.
+   * For a dissemination time: the share of the versions that must be within `max`. Absent: the metric itself must be.
    */
   readonly share?: number;
 }

@@ -325,7 +325,7 @@ function statedOutages(fault: Fault): { at: Time; kind: string; ends: End[] }[] 
   });
 }
 
-/** Of a fault that strikes very often the first times are checked. */
+/** For a fault that recurs very often, only this many occurrences are checked. */
 const maxEnds = 100_000;
 
 /** A fault that ends processes. */

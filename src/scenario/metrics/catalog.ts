@@ -178,7 +178,7 @@ const list = [
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
 ];
 
-/** Of protocols whose nodes report their views of each other. Counts are of events at each observer. */
+/** The metrics of protocols whose nodes report their views of each other. Counts are of events at each observer. */
 const ofViews = [
   ...by(
     ["nodes", "window"],
@@ -241,12 +241,12 @@ function metric<Name extends string>(
   return { name, unit, label, worse: "higher", qualifiers: [], always: false, ...traits };
 }
 
-/** The same metrics, measured over these parts of a run unless they say so themselves. */
+/** Gives metrics these qualifiers, unless they have their own. */
 function by<F extends Metric>(qualifiers: readonly Qualifier[], list: readonly F[]): F[] {
   return list.map((metric) => (metric.qualifiers.length > 0 ? metric : { ...metric, qualifiers }));
 }
 
-/** The same metrics, of which every run has a value. */
+/** Marks metrics as having a value in every run. */
 function always<F extends Metric>(list: readonly F[]): F[] {
   return list.map((metric) => ({ ...metric, always: true }));
 }

@@ -19,7 +19,7 @@ export interface LatencyChangeOptions {
   readonly sites: readonly string[];
   /** The links between the sites where they are a graph; null: each pair has one. */
   readonly graph: readonly Link[] | null;
-  /** Of the run. */
+  /** The duration of the run. */
   readonly duration: Duration;
 }
 

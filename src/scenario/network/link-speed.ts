@@ -3,7 +3,7 @@ export interface WrittenSpeed {
   /** Bits per second. */
   readonly raw: string | undefined;
   readonly speed: string | undefined;
-  /** Of `speed`: K, M, G or T. */
+  /** The unit prefix of `speed`: K, M, G or T. */
   readonly units: string | undefined;
   readonly label: string | undefined;
 }

@@ -32,7 +32,7 @@ export interface NetworkSettings {
   readonly reroute?: Duration;
   /** Bits per second of one host, shared by all its connections; Infinity for no limit. */
   readonly host: { readonly up: number; readonly down: number };
-  /** The same for the hosts of single sites, where the file of the sites has it. */
+  /** The bandwidth of hosts at individual sites, if the sites' file gives it. */
   readonly siteHosts?: readonly SiteHost[];
   readonly transport: TransportSettings;
   /** Which connections have TCP's congestion window: those over long distances, all, or none. */

@@ -15,7 +15,7 @@ import type { FieldPath } from "../written.ts";
  */
 export interface RegisteredProtocol extends Omit<ShippedProtocol, "protocol"> {
   readonly protocol: Protocol | ProtocolDeclarations;
-  /** Of a protocol with fields of its own in the scenario format (`scenario/cockroach`). */
+  /** The rules of a protocol with fields of its own in the scenario format (`scenario/cockroach`). */
   readonly rules?: ScenarioRules;
 }
 

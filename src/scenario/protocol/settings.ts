@@ -4,10 +4,11 @@ import type { ModuleCode } from "../workload/settings.ts";
 
 /** The settings of a protocol that declares its options as `Protocol.options`. */
 export interface HostedSettings {
-  /** Of a user's protocol: the name of its file, or its own. */
+  /** The preset's name. For a user's protocol, the name of its file or the name it declares. */
   readonly preset: string;
   /**
-   * Of a shipped protocol: all of them, in base units. Of a user's: as written, since only its code knows their types.
+   * A shipped protocol has all its options here, in base units. A user's has them as written, since only its code knows
+   * their types.
    */
   readonly options: Readonly<Record<string, OptionValue>>;
   /** Absent from a shipped protocol. Null: the caller of `simulate` gives it. */

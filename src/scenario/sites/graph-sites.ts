@@ -22,8 +22,8 @@ export function latencyAlong(siteCount: number, links: readonly Link[], within: 
 }
 
 /**
- * The same latencies, those of single links replaced by what `latencyOf` makes of them: in a graph, paths are then the
- * shortest over these. `links` is null where each pair of sites has a link of its own.
+ * Replaces the latencies of individual links by `latencyOf`, and recomputes a graph's shortest paths. `links` is null
+ * if every pair of sites has its own link.
  */
 export function withLinkLatencies(
   { latency, links }: { readonly latency: readonly Duration[]; readonly links: readonly Link[] | null },

@@ -29,7 +29,7 @@ export function shortestPaths(siteCount: number, links: readonly Link[]): Durati
 class Frontier {
   readonly #distance: Float64Array;
   readonly #heap: Int32Array;
-  /** Of each site in the heap; -1 for the others. */
+  /** The position of each site in the heap; -1 for the others. */
   readonly #place: Int32Array;
   #size = 0;
 

@@ -20,7 +20,10 @@ export interface Study {
    * together.
    */
   readonly scenarioAt: (point: number) => Scenario;
-  /** The same with the expectations of the scenario. Also throws when one of them does not fit the point. */
+  /**
+   * A point's scenario with its expectations. Throws if the levels conflict, or if an expectation does not fit the
+   * point.
+   */
   readonly expectingAt: (point: number) => Scenario;
 }
 

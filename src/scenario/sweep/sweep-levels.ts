@@ -34,7 +34,7 @@ export interface LevelRange {
 }
 
 export interface RangeOptions {
-  /** Of the range. */
+  /** Where the range is written. */
   readonly at: FieldPath;
   /** Whether its field takes whole numbers alone. */
   readonly isWhole: boolean;

@@ -25,13 +25,13 @@ import { checkVariedField } from "./varied-field.ts";
 export interface Axis {
   /** Its name in tables and charts: the path of its field; for several fields, the given label or all paths. */
   readonly name: string;
-  /** Of the fields, as `--set` takes them; at least one. */
+  /** The paths of the fields, as `--set` takes them; at least one. */
   readonly paths: readonly string[];
   /** At least one; of a random sample those that were drawn, in ascending order where they are numbers. */
   readonly levels: readonly Level[];
   /** How the levels lie: on a line of numbers, or as names without one. */
   readonly scale: "linear" | "log" | "names";
-  /** Of the numbers. */
+  /** The unit of the levels. */
   readonly unit: LevelUnit;
 }
 

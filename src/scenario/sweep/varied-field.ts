@@ -7,7 +7,7 @@ import { type FieldPath, show } from "../written.ts";
 
 /** A field that differs from run to run. */
 export interface VariedField {
-  /** Of a field of the scenario. */
+  /** The path of a field of the scenario. */
   readonly path: string;
   /** Its place in the section that varies it. */
   readonly at: FieldPath;

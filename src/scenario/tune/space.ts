@@ -42,12 +42,12 @@ export function readTuned(source: ScenarioSource): TunedScenario {
 
 /** What a protocol says of its options. */
 export interface TunableOptions {
-  /** Of their paths, such as `protocol.`. */
+  /** The common prefix of the options' paths, such as `protocol.`. */
   readonly prefix: string;
   readonly tunable: Tunable;
-  /** Of a module, whose options the scenario's schema does not know. */
+  /** The options that a module declares, which the scenario's schema does not know. */
   readonly specs: Readonly<Record<string, OptionSpec>>;
-  /** Of the options that the scenario's schema has no default for. */
+  /** The defaults of the options that the scenario's schema has no default for. */
   readonly defaults: Readonly<Record<string, OptionValue | undefined>>;
   /** Throws `ScenarioError` if the protocol refuses the options of this scenario. */
   readonly check: (scenario: Scenario) => void;

@@ -89,7 +89,7 @@ function problemOf({ metric: { name, worse }, direction }: Objective, earlier: r
   return `${better} of ${name} is better, so use "${other}"; "gossipsim explore" searches for the worst case`;
 }
 
-/** Of a range without `values` or `step`. */
+/** The number of levels of a range without `values` or `step`. */
 const usualLevels = 13;
 
 /** The values that a search may give a field; none if something is wrong with them. */

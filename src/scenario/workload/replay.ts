@@ -16,7 +16,7 @@ import { maxValueSize, type ReplayedInfo, type WorkloadItem } from "./settings.t
 export interface ReplayOptions {
   /** From when its times count. */
   readonly at: Time;
-  /** Of the run. */
+  /** The duration of the run. */
   readonly duration: Duration;
   readonly names: NodeNames;
   /** Placeholders in a key, which stand for a property of its node. */
@@ -102,7 +102,7 @@ class InfoReader {
   readonly #table: HeadedTable<Column>;
   readonly #units: Readonly<Record<Quantity, string>>;
   readonly #options: ReplayOptions;
-  /** The same few keys, sizes and times to live come again and again. */
+  /** Caches, since a trace repeats a few keys, sizes and TTLs many times. */
   readonly #keys = new Map<string, string>();
   readonly #numbers = new Map<string, number>();
 

@@ -51,7 +51,9 @@ export interface ApplicationItem {
 }
 
 export interface ModuleCode {
-  /** Of the entry, as the user would name it: empty, or with a slash at its end. It does not affect a run. */
+  /**
+   * The folder of the entry, as the user would name it: empty, or with a slash at its end. It does not affect a run.
+   */
   readonly folder: string;
   /** The entry first; paths are relative to the folder. */
   readonly files: readonly { readonly path: string; readonly text: string }[];

@@ -29,7 +29,7 @@ export function badnessOf(goal: Goal, trial: Trial): number {
   if (isCensored(trial, name)) return Number.POSITIVE_INFINITY;
   const value = metrics[name] ?? null;
   if (value !== null) return worse === "lower" ? -value : value;
-  // Of the others, a run without a value had nothing to measure.
+  // For all other metrics, a missing value means that there was nothing to measure.
   return /^(?:membership|settled|detection|recovery)\.(?!bytes)/.test(name)
     ? Number.POSITIVE_INFINITY
     : Number.NEGATIVE_INFINITY;

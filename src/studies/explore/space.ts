@@ -18,7 +18,7 @@ export interface Space {
   readonly fields: readonly ExploredField[];
   /** With a share for each field; null: as it is written. */
   readonly treeAt: (shares: readonly number[] | null) => WrittenMapping;
-  /** The same, complete; null where the values do not go together. */
+  /** The resolved scenario for these shares; null if the values conflict. */
   readonly scenarioAt: (shares: readonly number[] | null) => Scenario | null;
   /** What differs from the scenario, as `--set` takes it. */
   readonly settingsAt: (shares: readonly number[] | null) => string[];

@@ -99,7 +99,7 @@ function readQuestion(given: Arguments): ExplainRequest["question"] {
   return { about: "metric", metric: readMetric(metric ?? "") };
 }
 
-/** Of a distribution, its name alone stands for its worst value. */
+/** Reads a metric's name. The bare name of a distribution means its worst value. */
 function readMetric(text: string): MetricName {
   const name = distributions.includes(text) ? `${text}.max` : text;
   const metric = metricByName.get(name)?.name;

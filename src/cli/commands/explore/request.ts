@@ -6,13 +6,13 @@ export interface ExploreRequest {
   readonly runs: number;
   /** Milliseconds after which no more runs begin; null for no limit. */
   readonly timeoutMs: number | null;
-  /** Of the search; another one searches elsewhere. */
+  /** The seed of the search; another seed searches elsewhere. */
   readonly seed: number;
   /** Runs to make the worst scenario smaller; 0 leaves it as it is. */
   readonly shrinkRuns: number;
   /** Runs at a time. */
   readonly jobs: number;
-  /** Of reports, as the user would name it. */
+  /** The folder for reports, as the user would write it. */
   readonly out: string;
   readonly charts: ChartFormat;
   readonly json: boolean;

@@ -104,7 +104,7 @@ function isAboutNever({ goal, worst }: WorstRun): boolean {
   return goal.kind === "metric" ? !Number.isFinite(worst.badness) : /is missing$/.test(worst.failures[0]?.name ?? "");
 }
 
-/** The same failure; and where something came late, it must not be that it never comes. */
+/** Whether a trial shows the worst run's failure. "Never happened" does not count as a case of "happened late". */
 function showsTheSame({ goal, worst }: WorstRun, trial: Trial): boolean {
   if (goal.kind === "violation") return trial.failures.some(({ name }) => name === worst.failures[0]?.name);
   const comes = Number.isFinite(badnessOf(goal, trial));

@@ -10,7 +10,7 @@ import { createTrials, type Trials } from "./run-trials.ts";
 import { trialFormat } from "./trial-journal.ts";
 
 export interface TrialsOptions {
-  /** Of the report, as the user would name it; the journal is beside it. */
+  /** The report's folder, as the user would write it; the journal is beside it. */
   readonly folder: string;
   /** How many runs there will be, for the progress shown. */
   readonly total: number;

@@ -17,7 +17,7 @@ export interface ScenarioRuns {
   /** At least one. */
   readonly runs: readonly Run[];
   readonly failed: readonly FailedRun[];
-  /** Of the first run; null: none was made. */
+  /** The recording of the first run; null if none was made. */
   readonly recording: Uint8Array | null;
   /** What each node knew in it, as a zip archive; null: nobody asked. */
   readonly statuses: Uint8Array | null;

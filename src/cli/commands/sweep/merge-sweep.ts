@@ -35,7 +35,7 @@ export async function mergeSweep(
   const older = journals.filter((journal) => isOlderJournal(journal, io.cwd));
   const others = journals.filter((journal) => !older.includes(journal));
   const old = await readOlderJournals(older, plan, io.cwd);
-  // Also with --quiet: the report is not all that was asked for.
+  // Warn even with --quiet, since the report is incomplete.
   const warn = (lines: readonly string[]) => io.err(lines.map((line) => `gossipsim: ${visibleText(line)}\n`).join(""));
   return withJournals(others, { format: sweepFormat, cwd: io.cwd }, async (readers) => {
     const found = foundRuns(plan, readers, old.runs);

@@ -20,7 +20,7 @@ export const scenarioFile = "scenario.yaml";
 export function writeTapped(
   tapped: {
     readonly out: string;
-    /** Of the node that was tapped. */
+    /** The address of the node that was tapped. */
     readonly address: string;
     readonly cluster: ObservedCluster;
     readonly trace: RecordedTrace;

@@ -24,7 +24,7 @@ export function regionalPolicy(own: Partial<RegionalSettings> = {}): PolicyFacto
 }
 
 const maxLinks = 64;
-/** Of the spare links to members that a node dials in its search for the sentinel. */
+/** The most spare links to members that a node dials while it searches for the sentinel. */
 const maxSpare = 2;
 
 class RegionalPolicy implements Policy, Place {

@@ -78,7 +78,8 @@ export class Infos {
   }
 
   /**
-   * The same info with one more hop (S5), at a node that will send it on in this dialect. The caller has to release it.
+   * A copy of the info with one more hop (S5), at a node that will send it on in this dialect. The caller has to
+   * release it.
    */
   relayed(info: InfoId, dialect: Dialect): InfoId {
     const hops = this.hopsOf(info);
@@ -161,7 +162,7 @@ export function shareFact(a: InfoId, b: InfoId): boolean {
   return (a ^ b) <= hopsMask;
 }
 
-/** Of two copies of one fact: whether a peer's, with one more hop, has fewer hops than the own. */
+/** Whether a peer's copy of an info, after one more hop, still has fewer hops than this node's copy. */
 export function isShorterWay(ofPeer: InfoId, own: InfoId): boolean {
   return ofPeer + 1 < own;
 }

@@ -8,7 +8,7 @@ export interface CapturedPacket {
   readonly data: Buffer;
 }
 
-/** Of a pcap file, by its first bytes: whether it is little-endian, and nanoseconds in a unit of its times. */
+/** Maps a pcap file's magic number to its byte order and the nanoseconds in its unit of time. */
 const pcapKinds: ReadonlyMap<number, { readonly isLittle: boolean; readonly unit: bigint }> = new Map([
   [0xd4c3b2a1, { isLittle: true, unit: 1000n }],
   [0xa1b2c3d4, { isLittle: false, unit: 1000n }],

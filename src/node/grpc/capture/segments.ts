@@ -51,7 +51,7 @@ function tcpIn(ip: Buffer, time: bigint): Segment | null {
   const addresses = isVersion6 ? [ip.subarray(8, 24), ip.subarray(24, 40)] : [ip.subarray(12, 16), ip.subarray(16, 20)];
   const [source = "", target = ""] = addresses.map((address) => address.toString("hex"));
   const length = isVersion6 ? 40 + ip.readUInt16BE(4) : ip.readUInt16BE(2);
-  // Of length 0 where the network card cuts the packet later.
+  // The length is 0 when the network card segments the packet later (offloading).
   const tcp = ip.subarray(isVersion6 ? 40 : (ip.readUInt8(0) & 15) * 4, length === 0 ? ip.length : length);
   const flags = tcp.readUInt8(13);
   return {

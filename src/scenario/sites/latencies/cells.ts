@@ -14,14 +14,14 @@ export interface LatencyTableOptions {
   readonly values?: "round-trip" | "one-way";
   /** One-way latency between two hosts of a site for which the table says none. */
   readonly within: Duration;
-  /** Of the sites, for a matrix without them. */
+  /** The names of the sites, for a matrix without them. */
   readonly names?: readonly string[];
   /** The column of a list that is meant. */
   readonly column?: string;
-  /** Of numbers without one. */
+  /** The unit of numbers without one. */
   readonly unit?: "ns" | "us" | "ms" | "s";
   readonly decimal?: DecimalMark;
-  /** Of a table that has nothing but numbers. */
+  /** The layout of a table that has nothing but numbers. */
   readonly layout?: "matrix" | "pairs";
 }
 

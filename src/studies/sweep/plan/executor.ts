@@ -13,7 +13,7 @@ export interface Executor {
   readonly runner: SweepRunner;
   /** For messages: `on 2 threads`. */
   readonly where: string;
-  /** Of the runs of these points; null when there is no way to tell. */
+  /** Estimates the cost of the runs of these points; null when there is no way to tell. */
   readonly estimate: (points: readonly number[]) => Promise<SweepEstimate | null>;
 }
 

@@ -93,8 +93,8 @@ export function scenarioOf(study: Study, point: number): Scenario {
 }
 
 /**
- * The same with the expectations of the study, where they apply: a window or a list of nodes may not fit every point.
- * Throws `UserError`.
+ * A point's scenario with the expectations of the study, where they apply: a window or a list of nodes may not fit
+ * every point. Throws `UserError`.
  */
 export function expectingScenarioOf(study: Study, point: number): Scenario {
   try {

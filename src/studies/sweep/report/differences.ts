@@ -26,7 +26,9 @@ export interface LevelDifference {
   /** Seeds for which both have a value: the mean is over them. */
   readonly count: number;
   readonly mean: number | null;
-  /** Of the mean, 95 % (Student); null for fewer than two seeds, and where a value is censored. */
+  /**
+   * The 95 % confidence interval of the mean (Student); null for fewer than two seeds, and where a value is censored.
+   */
   readonly interval: readonly [number, number] | null;
   /** The mean over that of the reference over the same seeds; null where that is 0. */
   readonly relative: number | null;
@@ -74,7 +76,7 @@ function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {
   return a.seeds.filter((seed) => seeds.has(seed));
 }
 
-/** Of `after` less `before`, over the seeds that finished at both. */
+/** `after` minus `before`, paired over the seeds that finished at both points. */
 export function pairedDifference(name: MetricName, before: PointStatistics, after: PointStatistics) {
   const { worse } = assertDefined(metricByName.get(name));
   const [old, now] = [valuesBySeed(metricAt(before, name)), valuesBySeed(metricAt(after, name))];

@@ -63,7 +63,7 @@ function absence({ sweep, points, runs }: SweepAnalysis, name: MetricName): stri
   return [`${name} has no value in ${count} of ${countOf(runs.finished, "run")}, ${where}`];
 }
 
-/** Of several combinations of the other axes those with the least and the greatest exponent, where they differ. */
+/** Describes growth along an axis. If it depends on the other axes, gives the smallest and the largest exponent. */
 function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, name: MetricName): string[] {
   const laws = growths
     .filter((growth): growth is Growth & { law: PowerLaw } => growth.law !== null)
@@ -108,7 +108,7 @@ function effectsOf(
   if (sweep.seeds.length < 2) return { clear: [], unclear: [] };
   const { name: variable, levels } = assertDefined(sweep.axes[axis]);
   const label = (point: number) => levels[sweep.points[point]?.[axis] ?? 0]?.label ?? "";
-  /** Of the one of the two that looks better. */
+  /** The caveat applies to whichever of the two points looks better. */
   const caveat = ({ point, reference, seeds }: LevelDifference) => {
     const [ahead, behind] = seeds !== null && seeds.better < seeds.worse ? [reference, point] : [point, reference];
     const shortfall = deliveryGapOf(points[ahead]?.delivery ?? [], points[behind]?.delivery ?? []);

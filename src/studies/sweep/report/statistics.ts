@@ -22,11 +22,11 @@ export interface SweepStatistics {
 export interface PointStatistics {
   readonly point: number;
   readonly levels: PointLevels;
-  /** Of the runs that finished. */
+  /** The seeds of the runs that finished. */
   readonly seeds: readonly number[];
   /** For each metric, by name. */
   readonly metrics: ReadonlyMap<MetricName, MetricStatistics>;
-  /** Of each finished run, the metrics that say how much it delivered. */
+  /** The delivery metrics of each finished run. */
   readonly delivery: Delivery;
   /** What it lost and another point of the sweep did not; null for nothing. */
   readonly loss: string | null;
@@ -52,7 +52,7 @@ export interface SeedValue {
   readonly censored: boolean;
 }
 
-/** Of one of the metrics that were asked for. */
+/** A point's statistics for one of the requested metrics. */
 export function metricAt(point: PointStatistics | undefined, name: MetricName): MetricStatistics {
   return assertDefined(point?.metrics.get(name));
 }

@@ -72,7 +72,7 @@ function list(lines: readonly string[]): string {
   return lines.map((line) => `- ${line}`).join("\n");
 }
 
-/** Of several fields that advance together also what each is at each level. */
+/** Describes an axis. If several fields advance together, also lists their values at each level. */
 function axisLine(axis: Axis): string {
   const { name, paths, levels } = axis;
   const head = `- **${plain(name)}:** ${plain(formatLevels(axis))}.`;

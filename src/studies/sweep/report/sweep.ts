@@ -7,13 +7,13 @@ import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 
 /** A sweep and its results so far. */
 export interface SweepResult {
-  /** Of the scenario that is swept. */
+  /** The name of the scenario that is swept. */
   readonly name: string;
   readonly description: string;
   readonly axes: readonly Axis[];
   /** Every point of the grid, or every sample, by its number from 0. */
   readonly points: readonly PointLevels[];
-  /** Of each point, the same. */
+  /** The seeds, which all points share. */
   readonly seeds: readonly number[];
   /**
    * What is drawn against the parameters; not empty. The first time and the first size, or else rate, make the plane of

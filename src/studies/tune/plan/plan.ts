@@ -22,7 +22,7 @@ export interface TuningRequest {
   readonly runs: number | null;
   readonly confirm: number | null;
   readonly seeds: readonly number[] | null;
-  /** Of the search itself. */
+  /** The seed of the search itself. */
   readonly seed: number;
 }
 

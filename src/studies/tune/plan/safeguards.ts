@@ -60,7 +60,7 @@ function countsLosses({ metric, share }: Expectation): boolean {
 
 const unlessExpected = "required unless expect has a limit for it";
 
-/** Of a metric that should be 100 %. A loss of `least` is always allowed, and one above `most` never. */
+/** A safeguard for a metric that should be 100 %. A loss of `least` is always allowed, and one above `most` never. */
 function share(metric: string, least: number, most: number): Safeguard {
   return {
     subject: metric,

@@ -4,7 +4,7 @@ import type { MetricUnit } from "../../../scenario/metrics/catalog.ts";
 /** What `tune` has found, as `tuning.json` holds it. Values are in base units. */
 export interface TuningResult {
   readonly format: "gossipsim-tuning/1";
-  /** Of the scenario. */
+  /** The name of the scenario. */
   readonly name: string;
   /**
    * `tuned`: use `recommended`. `unchanged`: the present settings meet the requirements, and nothing was confirmed to
@@ -48,7 +48,7 @@ export interface TunedSettings {
   readonly set: string;
   /** Repeats the runs of `seeds`. */
   readonly command: string;
-  /** The same settings for the real program; null where the protocol names none. */
+  /** The settings in the real program's configuration format; null if the protocol has none. */
   readonly configuration: WrittenConfiguration | null;
   /** Those of `metrics`: of the confirmation, if they got that far. */
   readonly seeds: readonly number[];
@@ -103,7 +103,7 @@ export interface TriedCandidate {
   readonly meets: boolean;
   /** Those that it fails, if it meets everything else. */
   readonly safeguards: readonly string[];
-  /** Of the objectives; null without exact values. */
+  /** The means of the objectives; null without exact values. */
   readonly means: readonly number[] | null;
 }
 

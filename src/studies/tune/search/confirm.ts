@@ -20,7 +20,7 @@ export function reserveOf(problem: Problem): number {
   return Math.max(2 * seeds.confirmation, Math.min(wanted, Math.floor((objectives > 1 ? 0.5 : 0.4) * budget)));
 }
 
-/** Of a Pareto front. */
+/** How many points of a Pareto front go on to confirmation. */
 export function finalistCount({ budget, seeds }: Problem): number {
   return Math.min(24, Math.max(2, Math.floor(budget / 4 / seeds.confirmation)));
 }

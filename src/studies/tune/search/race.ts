@@ -20,7 +20,7 @@ export class Race {
   readonly problem: Problem;
   /** In the order in which they were first run; the present settings first. */
   readonly candidates: Candidate[] = [];
-  /** Also those that a journal held. */
+  /** Runs charged to the budget, including those read from the journal. */
   spent = 0;
   readonly #byLevels = new Map<string, Candidate | "invalid">();
 

@@ -87,7 +87,7 @@ export function leadOver(front: Standings["front"], scores: readonly number[]): 
   return least;
 }
 
-/** Of the mean over the first seeds, against that over all. */
+/** The error of a mean over the first seeds, relative to the mean over all seeds. */
 interface SeedError {
   readonly bias: number;
   readonly deviation: number;
