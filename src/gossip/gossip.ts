@@ -200,7 +200,7 @@ export class Gossip {
     return this.#storeMap.nodeOf(storeId);
   }
 
-  /** Q2. */
+  /** Whether the node considers its gossip stalled (Q2). */
   get isStalled(): boolean {
     return this.#node.isStalled;
   }

@@ -38,7 +38,7 @@ export interface InfoFields extends InfoRecordFields {
 export class InfoRecord {
   readonly key: Key;
   readonly value: Value;
-  /** That of the value. */
+  /** The timestamp of the value. */
   readonly time: Stamp;
   readonly originStamp: Stamp;
   readonly ttlStamp: Stamp;
@@ -128,7 +128,7 @@ export class Info implements InfoFields {
     return this.record.length + optional(this.hops) + optional(this.peerId);
   }
 
-  /** S2. */
+  /** Whether the info's time to live has run out (S2). */
   isExpired(now: Stamp): boolean {
     return this.record.ttlStamp <= now;
   }

@@ -156,7 +156,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     return added;
   }
 
-  /** M6, L5. */
+  /** Publishes the list of this node's outgoing connections (M6, L5). */
   publishClients(): void {
     const { clientsInterval, clientsTtl } = this.options;
     if (!Number.isFinite(clientsInterval) || this.nodeId === 0) return;
@@ -164,7 +164,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.publish([{ key: clientsKey(this.nodeId), data: ascii(peers.join(",")), ttl: clientsTtl }]);
   }
 
-  /** L1. */
+  /** Starts a client for this address (L1). */
   dial(address: string, cause: DialCause): void {
     const client = new Client(this, address);
     this.outgoing.addPlaceholder();
@@ -295,7 +295,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     return this.store.get(key)?.value.bytes;
   }
 
-  /** N4. */
+  /** Adapts the connection limit to the size of the cluster (N4). */
   recomputeMaxPeers(nodes: number): void {
     const { outgoing, incoming } = this.policy.limits(nodes);
     this.outgoing.maxSize = outgoing;

@@ -68,7 +68,7 @@ const blockSize = 1 << blockBits;
 const maxBlocks = 6;
 /** Up to this many events probably stay in the processor's caches, and need no prefetching. */
 const fitInCache = 20_000;
-/** As many as an integer has bits. */
+/** One list for each bit of an integer. */
 const lists = 32;
 
 /** Priority queue by time, then by node, then by order of pushing. */

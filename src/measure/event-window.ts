@@ -160,7 +160,7 @@ function withBytes(what: string, bytes: number): string {
   return `${what.padEnd(16)}${formatCount(bytes).padStart(8)} B`;
 }
 
-/** Those that are not zero, some with the number of things that they are for. */
+/** Formats the non-zero parts, with their counts where there are any. */
 function formatParts(parts: Readonly<Record<string, number>>, counts: Readonly<Record<string, number>> = {}): string {
   return Object.entries(parts)
     .filter(([, bytes]) => bytes !== 0)

@@ -23,7 +23,7 @@ export class KeyGroups<T> {
     return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
   }
 
-  /** That of the info at this place in the delta. Reads the infos as objects only if the key is new. */
+  /** The group of the info at this place in the delta. Reads the infos as objects only if the key is new. */
   inMessage(message: TracedMessage, place: number): T {
     const index = message.keyIndexAt(place);
     return this.#byKey.get(index) ?? assertDefined(message.delta.map(this.of, this)[place]);

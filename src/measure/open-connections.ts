@@ -26,7 +26,7 @@ export interface ConnectionHooks {
 
 export interface OpenConnections
   extends Required<Pick<Probe, "borrowsMessages" | "nodeUp" | "nodeDown" | "messageReceived" | "connection">> {
-  /** Those of which a node is an end, while either end holds them. */
+  /** A node's connections that at least one end still holds. */
   of(node: number): Iterable<OverlayEdge>;
   /** The open ones, by client and then by server. */
   all(): OverlayEdge[];

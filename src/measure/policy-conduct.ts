@@ -14,11 +14,11 @@ export interface Occurrences {
 export interface PolicyConduct {
   /** Dials of the bootstrap loop. */
   readonly searched: Occurrences;
-  /** Those of them by a node whose sentinel had expired while a newer one had not. */
+  /** The dials by a node whose sentinel had expired while a newer one had not. */
   readonly missedSentinel: Occurrences;
   /** Dials of addresses that `peers` or `shortcut` named. */
   readonly named: Occurrences;
-  /** Those of them to an address that no node has; with the last such address. */
+  /** The dials to an address that no node has; with the last such address. */
   readonly misdialled: Occurrences & { readonly address: string | null };
   readonly rejected: Occurrences;
   readonly forwarded: Occurrences;

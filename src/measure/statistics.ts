@@ -88,7 +88,7 @@ export function summarizeTally(tally: ReadonlyMap<number, { readonly count: numb
 /** With fewer seeds an interval is too wide to be useful: with two, 18 times as wide as their difference. */
 export const minSeedsForInterval = 5;
 
-/** Over several runs that have a value. */
+/** A metric's statistics over the runs that have a value. */
 export interface Replicated {
   readonly count: number;
   readonly mean: number;
@@ -100,7 +100,7 @@ export interface Replicated {
   readonly interval: readonly [number, number] | null;
   /** The first of the highest, or of the lowest. */
   readonly worst: { readonly seed: number; readonly value: number };
-  /** Those that are only lower bounds, because the value of a run is. Absent: none. */
+  /** The statistics that are only lower bounds, because a run's value is censored. Absent if there are none. */
   readonly censored?: readonly ("mean" | "median" | "worst")[];
 }
 

@@ -26,8 +26,8 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
 export type WindowedProbes = ReturnType<typeof windowedProbes>;
 
 /**
- * Those that see the window alone, beside those of the whole run that series and phases need; none where the window is
- * the whole run.
+ * The probes that see only the window, beside those of the whole run that series and phases need; none where the window
+ * is the whole run.
  */
 export function restricted(window: Part, { age, ...others }: WindowedProbes): Probe[] {
   // The age depends on events before the window too.

@@ -19,6 +19,6 @@ export interface TuningContext {
   readonly preset: string;
   /** In base units. */
   readonly options: Readonly<Record<string, unknown>>;
-  /** Those that the scenario optimizes or limits. */
+  /** The metrics that the scenario optimizes or limits. */
   readonly metrics: readonly string[];
 }

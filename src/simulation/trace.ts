@@ -81,9 +81,9 @@ export interface Probe<Of extends Traced = Traced> {
 }
 
 /**
- * Those of the network, and those on both hosts: the sender's processor begins to work on it (`begun`), and is done
- * (`processed`); the receiver's end of the stream reads it (`read`), and its processor begins to work on it (`begun`).
- * `messageReceived` says when that is done.
+ * The points that a message passes in the network and on both hosts: the sender's processor begins to work on it
+ * (`begun`), and is done (`processed`); the receiver's end of the stream reads it (`read`), and its processor begins to
+ * work on it (`begun`). `messageReceived` says when that is done.
  */
 export type MessageWaypoint = Waypoint | "begun" | "processed" | "read";
 

@@ -32,7 +32,7 @@ const span = 50 * millisecond;
 export function captureExporter({ scenario, to, notes }: ExportOptions): Exporter {
   const followed = new Map<object, Followed>();
   const codec = new Codec(cockroachSettings(scenario).dialect);
-  /** Those of connections that are not over. */
+  /** The streams of connections that are still open. */
   const streams = new Map<object, FollowedStream>();
   let connectionCount = 0;
   let streamCount = 0;

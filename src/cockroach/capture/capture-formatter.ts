@@ -20,7 +20,7 @@ interface Captured {
 }
 
 const serverPort = 26_257;
-/** Those that Linux gives to clients. */
+/** Linux's range of ephemeral ports. */
 const clientPorts = { first: 32_768, count: 28_000 } as const;
 
 /**

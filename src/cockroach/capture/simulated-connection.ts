@@ -126,14 +126,14 @@ export class SimulatedConnection {
     return endStream([...this.#streams.values()].at(-1) ?? 1);
   }
 
-  /** Those that clients open are odd. */
+  /** The next HTTP/2 stream id. Streams that clients open have odd ids. */
   #newStream(): number {
     this.#lastStream += 2;
     return this.#lastStream;
   }
 }
 
-/** As long as addresses are in a run. */
+/** A host name of the same length as the addresses in a run. */
 function nameOf({ id }: Address): string {
   return `node${String(id).padStart(5, "0")}:26257`;
 }

@@ -94,7 +94,7 @@ function partOf(value: Plain, name: string): Plain {
   return typeof part === "object" && part !== null ? (part as Plain) : {};
 }
 
-/** As YAML has it in one line. */
+/** Formats a value as one line of YAML. */
 function textOf(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(textOf).join(", ")}]`;
   if (typeof value !== "object" || value === null) return String(value);

@@ -16,7 +16,7 @@ export interface Build extends Patched {
 
 /** What the nodes run. Builds that behave alike are one object. */
 export interface ClusterSoftware {
-  /** That of most nodes. */
+  /** The build that most nodes run. */
   readonly usual: Build;
   /** By node, in their order. */
   readonly builds: readonly Build[];

@@ -167,7 +167,7 @@ export class Ledger {
   }
 }
 
-/** S7. */
+/** Whether an info is a start marker (S7). */
 export function isMarker({ key }: Info): boolean {
   return key.startsWith("node:");
 }

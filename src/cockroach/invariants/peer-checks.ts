@@ -201,7 +201,7 @@ export class PeerChecks {
     );
   }
 
-  /** S10, M4. */
+  /** Checks that a node culled its least useful client (S10, M4). */
   #checkCulled(time: number, node: NodeRecord, culled: number): void {
     const origins = new Map<number, Set<number>>(node.state.outgoing.ids().map((id) => [id, new Set()]));
     for (const { peerId, nodeId, ttlStamp } of node.infos.values()) {

@@ -98,7 +98,7 @@ export class AddressBook {
     this.#bootstrapAddresses.add(address, nodeId);
   }
 
-  /** D4. */
+  /** Erases the descriptor of another node that had this address (D4). */
   #erasePreviousOwner(address: string, nodeId: number): void {
     const previous = this.#bootstrapAddresses.ownerOf(address);
     if (previous === 0 || previous === nodeId) return;
@@ -114,7 +114,7 @@ export class AddressBook {
 /** The descriptor in the value of a `node:` key; null for what is none. */
 export const parseNode = parseOnce(decodeNodeDescriptor);
 
-/** D1. */
+/** Whether a descriptor marks a removed node (D1). */
 function isTombstone({ nodeId, address }: NodeDescriptor): boolean {
   return nodeId === 0 && address === "";
 }

@@ -23,7 +23,7 @@ export class Bootstrap implements Loops {
   readonly #interval: number;
   readonly #loop: Activity;
   #resolvers: string[] = [];
-  /** Those of the resolvers that the node was not given, by the index of the address. */
+  /** The addresses that the node learned rather than was given, by address index. */
   #learned = new IdMap<true>();
   #index = 0;
   /** Addresses that a bootstrap attempt is under way to (T3). */

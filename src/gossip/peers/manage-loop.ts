@@ -98,7 +98,7 @@ export class ManageLoop implements Loops {
     if (Number.isFinite(interval)) timer.setTimer(interval);
   }
 
-  /** M1. */
+  /** The time until a timer next fires (M1). */
   #interval(timer: Timer): number {
     const { options, environment } = this.#node;
     if (timer === "clients") return options.clientsInterval;
@@ -144,7 +144,7 @@ export class ManageLoop implements Loops {
     return event;
   }
 
-  /** M2. */
+  /** Handles the end of a client's connection (M2). */
   #handleDisconnected(client: Client): void {
     this.#awaitsDisconnect = false;
     this.#node.ended(client);

@@ -41,7 +41,7 @@ export class Callbacks {
   readonly #newQueue: () => CallbackQueue;
   readonly #shared: CallbackQueue;
   #registrations: Registration[] = [];
-  /** Those of registrations that have a worker of their own. */
+  /** The queues of registrations that have a worker of their own. */
   #ownQueues: readonly CallbackQueue[] = none;
   /**
    * What #callsFor answers, by the match class of the key and `all` (the lowest bit), until a registration comes or
@@ -100,7 +100,7 @@ export class Callbacks {
     return queue;
   }
 
-  /** K3. */
+  /** Queues the callbacks that match an info (K3). */
   queue(info: Info, changed: boolean): void {
     const { together, isRead, apart } = this.#callsFor(info.record.key, changed || this.#all);
     if (isRead) this.#shared.add(info, together);

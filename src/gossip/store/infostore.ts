@@ -62,7 +62,7 @@ export class InfoStore {
   /** This node's id; 0 until the cluster has assigned one. */
   nodeId: number;
   readonly highWater: HighWater;
-  /** That of its records, so it may have keys that only other nodes or messages hold. */
+  /** The key table shared with the records, so it may have keys that only other nodes or messages hold. */
   readonly keyTable: KeyTable;
   /** The indices of the keys, in the order in which their infos entered. */
   readonly arrivals = new ChangeLog();
@@ -209,7 +209,7 @@ export class InfoStore {
     return time > oldTime || (time === oldTime && hops < this.#infos.hopsOf(old));
   }
 
-  /** S3. */
+  /** The info under a key, unless it has expired (S3). */
   get(key: string): Info | undefined {
     const info = this.#find(key);
     if (info === undefined || !info.isExpired(this.#clock.now())) return info;
@@ -335,7 +335,7 @@ export class InfoStore {
   }
 
   /**
-   * Those of the last `arrivals` infos that are still in the store. An arrival wakes all streams, and they ask for the
+   * The infos among the last `arrivals` that are still in the store. An arrival wakes all streams, and they ask for the
    * same one after the other: so the last answer is kept until the store changes.
    */
   #newsOf(arrivals: number): Delta {

@@ -14,8 +14,8 @@ export interface Stamps {
   /** Encoded bytes of all entries. */
   readonly length: number;
   /**
-   * Those that have changed since the previous message of the stream, in no particular order; all of them if that is
-   * unknown.
+   * The stamps that have changed since the previous message of the stream, in no particular order; all of them if that
+   * is unknown.
    */
   readonly changes: StampEntries;
   /** Ascending by node id. */

@@ -48,7 +48,7 @@ export interface CutOff {
   readonly nodes: number;
   /** The longest time in one piece for which there were any. */
   readonly longest: Duration;
-  /** Those that were still cut off at the end of the run; then `longest` is a lower bound. */
+  /** The nodes that were still cut off at the end of the run; then `longest` is a lower bound. */
   readonly atEnd: readonly number[];
 }
 

@@ -25,7 +25,7 @@ interface Followed {
   latest: SpreadVersion | null;
   /** The version whose value is the newest, which wrong clocks can make another than the latest. */
   newest: SpreadVersion | null;
-  /** Those that have not reached their whole audience. */
+  /** The versions that have not reached their whole audience. */
   readonly open: SpreadVersion[];
   /** The time of the value of each open version, in one array since each arrival searches them. */
   readonly valueTimes: ClockTime[];

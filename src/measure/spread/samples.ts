@@ -10,7 +10,7 @@ import { type GroupSamples, isComplete, type SpreadVersion, type Threshold, thre
 
 /** The live nodes that lack a version when the run ends. */
 export interface Shortfall {
-  /** For how long the first of them has. */
+  /** How long the longest-waiting node has lacked the version. */
   readonly age: Duration;
   /** At how many it is overdue, and the longest of the shortest paths to those. */
   readonly overdue: number;

@@ -71,7 +71,7 @@ export class Links {
     return this.#links.some(({ jitter }) => jitter !== undefined && jitter !== null);
   }
 
-  /** From now on a link takes so long. */
+  /** Changes a link's latency from now on. */
   setLatency(from: number, to: number, latency: Duration): void {
     const index = this.#links.findIndex((link) => link.from === from && link.to === to);
     this.#links[index] = { ...notNull(this.#links[index] ?? null), latency };
@@ -82,7 +82,7 @@ export class Links {
     return this.#route;
   }
 
-  /** From now on ways lead over other links. */
+  /** Changes the routing from now on. */
   setRoute(route: Route): void {
     this.#route = route;
     this.routeChanges++;

@@ -96,7 +96,7 @@ export class Rules {
     return false;
   }
 
-  /** Those that may ever change, rather than drop, what is sent from host to host. */
+  /** The rules that may ever change, rather than drop, what is sent from host to host. */
   changing(from: number, to: number): Rule[] {
     return this.#all.filter(({ verdict, link }) => !verdict.drop && link.includes(from, to));
   }

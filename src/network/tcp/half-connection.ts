@@ -49,7 +49,7 @@ export interface WholeConnection extends HostedConnection {
  */
 export class HalfConnection implements StreamCarrier, Socket, LossyLink, BlockedLink, WindowedLink, Alarmed {
   readonly connection: WholeConnection;
-  /** That of the sender. */
+  /** The sender's side. */
   readonly side: Side;
   readonly from: Endpoint;
   readonly to: Endpoint;

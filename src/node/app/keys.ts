@@ -30,7 +30,7 @@ export function isWellFormed(text: string): boolean {
   return !/\p{Surrogate}/u.test(text);
 }
 
-/** For messages. */
+/** Quotes a value for an error message. */
 export function quoted(value: unknown): string {
   if (typeof value !== "string") return typeof value === "function" ? "a function" : String(value);
   return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);

@@ -59,7 +59,7 @@ export class Listeners {
     if (result instanceof Promise) this.#platform.awaited(result, failed);
   }
 
-  /** Those that are there now, and still when their turn comes. */
+  /** Yields the current listeners, skipping any that are removed before their turn. */
   *#of(event: keyof NodeEvents): Generator<AnyListener> {
     const entries = this.#byEvent.get(event) ?? new Set();
     for (const entry of [...entries]) if (entries.has(entry)) yield entry.listener;

@@ -26,7 +26,7 @@ export class Replica {
   /** What is read beside the store: writes that wait for `release`, and after `freeze` everything. */
   #own = new Map<string, KeyVersion>();
   #phase: "holding" | "publishing" | "frozen" = "holding";
-  /** At least the bytes of all infos. */
+  /** An upper bound on the total size of all infos. */
   #bytes = 0;
 
   constructor(platform: Platform) {

@@ -46,7 +46,7 @@ export class Subscriptions {
   /** The key may have a new version. */
   changed(key: string): void {
     let count = this.#all.size;
-    // Those that a callback adds come last, and get their first call later.
+    // Subscriptions that a callback adds come last, and get their first call later.
     for (const subscription of this.#all) {
       if (count-- > 0 && key.startsWith(subscription.prefix)) this.#refresh(subscription, key);
     }

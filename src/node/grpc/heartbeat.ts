@@ -33,7 +33,7 @@ export interface Pong {
   /** The server's clock, in nanoseconds since 1970. */
   readonly time: bigint;
   readonly version: ServerVersion | null;
-  /** That of the ping; by default empty. */
+  /** The ping's text, echoed; empty by default. */
   readonly text?: string;
   /** Tells a node that was started with `--cluster-name` not to compare names. */
   readonly isOfAnyCluster?: true;

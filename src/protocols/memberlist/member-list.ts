@@ -12,7 +12,7 @@ type ListHost = Pick<Host, "id" | "nodes" | "now" | "random">;
  * are numbers in typed arrays.
  */
 export class MemberList {
-  /** With the dead that are not purged yet. */
+  /** The number of members, including dead ones that are not purged yet. */
   length = 0;
   /** How many are alive or suspect. */
   living = 0;

@@ -8,7 +8,7 @@ export interface CheckedScenario {
   readonly name: string;
   /** As the user named it. */
   readonly file: string;
-  /** Those that were run. */
+  /** The seeds that were run. */
   readonly seeds: readonly number[];
   /** In the order of the scenario's `expect`. */
   readonly expectations: readonly CheckedExpectation[];

@@ -45,7 +45,7 @@ function table(rows: readonly OverviewRow[]): string[] {
   ]);
 }
 
-/** Those that fail the check. */
+/** The states that fail the check. */
 const loudStates: readonly State[] = ["failed", "violated", "changed"];
 
 function section({ name, file }: CheckedScenario, lines: readonly string[]): string[] {

@@ -20,7 +20,7 @@ export interface ShownDivergence {
 
 export const uncomparedFingerprints = "fingerprints cannot be compared with those of an older gossipsim, only metrics";
 
-/** After an upgrade there may be dozens. */
+/** Shortens a list of names, since an upgrade may add dozens. */
 function someNames(names: readonly string[]): string {
   return names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more metrics`;
 }

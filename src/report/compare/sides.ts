@@ -16,7 +16,7 @@ export interface NamedReport {
 /** The key figures of every side, over the seeds that all have. */
 export interface SideBySide {
   readonly seeds: readonly number[];
-  /** Those that some side has a value of. */
+  /** The columns in which at least one side has a value. */
   readonly columns: readonly SideColumn[];
   readonly sides: readonly SideFigures[];
 }

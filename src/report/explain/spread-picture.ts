@@ -74,7 +74,7 @@ const looks = {
   duplicate: { label: "duplicate", look: { colour: colours.third, dash: [5, 4] }, width: 2 },
 } as const;
 
-/** Those that came soon after the first copy. */
+/** The duplicates that arrived soon after the first copy. */
 function firstDuplicates({ copies, arrivals, publishedAt }: Spread, node: number): Copy[] {
   const arrivedAt = arrivals.find((arrival) => arrival.node === node)?.time ?? publishedAt;
   const until = publishedAt + 2 * (arrivedAt - publishedAt);

@@ -154,7 +154,7 @@ function hopCounts(arrivals: readonly Arrival[]): string {
   return words.join(", ");
 }
 
-/** Over the whole ways to all nodes. */
+/** Sums the delays along the paths to all nodes. */
 function totalDelays(spread: Spread): Delays {
   const path = pathFinder(spread);
   return sumOfDelays(spread.arrivals.flatMap(({ node }) => path(node).map(({ delays }) => delays)));

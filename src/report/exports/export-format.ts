@@ -3,7 +3,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 /** By the extension of the file. */
 export const exportFormats = ["jsonl", "parquet", "pcapng", "om", "perfetto-trace", "graphml", "dot"] as const;
 
-/** Those that can be about some nodes or keys only. */
+/** The formats that can be limited to some nodes or keys. */
 export const selectable = {
   nodes: ["jsonl", "parquet", "pcapng", "perfetto-trace"],
   keys: ["jsonl", "parquet", "perfetto-trace"],

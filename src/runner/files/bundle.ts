@@ -22,7 +22,7 @@ export interface BundledCapture {
   readonly capture: Buffer;
 }
 
-/** Or why a file of a bundle could not be read, whose other files may be fine. */
+/** One file of a bundle, or the reason why it could not be read. */
 export type BundlePart = BundledText | BundledCapture | { readonly problem: string };
 
 /** The files about gossip in a `cockroach debug zip`, extracted or not. */

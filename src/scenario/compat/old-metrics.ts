@@ -1,7 +1,7 @@
 // The metrics of the two builds of 0.1.0, in the order of their catalogs. Journals of version 1 have values in this
 // order, and no names.
 
-/** At commit cbb1cd80. */
+/** The metrics that commit cbb1cd80 recorded. */
 export const metricsOfLaterBuild: readonly string[] = namesIn(`
   membership.time membership.share membership.lost settled.time dissemination.published dissemination.complete
   dissemination.overtaken dissemination.t50.* dissemination.t90.* dissemination.t99.* dissemination.t99.9.*
@@ -26,7 +26,7 @@ const addedByLaterBuild = namesIn(`
   recovery.connections recovery.dissemination
 `);
 
-/** At commit 2e5641a. */
+/** The metrics that commit 2e5641a recorded. */
 export const metricsOfEarlierBuild: readonly string[] = metricsOfLaterBuild.filter(
   (name) => !addedByLaterBuild.includes(name),
 );

@@ -199,7 +199,7 @@ export type MetricName = ListedMetricName | `protocol.${string}`;
  */
 export const metrics: readonly Metric<MetricName>[] = list;
 
-/** Those, and the ones that runs of CockroachDB's protocol do not have. */
+/** All metrics, including those that runs of CockroachDB's protocol lack. */
 export const listedMetrics: readonly Metric<MetricName>[] = [...list, ...ofViews];
 
 /** A protocol's own metric is described by its name alone, so that stored results open without the protocol's code. */

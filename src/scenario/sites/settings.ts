@@ -32,7 +32,7 @@ export interface Sites {
   readonly positions?: readonly Coordinates[];
   /** What was assumed where a file says nothing, for people. */
   readonly remarks: readonly string[];
-  /** Those of the remarks that cast doubt on the results. */
+  /** The remarks that cast doubt on the results. */
   readonly warnings?: readonly string[];
   /** How their file was read, for `validate`. */
   readonly reading?: string;

@@ -4,7 +4,7 @@ import type { SourcePosition } from "../scenario-error.ts";
 export interface WrittenGraph {
   readonly place: SourcePosition;
   readonly format: "GraphML" | "GML";
-  /** Those of the graph as a whole. */
+  /** The attributes of the graph as a whole. */
   readonly attributes: ReadonlyMap<string, string>;
   readonly nodes: readonly WrittenNode[];
   readonly edges: readonly WrittenEdge[];

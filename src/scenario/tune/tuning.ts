@@ -49,7 +49,7 @@ export function resolveTuning(declared: DeclaredTuning | undefined, tree: Writte
       const at = ["tune", path];
       const levels =
         values === "auto" ? null : (isWhole: boolean) => tunedLevels(tree, values, { at, isWhole, problems });
-      // For its mistakes.
+      // Called only to report mistakes.
       levels?.(false);
       return { path, place: placeOf(tree, at), levels };
     });

@@ -44,7 +44,7 @@ interface Partition {
 class Schedule {
   readonly #world: World;
   readonly #timeline: FaultTimeline;
-  /** Those of all faults, in the order in which they began. */
+  /** The partitions of all faults, in the order in which they began. */
   readonly #partitions: Partition[];
   readonly #index: number;
 

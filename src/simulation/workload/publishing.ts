@@ -45,7 +45,7 @@ export function publishing(item: Custom, random: Random, publishers: Publishers)
         scheduler.schedule(Math.max(1, wait), next, node);
       };
       const share = of === null ? 0 : Math.floor((interval * index) / of.length);
-      // Those of one node stay apart also where they have to wait for its start.
+      // One node's publications stay staggered even if they have to wait for its start.
       const first = () => (share === 0 ? next() : scheduler.schedule(share, next, node));
       scheduler.scheduleAt(begin, () => {
         if (publishers.hasStarted(node)) first();

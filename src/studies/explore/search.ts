@@ -87,7 +87,7 @@ export class Search {
 
 type Kind = "as written" | "random" | "badness" | "news";
 
-/** In turn. */
+/** The kinds of trial, which the search takes in turn. */
 const kinds: readonly Kind[] = ["as written", "badness", "news", "badness", "as written", "badness", "news", "random"];
 
 const maxSeed = 1_000_000;

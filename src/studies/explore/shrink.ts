@@ -193,7 +193,7 @@ function timeOf(value: unknown): number | null {
   return parseDuration(value);
 }
 
-/** To its first digit. */
+/** Rounds a time to one significant digit. */
 function roundTime(time: number): number {
   return Math.round(Number(time.toPrecision(1)));
 }

@@ -63,8 +63,8 @@ export class PeerChoice {
   }
 
   /**
-   * Those above a stand-in may be alive and merely out of its reach, and so may a root's children. Another region would
-   * join the parts; without one, the node links to each branch of its own tree that does not come to it.
+   * The nodes above a stand-in may be alive and merely out of its reach, and so may a root's children. Another region
+   * would join the parts; without one, the node links to each branch of its own tree that does not come to it.
    */
   #bridge(overlay: RegionalOverlay, earlier: ReadonlyMap<number, number>): void {
     const peers = new Set(this.#links.map(({ peerId }) => peerId));

@@ -20,7 +20,7 @@ export function segmentIn(packet: CapturedPacket): Segment | null {
     const network = networkPacketIn(packet);
     return network === null ? null : tcpIn(network, packet.time);
   } catch (error) {
-    // Its end is missing.
+    // The packet is truncated.
     if (error instanceof RangeError) return null;
     throw error;
   }

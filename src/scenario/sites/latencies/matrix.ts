@@ -106,7 +106,7 @@ function valueColumns({ header, body, side }: MatrixLayout, cells: LatencyCells)
 const maxNotes = 10;
 
 interface MatrixSites {
-  /** Those of the columns come first. */
+  /** The sites' names, starting with the column headings. */
   readonly names: readonly string[];
   /** -1 after a mistake. */
   readonly siteOfRow: readonly number[];

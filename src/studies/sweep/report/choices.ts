@@ -33,7 +33,7 @@ export function choicesIn(axes: readonly Axis[], points: readonly PointStatistic
   return [...groups.values()].filter(({ points }) => points.length > 1).sort((a, b) => order(a.levels, b.levels));
 }
 
-/** Those that may be called the fastest or the cheapest of them. */
+/** The points that qualify to be called the fastest or the cheapest. */
 export function withoutLosers(points: readonly PointStatistics[]): PointStatistics[] {
   const losses = lossesAmong(points.map(({ delivery }) => delivery));
   return points.filter((_, index) => losses[index] === null);

@@ -13,7 +13,7 @@ import { measuredIn, type PointVerdict, type SweepResult, type SweepRun, shownMe
  */
 export interface SweepStatistics {
   readonly sweep: SweepResult;
-  /** Those that the sweep draws, then the other key metrics. */
+  /** The metrics that the sweep draws, then the other key metrics. */
   readonly metrics: readonly Metric<MetricName>[];
   /** By number. */
   readonly points: readonly PointStatistics[];

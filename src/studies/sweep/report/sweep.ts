@@ -48,12 +48,12 @@ export interface PointVerdict {
   readonly miss: number;
 }
 
-/** Those on which `expect` sets a limit. */
+/** The metrics on which `expect` sets a limit. */
 export function limitedMetrics({ expect }: SweepResult): MetricName[] {
   return [...new Set(expect?.limits.map(({ metric }) => metric as MetricName))];
 }
 
-/** Those that are drawn, then the others that have a limit. */
+/** The metrics that are drawn, then the others that have a limit. */
 export function shownMetrics(sweep: SweepResult): MetricName[] {
   return [...new Set([...sweep.metrics, ...limitedMetrics(sweep)])];
 }

@@ -139,7 +139,7 @@ export class CandidateRuns {
   }
 }
 
-/** Those that did not fail. */
+/** The runs that did not fail. */
 export function finishedAmong(runs: readonly CandidateRun[]): SweepRun[] {
   return runs.flatMap((run) => ("failure" in run ? [] : [run]));
 }

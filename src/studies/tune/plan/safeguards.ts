@@ -13,7 +13,7 @@ interface Safeguard {
   readonly subject: string;
   /** Less is better. Null without a value. */
   readonly lossIn: (runs: readonly SweepRun[]) => number | null;
-  /** From the loss of the present settings. */
+  /** The loss allowed, given the loss under the current settings. */
   readonly allowed: (usual: number) => number;
   /** A loss that counts as one when candidates are compared. */
   readonly unit: number;

@@ -50,9 +50,9 @@ export interface TunedSettings {
   readonly command: string;
   /** The settings in the real program's configuration format; null if the protocol has none. */
   readonly configuration: WrittenConfiguration | null;
-  /** Those of `metrics`: of the confirmation, if they got that far. */
+  /** The seeds behind `metrics`: the confirmation's, if these settings got that far. */
   readonly seeds: readonly number[];
-  /** On the seeds of the search too. */
+  /** Whether the settings meet the requirements, on the search's seeds too. */
   readonly meets: boolean;
   readonly requirements: readonly Requirement[];
   /** What did not reach every node, in words; null for nothing. */
@@ -101,7 +101,7 @@ export interface TriedCandidate {
   readonly foundAt: number;
   readonly seeds: number;
   readonly meets: boolean;
-  /** Those that it fails, if it meets everything else. */
+  /** The safeguards that it fails, if it meets everything else. */
   readonly safeguards: readonly string[];
   /** The means of the objectives; null without exact values. */
   readonly means: readonly number[] | null;

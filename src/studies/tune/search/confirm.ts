@@ -126,7 +126,7 @@ function neighboursOf({ levels }: Candidate, race: Race): Levels[] {
   );
 }
 
-/** Those that could still be confirmed and beat the present settings, the best first. */
+/** The candidates that could still be confirmed and beat the present settings, the best first. */
 function openByScore(race: Race): Candidate[] {
   const { search, confirmation } = race.problem.seeds;
   const standings = new Standings(race);

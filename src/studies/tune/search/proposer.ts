@@ -151,7 +151,7 @@ function observedIn(race: Race): Candidate[] {
 interface Guess {
   readonly levels: Levels;
   readonly costs: readonly Prediction[];
-  /** That it meets the requirements. */
+  /** The probability of meeting the requirements. */
   readonly chance: number;
   /** Falls when a point nearby is chosen. */
   weight: number;

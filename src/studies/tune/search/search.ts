@@ -10,7 +10,7 @@ export interface Searched {
   readonly race: Race;
   /** The leaders when the search ended; none if nothing meets the requirements. */
   readonly leaders: readonly Candidate[];
-  /** Those that were run on the seeds of the confirmation, in that order, without the present settings. */
+  /** The candidates that were run on the seeds of the confirmation, in that order, without the present settings. */
   readonly finalists: readonly Candidate[];
   /** Without leaders, the one that misses the requirements least. */
   readonly nearest: Candidate | null;
@@ -111,7 +111,7 @@ async function settleContenders(race: Race, proposer: Proposer): Promise<void> {
 /** Standard errors by which a candidate may trail the leaders and go on. */
 const hope = 2;
 
-/** Those with seeds to go that may yet lead, the most promising first. */
+/** The candidates with seeds to go that may yet lead, the most promising first. */
 function contenders(race: Race): Levels[] {
   const standings = new Standings(race);
   const { front } = standings;
