@@ -123,6 +123,12 @@ export function formatBytes(bytes: number): string {
   return scaled(bytes, steps, Number.POSITIVE_INFINITY) ?? "∞";
 }
 
+/** Bytes per second → `12.3 GB/month`, `4,560 GB/month`: always in the unit that prices are quoted in. */
+export function formatMonthly(bytesPerSecond: number): string {
+  const gigabytes = (bytesPerSecond * secondsPerMonth) / 1e9;
+  return `${gigabytes >= 100 ? formatCount(gigabytes) : significant(Number(gigabytes.toPrecision(12)))} GB/month`;
+}
+
 /** Bits per second → `850 bit/s`, `1.23 Mbit/s`; Infinity is `unlimited`. */
 export function formatRate(bitsPerSecond: number): string {
   const steps = ["bit/s", "kbit/s", "Mbit/s", "Gbit/s"].map((unit, index) => ({ unit, size: power(1000, index) }));
@@ -216,7 +222,17 @@ const rates: Units = {
   likely: ["Mbit/s"],
 };
 
-const byteRates: Units = { ...rates, expected: 'a rate with its unit such as "3 KiB/s"', likely: ["B/s"] };
+/** A month has 30 days. */
+export const secondsPerMonth = 30 * 86_400;
+
+const byteRates: Units = {
+  factors: new Map([
+    ...rates.factors,
+    ...prefixed({ M: 1e6, G: 1e9, T: 1e12, Gi: binary.Gi }, "B/month", 8 / secondsPerMonth),
+  ]),
+  expected: 'a rate with its unit such as "3 KiB/s"',
+  likely: ["B/s"],
+};
 
 const speeds: Units = {
   expected: 'a speed with its unit such as "200 km/ms"',

@@ -21,6 +21,7 @@ export interface Traffic {
   readonly total: number;
   readonly crossSite: number;
   readonly wire: number;
+  readonly crossSiteWire: number;
   readonly messages: number;
 }
 
@@ -62,11 +63,17 @@ export function bytesProbe(options: {
     identity: 0,
     envelope: 0,
     crossSite: 0,
+    crossSiteWire: 0,
     wire: 0,
     messages: 0,
   });
   const total = () => component.stamps + component.identity + component.envelope + component.infos;
   const wireTotal = () => sum(Object.values(wire));
+  const addWire = (time: Time, from: number, to: number, bytes: number) => {
+    const sums = series.at(time - start);
+    sums.wire += bytes;
+    if (hasSites && sites[from - 1] !== sites[to - 1]) sums.crossSiteWire += bytes;
+  };
 
   return {
     borrowsMessages: true,
@@ -94,19 +101,19 @@ export function bytesProbe(options: {
     messageReceived(_, node, { length }) {
       received.add(node, length);
     },
-    wireMessage(time, _, { messageBytes, compression, framing, tls, headers }) {
+    wireMessage(time, node, { messageBytes, compression, framing, tls, headers }, to) {
       wire.protobuf += messageBytes;
       wire.compression += compression;
       wire.framing += framing;
       wire.tls += tls;
       wire.headers += headers;
-      series.at(time - start).wire += messageBytes + compression + framing + tls + headers;
+      addWire(time, node, to, messageBytes + compression + framing + tls + headers);
     },
-    wireControl(time, _, component, bytes) {
+    wireControl(time, node, component, bytes, to) {
       // Acknowledgements are as frequent as messages, and a fixed property is faster than a computed one.
       if (component === "acknowledgements") wire.acknowledgements += bytes;
       else wire[component] += bytes;
-      series.at(time - start).wire += bytes;
+      addWire(time, node, to, bytes);
       for (const moment of moments) if (time <= moment.time) moment.wire += bytes;
     },
     ended(time) {
@@ -122,7 +129,13 @@ export function bytesProbe(options: {
     between(from, to) {
       const sum = (name: keyof Sums) => series.sum(name, from, to);
       const total = sumBy(components, (name) => sum(name));
-      return { total, crossSite: sum("crossSite"), wire: sum("wire"), messages: sum("messages") };
+      return {
+        total,
+        crossSite: sum("crossSite"),
+        wire: sum("wire"),
+        crossSiteWire: sum("crossSiteWire"),
+        messages: sum("messages"),
+      };
     },
     measurement() {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
@@ -180,7 +193,10 @@ type Components = Record<(typeof components)[number], number>;
 
 const components = ["infos", "stamps", "identity", "envelope"] as const;
 
-type Sums = Record<"infos" | "stamps" | "identity" | "envelope" | "crossSite" | "wire" | "messages", number>;
+type Sums = Record<
+  "infos" | "stamps" | "identity" | "envelope" | "crossSite" | "crossSiteWire" | "wire" | "messages",
+  number
+>;
 
 /** Several sums for each bin of time. */
 class BinnedSums<Name extends string> {

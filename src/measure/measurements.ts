@@ -307,6 +307,8 @@ export interface SteadyTraffic {
   readonly wireBytesPerSecond: number;
   readonly bytesPerSecondPerNode: number;
   readonly crossSiteBytesPerSecond: number;
+  /** Absent from reports before 0.3.0. */
+  readonly crossSiteWirePerSecond?: number;
   readonly messagesPerSecond: number;
 }
 

@@ -157,6 +157,7 @@ export function steadyValues(steady: SteadyTraffic | null): Values {
     "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
     "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,
     "steady.crossSiteBytesPerSecond": steady?.crossSiteBytesPerSecond ?? null,
+    "steady.crossSiteWirePerSecond": steady?.crossSiteWirePerSecond ?? null,
     "steady.messagesPerSecond": steady?.messagesPerSecond ?? null,
   };
 }

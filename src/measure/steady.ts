@@ -99,6 +99,7 @@ export function steadyTraffic({ from, to }: Span, sums: Traffic, nodes: number):
     wireBytesPerSecond: perSecond(sums.wire),
     bytesPerSecondPerNode: perSecond(sums.total) / nodes,
     crossSiteBytesPerSecond: perSecond(sums.crossSite),
+    crossSiteWirePerSecond: perSecond(sums.crossSiteWire),
     messagesPerSecond: perSecond(sums.messages),
   };
 }

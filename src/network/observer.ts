@@ -6,8 +6,8 @@ import type { Time } from "../kernel/time.ts";
  */
 export interface NetworkObserver {
   /** `parts` can be read until this returns. */
-  messageSent(time: Time, from: number, parts: MessageParts): void;
-  transportSent(time: Time, from: number, component: TransportComponent, bytes: number): void;
+  messageSent(time: Time, from: number, parts: MessageParts, to: number): void;
+  transportSent(time: Time, from: number, component: TransportComponent, bytes: number, to: number): void;
   /** Follows every message on its way. Null where it is not needed, since it is called about six times for each. */
   readonly messageReached: ((time: Time, message: unknown, waypoint: Waypoint) => void) | null;
   /** For those who write down each packet; null where nobody does. */

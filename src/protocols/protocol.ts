@@ -72,6 +72,8 @@ export interface Host<Message = unknown> {
   /** The nodes that `cluster.join` gives it, or its neighbours in `cluster.overlay`. */
   readonly seeds: readonly number[];
   readonly site: string;
+  /** Where the scenario puts any node. The group is empty in a cluster without groups. */
+  placeOf(node: number): { readonly site: string; readonly group: string };
   /** Counts the starts of this node, from 1. */
   readonly life: number;
   /** The monotonic clock: the time since the start of the run. */
@@ -131,6 +133,8 @@ export interface Size {
   readonly parts?: Readonly<Record<string, number>>;
   /** Its length after compression; by default `bytes`. */
   readonly compressed?: number;
+  /** Over TCP: how many small pieces, such as a header, are written separately and take a segment each; 0 to 7. */
+  readonly smallWrites?: number;
 }
 
 /** One end of a TCP connection, which carries whole messages in order. */

@@ -41,8 +41,8 @@ export function createNetwork(
     connectTimeout: network.connectTimeout,
     writeQuota: network.writeQuota,
     observer: {
-      messageSent: (time, from, parts) => trace.wireMessage(time, from, parts),
-      transportSent: (time, from, component, bytes) => trace.wireControl(time, from, component, bytes),
+      messageSent: (time, from, parts, to) => trace.wireMessage(time, from, parts, to),
+      transportSent: (time, from, component, bytes, to) => trace.wireControl(time, from, component, bytes, to),
       messageReached: trace.followsMessages
         ? (time, message, waypoint) => trace.messageReached(time, message as TracedMessage, waypoint)
         : null,

@@ -63,12 +63,12 @@ export interface Probe<Of extends Traced = Traced> {
   /**
    * A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns.
    */
-  wireMessage?(time: Time, node: number, parts: MessageParts): void;
+  wireMessage?(time: Time, node: number, parts: MessageParts, to: number): void;
   /**
    * Bytes that the transport itself sent. The one event that comes late: acknowledgements, with the time at which they
    * left.
    */
-  wireControl?(time: Time, node: number, component: TransportComponent, bytes: number): void;
+  wireControl?(time: Time, node: number, component: TransportComponent, bytes: number, to: number): void;
   /**
    * Packets left, or arrived: see `PacketObserver`. Acknowledgements that travel alone come as late as with
    * `wireControl`.
@@ -185,18 +185,18 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#messageReached) probe.messageReached(time, message, waypoint);
   }
 
-  wireMessage(time: Time, node: number, parts: MessageParts): void {
+  wireMessage(time: Time, node: number, parts: MessageParts, to: number): void {
     const probes = this.#wireMessage;
-    probes[0]?.wireMessage(time, node, parts);
-    probes[1]?.wireMessage(time, node, parts);
-    for (let at = 2; at < probes.length; at++) probes[at]?.wireMessage(time, node, parts);
+    probes[0]?.wireMessage(time, node, parts, to);
+    probes[1]?.wireMessage(time, node, parts, to);
+    for (let at = 2; at < probes.length; at++) probes[at]?.wireMessage(time, node, parts, to);
   }
 
-  wireControl(time: Time, node: number, component: TransportComponent, bytes: number): void {
+  wireControl(time: Time, node: number, component: TransportComponent, bytes: number, to: number): void {
     const probes = this.#wireControl;
-    probes[0]?.wireControl(time, node, component, bytes);
-    probes[1]?.wireControl(time, node, component, bytes);
-    for (let at = 2; at < probes.length; at++) probes[at]?.wireControl(time, node, component, bytes);
+    probes[0]?.wireControl(time, node, component, bytes, to);
+    probes[1]?.wireControl(time, node, component, bytes, to);
+    for (let at = 2; at < probes.length; at++) probes[at]?.wireControl(time, node, component, bytes, to);
   }
 
   packetSent(time: Time, link: PacketLink, content: PacketContent, bytes: number): void {

@@ -141,6 +141,10 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     return [...new Set([...dials, ...admits])].sort((a, b) => a - b);
   }
 
+  groupOf(id: number): string {
+    return this.machine(id).place.group;
+  }
+
   siteOf(id: number): string {
     return assertDefined(this.scenario.network.sites[this.machine(id).place.site]);
   }

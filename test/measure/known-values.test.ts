@@ -104,6 +104,7 @@ const worlds: [string, object, Known][] = [
       "steady.wirePerSecond": roundOnWire,
       "steady.bytesPerSecondPerNode": round / 2,
       "steady.crossSiteBytesPerSecond": round,
+      "steady.crossSiteWirePerSecond": roundOnWire,
       "steady.messagesPerSecond": 3,
       "infos.sent": 20,
       "infos.received": 20,

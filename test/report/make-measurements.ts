@@ -147,6 +147,7 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
         wireBytesPerSecond: perSecond(wire),
         bytesPerSecondPerNode: perSecond(protobuf) / nodes,
         crossSiteBytesPerSecond: 0.4 * perSecond(protobuf),
+        crossSiteWirePerSecond: 0.4 * perSecond(wire),
         messagesPerSecond: perSecond(protobuf) / 280,
       },
     },

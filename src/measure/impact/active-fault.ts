@@ -23,11 +23,14 @@ export function activeFaultOf(from: Time, effect: FaultEffect, source: number, s
     const action = effect.kind === "slow" || effect.kind === "clock" ? "slows" : "stops";
     return { ...fault, action, hits: (a, b) => nodes.has(a) || nodes.has(b) };
   }
-  const blocking: FaultEffect = effect.kind === "degrade" ? { kind: "linkDown", reach: effect.reach } : effect;
+  const blocking: FaultEffect = "reach" in effect ? { kind: "linkDown", reach: effect.reach } : effect;
   const cuts = cutsOf(blocking, scenario).map(([a, b]) => [new Set(a), new Set(b)] as const);
   return {
     ...fault,
-    action: (effect.kind === "degrade" && effect.loss < 1) || isRerouted(effect, scenario) ? "slows" : "blocks",
+    action:
+      (effect.kind === "degrade" && effect.loss < 1) || "only" in effect || isRerouted(effect, scenario)
+        ? "slows"
+        : "blocks",
     hits: (a, b) => cuts.some(([one, other]) => (one.has(a) && other.has(b)) || (one.has(b) && other.has(a))),
   };
 }

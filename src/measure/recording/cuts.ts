@@ -10,7 +10,7 @@ export function cutsOf(effect: FaultEffect, { cluster, network }: Pick<Scenario,
   if (effect.kind === "one-way") return [[effect.from, effect.to]];
   if (effect.kind === "partition")
     return effect.sides.slice(1).map((side, index) => [effect.sides.slice(0, index + 1).flat(), side]);
-  if (effect.kind !== "linkDown") return [];
+  if (effect.kind !== "linkDown" || effect.only) return [];
   const { reach } = effect;
   if (reach.kind === "between") return [[reach.from, reach.to]];
   if (reach.kind === "nodes") return [[reach.nodes, cluster.nodes.map((_, index) => index + 1)]];

@@ -8,6 +8,8 @@ import type { LinkSelector } from "./link-selector.ts";
 export interface PacketVerdict {
   /** No packet gets through. */
   readonly drop: boolean;
+  /** Limits `drop` to one transport, as a firewall rule does. */
+  readonly only?: "udp" | undefined;
   /** Factor on the latency. */
   readonly delay: number;
   /** Share of segments lost. */
@@ -84,9 +86,11 @@ export class Rules {
   }
 
   /** Does no active rule drop what is sent from host to host? */
-  passes(from: number, to: number): boolean {
+  passes(from: number, to: number, transport: "tcp" | "udp" = "tcp"): boolean {
     if (this.#dropping.size === 0) return true;
-    for (const { link } of this.#dropping) if (link.includes(from, to)) return false;
+    for (const { link, verdict } of this.#dropping) {
+      if ((verdict.only ?? transport) === transport && link.includes(from, to)) return false;
+    }
     return true;
   }
 

@@ -377,6 +377,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
         reverse.settle();
         packets.packetReceived(this, packet.bytes);
       }
+      for (let write = packet.smallWrites; write > 0; write--) this.acknowledge();
       reverse.#owe(packet.bytes);
     }
     this.deliver(packet);
@@ -471,7 +472,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (observer === null) return;
     const parts = packet.parts(overhead);
     const { opening } = parts;
-    observer.messageSent(scheduler.now, this.senderId, parts);
+    observer.messageSent(scheduler.now, this.senderId, parts, this.#toId);
     if (opening > 0) this.#count("handshake", opening);
     if (observer.packets === null) return;
     const { message } = packet;
@@ -498,7 +499,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
 
   #count(component: TransportComponent, bytes: number): void {
     const { observer, scheduler } = this.#network;
-    observer?.transportSent(scheduler.now, this.senderId, component, bytes);
+    observer?.transportSent(scheduler.now, this.senderId, component, bytes, this.#toId);
   }
 
   /**
@@ -565,7 +566,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     const { observer, overhead } = this.#network;
     this.#ackPending = false;
     if (overhead.acknowledgement === 0) return;
-    observer?.transportSent(time, this.senderId, "acknowledgements", overhead.acknowledgement);
+    observer?.transportSent(time, this.senderId, "acknowledgements", overhead.acknowledgement, this.#toId);
     observer?.packets?.packetSent(time, this, { type: "acknowledgement" }, overhead.acknowledgement);
   }
 }

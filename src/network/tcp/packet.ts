@@ -35,7 +35,9 @@ const sentBit = 2;
 const restBit = 4;
 const waitingBit = 8;
 const openingBit = 16;
-const flagBits = 5;
+const smallWritesShift = 5;
+export const maxSmallWrites = 7;
+const flagBits = 8;
 
 /**
  * What travels in one go: a message with its framing, or a packet of the transport's own. It is the event of its own
@@ -96,6 +98,11 @@ export abstract class Packet extends Event {
     this.state = isSet ? this.state | waitingBit : this.state & ~waitingBit;
   }
 
+  /** Writes besides the main one, such as a header. Without Nagle's algorithm each is a segment, and is acknowledged. */
+  get smallWrites(): number {
+    return (this.state >> smallWritesShift) & maxSmallWrites;
+  }
+
   /** How many queues on its path it has reached. */
   get hop(): number {
     return this.state >> flagBits;
@@ -122,8 +129,8 @@ export class MessagePacket extends Packet {
   message: unknown = null;
 
   /** Takes a message that has not been sent. The packet must be new, or have been received. */
-  load(message: unknown, bytes: number, compressedBytes: number): void {
-    this.state = 0;
+  load(message: unknown, bytes: number, compressedBytes: number, smallWrites = 0): void {
+    this.state = smallWrites << smallWritesShift;
     this.path = null;
     this.message = message;
     this.messageBytes = bytes;
@@ -163,6 +170,7 @@ export class MessagePacket extends Packet {
     const plain = compressedBytes + parts.framing + parts.opening;
     parts.tls = overhead.tls(plain);
     parts.headers = overhead.headers(plain + parts.tls);
+    if (this.smallWrites > 0) parts.headers += this.smallWrites * overhead.headers(1);
     return parts;
   }
 

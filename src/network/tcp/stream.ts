@@ -115,9 +115,9 @@ export class StreamEnd implements MessageEnd {
   }
 
   /** Sends a message of `bytes` bytes, which is immutable from here on. No effect on a closed end. */
-  send(message: unknown, bytes: number, compressedBytes = bytes): void {
+  send(message: unknown, bytes: number, compressedBytes = bytes, smallWrites = 0): void {
     const packet = new MessagePacket();
-    packet.load(message, bytes, compressedBytes);
+    packet.load(message, bytes, compressedBytes, smallWrites);
     this.sendPacket(packet);
   }
 

@@ -57,12 +57,12 @@ export class Udp implements DatagramCarrier {
   send(from: number, to: number, message: unknown, bytes: number, compressedBytes = bytes): void {
     if (compressedBytes > maxDatagramBytes) throw tooLong(compressedBytes);
     const { scheduler, messages, rules } = this.#fabric;
-    const wireBytes = this.#count(from, bytes, compressedBytes);
+    const wireBytes = this.#count(from, to, bytes, compressedBytes);
     const { now } = scheduler;
     const departure = this.#hasQueues && from !== to ? this.#leave(from, wireBytes) : now;
     if (this.#onWaypoint !== null) this.#reportDeparture(message, departure);
     messages.sent++;
-    if (!rules.passes(from, to)) {
+    if (!rules.passes(from, to, "udp")) {
       messages.dropped++;
       return;
     }
@@ -74,12 +74,12 @@ export class Udp implements DatagramCarrier {
   }
 
   /** Returns the length on the wire. */
-  #count(from: number, bytes: number, compressedBytes: number): number {
+  #count(from: number, to: number, bytes: number, compressedBytes: number): number {
     const parts = this.#parts;
     parts.messageBytes = bytes;
     parts.compression = compressedBytes - bytes;
     parts.headers = this.#countsHeaders ? udpHeadersOf(compressedBytes) : 0;
-    this.#fabric.observer?.messageSent(this.#fabric.scheduler.now, from, parts);
+    this.#fabric.observer?.messageSent(this.#fabric.scheduler.now, from, parts, to);
     return compressedBytes + parts.headers;
   }
 
@@ -156,7 +156,7 @@ export class Udp implements DatagramCarrier {
   #copy({ from, to, message, bytes, path }: Datagram): Datagram {
     const { messages, observer, scheduler } = this.#fabric;
     messages.sent++;
-    observer?.transportSent(scheduler.now, from, "retransmitted", bytes);
+    observer?.transportSent(scheduler.now, from, "retransmitted", bytes, to);
     const copy = this.#load(from, to, message, bytes);
     copy.path = path;
     return copy;

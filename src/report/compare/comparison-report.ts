@@ -9,6 +9,7 @@ import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
 import { hanging } from "../text-layout.ts";
 import { alignedTable } from "../text-table.ts";
 import { attribute } from "./attribution.ts";
+import { billLines } from "./bills.ts";
 import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
@@ -78,6 +79,7 @@ export function comparisonText(compared: ComparedReports, folder: string | null,
       ...answer.flatMap((line) => hanging("  ", line, width)),
     ],
     indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
+    billLines(table).flatMap((line) => hanging("  ", line, width)),
     indented(pair === null ? [] : differenceLines(pair)),
     indented(folder === null ? [] : [`comparison: ${folder}`]),
   ];
@@ -157,6 +159,9 @@ export function comparisonSummary(
     [...verdictLines(compared), ...warningLines(compared)].map((line) => `- ${plain(line)}`).join("\n"),
     markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
     figuresNote(table),
+    billLines(table)
+      .map((line) => `- ${plain(line)}`)
+      .join("\n"),
     ...options.charts.map(({ file, title }) => `![${title}](${file})`),
     ...(pair === null ? pairs.flatMap(alternativeBlocks) : pairBlocks(pair)),
     "## Reproduce",

@@ -2,6 +2,7 @@ import { formatDuration } from "../../kernel/units.ts";
 import type { Picture } from "../charts/picture.ts";
 import { categoryLooks } from "../charts/style.ts";
 import { formatChange, overallOf } from "../check/headline.ts";
+import { billLines } from "../compare/bills.ts";
 import {
   type ComparedPair,
   type ComparedReports,
@@ -54,7 +55,7 @@ export function comparePage(
 ${warningLines(compared).map((line) => html`<p class="warning">${withUnitsTied(line)}</p>`)}
 </header>
 ${sideCards(table)}
-<p class="note">${figuresNote(table)}</p>
+<p class="note">${figuresNote(table)}</p>${billLines(table).map((line) => html`\n<p>${withUnitsTied(line)}</p>`)}
 ${pair === null ? null : settingsChanged(pair.settings)}
 ${curves.markup}
 ${picturesOf(options.pictures, true)}

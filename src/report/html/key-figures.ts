@@ -1,7 +1,9 @@
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
+import { crossSiteMetric, formatMonthlyBill } from "../cross-site.ts";
 import { absentMetric } from "../format.ts";
+import { crossSiteRate } from "../run/bill.ts";
 import { formatTypical } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
 import { formatWindow } from "../run/rows.ts";
@@ -37,5 +39,12 @@ export function keyFigures(report: Report): Markup {
       (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);
     return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
   });
-  return html`<dl class="figures">${shown}</dl>`;
+  return html`<dl class="figures">${shown}${billFigure(report)}</dl>`;
+}
+
+function billFigure(report: Report): Markup {
+  const rate = crossSiteRate(report);
+  if (rate === null) return html``;
+  const bill = formatMonthlyBill(rate, report.scenario);
+  return html`<div><dt>Across sites, on the wire</dt><dd><strong>${formatTypical(report, crossSiteMetric)}</strong> ${bill}</dd></div>\n`;
 }

@@ -3,6 +3,7 @@ import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { formatShortfall } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
+import { billRows } from "./bill.ts";
 import { formatTypical } from "./key-metrics.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
@@ -17,6 +18,7 @@ export function answersOf(report: Report): Row[] {
     ...viewRows(report),
     ["dissemination", dissemination(report)],
     ["traffic", traffic(report)],
+    ...billRows(report),
     ...faultRows(report),
     ...refusalRows(report),
     ...(lag === null ? [] : [["real time", lag] as const]),

@@ -51,7 +51,7 @@ function what(fault: Exclude<Fault, { kind: "churn" }>, names: Names): string {
       return `the clock of ${affected(fault.nodes, names)} ${error.join(" and ")} ${lasting(fault.for)}`;
     }
     case "linkDown":
-      return `nothing passes ${reach(fault.reach, names)} ${lasting(fault.for)}`;
+      return `${fault.only ? "no UDP" : "nothing"} passes ${reach(fault.reach, names)} ${lasting(fault.for)}`;
     case "degrade": {
       const worse = [
         ...(fault.latency === 1 ? [] : [`latency x${fault.latency}`]),

@@ -2,6 +2,7 @@ import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { listedMetrics, type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { crossSiteMetric, spansSites } from "../cross-site.ts";
 import { describeMetric } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -17,6 +18,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "coldStart.bytesPerNode",
   "steady.bytesPerSecond",
   "steady.bytesPerSecondPerNode",
+  crossSiteMetric,
   "bytes.total",
   "bytes.wire",
   "bytes.perNode.p99",
@@ -48,6 +50,7 @@ export function keyMetricsOf(scenario: ReportedScenario): Metric[] {
 
 /** Without faults there is nothing to detect, and nothing to recover from. */
 export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
+  if (name === crossSiteMetric) return spansSites(scenario);
   const isOfFaults = /^(?:detection|recovery)\./.test(name);
   return keyMetrics.has(name) && isApplicable(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
 }

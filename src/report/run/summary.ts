@@ -8,6 +8,7 @@ import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { countOf, describeMetric, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
+import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
@@ -47,6 +48,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
+    ...billRows(report).map(([, bill]) => `**Across sites:** ${bill}.`),
     ...refusalsOf(report).map((refusal) => `**Refused:** ${plain(refusal)}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, scenario)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),

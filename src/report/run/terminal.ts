@@ -5,6 +5,7 @@ import { isCockroachRun } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
 import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { aligned, columns, hanging, wrap } from "../text-layout.ts";
+import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
@@ -99,6 +100,7 @@ function runLines(report: Report, width: number): string[] {
     ["redundancy", redundancy(m)],
     ...(isCockroachRun(m) ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
+    ...billRows(report),
     ...eventRows(report),
     lag === null ? ["fingerprint", fingerprint] : ["real time", lag],
   ];
@@ -211,7 +213,7 @@ function replicationLines(report: Report, width: number): string[] {
   });
   const hasIntervals = shown.some(({ over }) => over !== null && over.interval !== null);
   const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
-  const events = eventRows(report);
+  const events = [...billRows(report), ...eventRows(report)];
   const lags = report.runs.flatMap((run): [string, string][] => {
     const lag = formatLag(run);
     return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];

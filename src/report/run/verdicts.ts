@@ -1,11 +1,12 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { meanBy } from "../../kernel/sum.ts";
-import { exactDuration, exactPercent, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { exactDuration, exactPercent, formatDuration, formatMonthly, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
 import { type MetricUnit, metricByName } from "../../scenario/metrics/catalog.ts";
+import { crossSiteMetric } from "../cross-site.ts";
 import { formatMetric } from "../format.ts";
 import { formatTally, tallyOf } from "./tally.ts";
 
@@ -158,8 +159,9 @@ function formatFinding(
 ): string {
   const { over, metric, scope } = expectation;
   const { value, censored, worstSeed } = verdict;
+  const monthly = (rate: number) => (metric === crossSiteMetric ? ` (${formatMonthly(rate)})` : "");
   const limits = boundsOf(expectation).map(
-    ([bound, limit]) => `at ${bound === "max" ? "most" : "least"} ${formatMetric(limit, unit)}`,
+    ([bound, limit]) => `at ${bound === "max" ? "most" : "least"} ${formatMetric(limit, unit)}${monthly(limit)}`,
   );
   const expected = `${limits.join(" and ")} expected`;
   const many = found.length > 1;
@@ -168,7 +170,7 @@ function formatFinding(
     const why = formatAbsence(metric, scope, assertDefined(without[0]));
     return `${why}${many ? ` (${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
-  const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit, censored)}, ${expected}`;
+  const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit, censored)}${monthly(value)}, ${expected}`;
   return verdict.met ? said : `${said} (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
 }
 

@@ -88,15 +88,15 @@ class WireBytes implements NetworkObserver {
     this.#unsent.set(host, (this.#unsent.get(host) ?? 0) + bytes);
   }
 
-  messageSent(time: Time, from: number, { messageBytes, headers }: MessageParts): void {
+  messageSent(time: Time, from: number, { messageBytes, headers }: MessageParts, to: number): void {
     const unsent = this.#unsent.get(from) ?? 0;
     const protobuf = Math.min(unsent, messageBytes);
     this.#unsent.set(from, unsent - protobuf);
     const framing = messageBytes - protobuf;
-    this.#trace.wireMessage(time, from, { messageBytes: protobuf, compression: 0, framing, tls: 0, headers });
+    this.#trace.wireMessage(time, from, { messageBytes: protobuf, compression: 0, framing, tls: 0, headers }, to);
   }
 
-  transportSent(time: Time, from: number, component: TransportComponent, bytes: number): void {
-    this.#trace.wireControl(time, from, component, bytes);
+  transportSent(time: Time, from: number, component: TransportComponent, bytes: number, to: number): void {
+    this.#trace.wireControl(time, from, component, bytes, to);
   }
 }

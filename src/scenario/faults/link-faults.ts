@@ -3,7 +3,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
-import { hasKey, isMapping, listOf, mapping, oneOf, positiveDurationOr } from "../fields.ts";
+import { enumOf, hasKey, isMapping, listOf, mapping, oneOf, positiveDurationOr } from "../fields.ts";
 import { checkLink } from "../network/links.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { indexOfName } from "../spelling.ts";
@@ -26,7 +26,11 @@ export function linkFaultFields() {
       ...when,
     }),
     linkDown: mapping({
-      linkDown: reachSchema({}).describe("Links on which no packet passes."),
+      linkDown: reachSchema({
+        only: enumOf("udp")
+          .exactOptional()
+          .describe("`udp` drops datagrams and lets TCP through, as a firewall rule might."),
+      }).describe("Links on which no packet passes."),
       ...when,
     }),
   };
@@ -73,7 +77,9 @@ export function resolveLinkFault(
   const lasts = { ...times, for: fault.for ?? Number.POSITIVE_INFINITY };
   const world = { names, network, context };
   if ("linkDown" in fault) {
-    return { kind: "linkDown", ...lasts, reach: resolveReach(fault.linkDown, [...path, "linkDown"], world) };
+    const { only } = fault.linkDown;
+    const reach = resolveReach(fault.linkDown, [...path, "linkDown"], world);
+    return { kind: "linkDown", ...lasts, reach, ...(only && { only }) };
   }
   const place = [...path, "degrade"];
   return {

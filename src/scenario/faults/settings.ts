@@ -115,7 +115,12 @@ export type Fault =
 /** Something between hosts becomes worse, or nothing passes there; `for` is Infinity where it never ends. */
 export type LinkFault =
   | (FaultTimes & Degradation & { readonly kind: "degrade"; readonly for: Duration; readonly reach: LinkReach })
-  | (FaultTimes & { readonly kind: "linkDown"; readonly for: Duration; readonly reach: LinkReach });
+  | (FaultTimes & {
+      readonly kind: "linkDown";
+      readonly for: Duration;
+      readonly reach: LinkReach;
+      readonly only?: "udp";
+    });
 
 /** The affected connections: between node ids, or over the link between two sites of a graph (indices into `sites`). */
 export type LinkReach =

@@ -109,6 +109,7 @@ const list = [
       metric("steady.wirePerSecond", "B/s", "steady traffic, on the wire"),
       metric("steady.bytesPerSecondPerNode", "B/s", "steady traffic, per node"),
       metric("steady.crossSiteBytesPerSecond", "B/s", "steady traffic, between sites"),
+      metric("steady.crossSiteWirePerSecond", "B/s", "steady traffic, on the wire between sites"),
       metric("steady.messagesPerSecond", "count", "steady messages per second"),
     ],
   ),

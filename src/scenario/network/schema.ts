@@ -10,6 +10,7 @@ import {
   oneOf,
   positiveDuration,
   rate,
+  real,
   share,
   size,
 } from "../fields.ts";
@@ -79,6 +80,11 @@ export const networkSchema = mapping({
     .exactOptional()
     .describe(
       "Where the sites are a graph: how long it takes after a link has gone down (`linkDown`) or come back until all paths lead around it, or over it again. Without it, paths never change.",
+    ),
+  pricePerGB: real(0, 1_000_000)
+    .exactOptional()
+    .describe(
+      "Price of one GB (10⁹ bytes) sent between sites, in any currency: `0.02`. Add both ends' charges. Summaries then show the monthly cost.",
     ),
   host: mapping({
     up: rate().prefault(defaults.bandwidth).describe("What a host can send, over all its connections, or `unlimited`."),

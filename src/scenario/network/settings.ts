@@ -30,6 +30,8 @@ export interface NetworkSettings {
    * never change.
    */
   readonly reroute?: Duration;
+  /** The price of 10⁹ bytes between sites, in any currency. Only reports use it. */
+  readonly pricePerGB?: number;
   /** Bits per second of one host, shared by all its connections; Infinity for no limit. */
   readonly host: { readonly up: number; readonly down: number };
   /** The bandwidth of hosts at individual sites, if the sites' file gives it. */

@@ -26,4 +26,4 @@ export type FaultEffect =
       readonly duplicate: number;
       readonly rate: number;
     }
-  | { readonly kind: "linkDown"; readonly reach: LinkReach };
+  | { readonly kind: "linkDown"; readonly reach: LinkReach; readonly only?: "udp" };

@@ -111,7 +111,7 @@ class Schedule {
     const { network, rerouting } = this.#world;
     const { kind, reach } = fault;
     const begin = this.#change(linksIn(reach, network), verdictOf(fault), linkEffect(fault));
-    if (rerouting === null || kind !== "linkDown" || reach.kind !== "link") return begin;
+    if (rerouting === null || kind !== "linkDown" || fault.only || reach.kind !== "link") return begin;
     return () => {
       const end = begin();
       rerouting.change(reach, true);
@@ -291,7 +291,7 @@ class Schedule {
 
 function linkEffect(fault: LinkFault): FaultEffect {
   const { kind, reach } = fault;
-  if (kind === "linkDown") return { kind, reach };
+  if (kind === "linkDown") return { kind, reach, ...(fault.only && { only: fault.only }) };
   const { latency, loss, duplicate, rate } = fault;
   return { kind, reach, latency, loss, duplicate, rate };
 }

@@ -5,7 +5,7 @@ import type { LinkFault, LinkReach } from "../../scenario/faults/settings.ts";
 
 /** The verdict on packets that are affected by the fault. */
 export function verdictOf(fault: LinkFault): Partial<PacketVerdict> {
-  if (fault.kind === "linkDown") return { drop: true };
+  if (fault.kind === "linkDown") return { drop: true, only: fault.only };
   const { latency: delay, loss, duplicate: duplication, rate } = fault;
   return { delay, loss, duplication, rate };
 }

@@ -32,6 +32,7 @@ export interface HostedRun {
   isObserved: boolean;
   seedsOf(id: number): readonly number[];
   siteOf(id: number): string;
+  groupOf(id: number): string;
   /** Ends the process of a node before its drain is over. */
   exitEarly(id: number): void;
 }
@@ -207,6 +208,11 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
   get site(): string {
     return this.#run.siteOf(this.id);
+  }
+
+  placeOf(node: number): { site: string; group: string } {
+    this.#checkNode("placeOf", node);
+    return { site: this.#run.siteOf(node), group: this.#run.groupOf(node) };
   }
 
   now(): Time {

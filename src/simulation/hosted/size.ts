@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { maxSmallWrites } from "../../network/tcp/packet.ts";
 import type { Item, Size } from "../../protocols/protocol.ts";
 import type { TracedMessage } from "../traced.ts";
 import { type ItemRecord, PublishedItem } from "./items.ts";
@@ -8,6 +9,7 @@ export interface CheckedSize {
   readonly kind: string;
   readonly length: number;
   readonly compressed: number;
+  readonly smallWrites: number;
   readonly lengths: TracedMessage["lengths"];
   readonly parts: Size["parts"];
   readonly records: readonly ItemRecord[];
@@ -39,8 +41,16 @@ export class SizeReader {
     return this.#last;
   }
 
-  #isLast({ kind = this.#kinds[0], bytes, compressed = bytes, items = noItems, parts }: Size): boolean {
+  #isLast({
+    kind = this.#kinds[0],
+    bytes,
+    compressed = bytes,
+    items = noItems,
+    parts,
+    smallWrites = 0,
+  }: Size): boolean {
     const last = this.#last;
+    if (smallWrites !== last.smallWrites) return false;
     if (bytes !== last.length || compressed !== last.compressed || kind !== last.kind) return false;
     if (parts !== undefined || last.parts !== undefined || items.length !== last.records.length) return false;
     for (let at = 0; at < items.length; at++) if (items[at] !== last.records[at]?.item) return false;
@@ -53,17 +63,20 @@ export class SizeReader {
     compressed = bytes,
     items = noItems,
     parts,
+    smallWrites = 0,
   }: Size): CheckedSize {
     if (!this.#kinds.includes(kind)) throw undeclared("kinds", kind, this.#kinds);
     wholeBytes("a size", bytes);
     wholeBytes("a compressed size", compressed);
+    if (!(Number.isInteger(smallWrites) && smallWrites >= 0 && smallWrites <= maxSmallWrites))
+      throw new RangeError(`expected 0 to ${maxSmallWrites} small writes, found ${smallWrites}`);
     const records = items.length === 0 ? noRecords : items.map(PublishedItem.recordOf);
     let infos = 0;
     for (const { item } of records) infos += item.bytes;
     const content = parts === undefined ? infos : infos + sumOf(parts, this.#parts);
     if (content > bytes) throw new RangeError(`a message of ${bytes} bytes cannot hold items and parts of ${content}`);
     const lengths = { infos, stamps: 0, identity: 0, envelope: bytes - infos };
-    return { kind, length: bytes, compressed, lengths, parts, records };
+    return { kind, length: bytes, compressed, smallWrites, lengths, parts, records };
   }
 }
 

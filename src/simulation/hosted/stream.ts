@@ -78,7 +78,7 @@ export class HostedStream implements Stream, Channel, StreamHandler {
   // For the processor
 
   transmit(message: HostedMessage): void {
-    this.#whenOpen(() => this.#end.send(message, message.length, message.compressed));
+    this.#whenOpen(() => this.#end.send(message, message.length, message.compressed, message.size.smallWrites));
   }
 
   #whenOpen(action: () => void): void {

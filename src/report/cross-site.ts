@@ -1,0 +1,25 @@
+import { formatBytes, formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
+
+/** What cloud providers bill: all bytes that leave a site, headers and acknowledgements included. */
+export const crossSiteMetric = "steady.crossSiteWirePerSecond";
+
+interface BilledScenario {
+  readonly cluster: { readonly places: readonly { readonly site: string }[] };
+  readonly network: { readonly pricePerGB?: number };
+}
+
+export function spansSites({ cluster: { places } }: BilledScenario): boolean {
+  return places.some(({ site }) => site !== places[0]?.site);
+}
+
+/** `4,100 GB/month, costing 82.00 at 0.02 per GB`. */
+export function formatMonthlyBill(bytesPerSecond: number, { network: { pricePerGB } }: BilledScenario): string {
+  const volume = formatMonthly(bytesPerSecond);
+  if (pricePerGB === undefined) return volume;
+  const cost = ((bytesPerSecond * secondsPerMonth) / 1e9) * pricePerGB;
+  return `${volume}, costing ${cost < 1000 ? cost.toFixed(2) : formatCount(cost)} at ${pricePerGB} per GB`;
+}
+
+export function formatBill(bytesPerSecond: number, scenario: BilledScenario): string {
+  return `${formatBytes(bytesPerSecond)}/s on the wire: ${formatMonthlyBill(bytesPerSecond, scenario)}`;
+}
