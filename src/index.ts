@@ -34,6 +34,14 @@ export {
   parseScenario,
 } from "./library/scenarios.ts";
 export { type SimulateAllOptions, type SimulateOptions, simulate, simulateAll } from "./library/simulate.ts";
+export { Simulation, type SimulationOptions } from "./library/simulation.ts";
+export type {
+  FaultDefinition,
+  NodeSelection,
+  PublishingNode,
+  SimulatedNode,
+  SimulationDefinition,
+} from "./library/simulation-types.ts";
 export { terminalSummary } from "./library/terminal-summary.ts";
 export { type TuneOptions, tune } from "./library/tune.ts";
 export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";

@@ -67,13 +67,17 @@ export interface SimulateAllOptions extends AppSimulateOptions {
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = assertDefined(given.seeds[0]) } = options;
   const scenario = withCode("simulate", given, options);
-  if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
-    throw new RangeError(`simulate: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
-  }
+  checkSeed("simulate", seed);
   return publicRun(assertDefined(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
 }
 
-function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
+export function checkSeed(caller: string, seed: number): void {
+  if (Number.isInteger(seed) && seed >= 0 && seed <= maxSeed) return;
+  throw new RangeError(`${caller}: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
+}
+
+/** The scenario as it runs with the given code. Throws if it has a module that may not run. */
+export function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
   const scenario = withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
   const whole = withGivenPolicy(caller, scenario, options);
   if (options.allowCode === true || !hasModule(whole)) return whole;

@@ -60,7 +60,12 @@ export function measure(driver: Driver): {
   const faults = faultsProbe(faultWords(scenario));
   const bound = pathBound(scenario);
   const own = ownProbes(scenario, driver, window);
-  const impact = impactProbes(scenario, window, driver.hasOverlay ? undefined : new ViewWatch(own.views, nodes));
+  const impact = impactProbes(
+    scenario,
+    window,
+    driver.hasOverlay ? undefined : new ViewWatch(own.views, nodes),
+    driver.isStepped,
+  );
   const dissemination = new DisseminationProbe({
     clusters,
     bound,

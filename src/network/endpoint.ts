@@ -1,5 +1,6 @@
 import type { AttachedHost } from "./fabric/fabric.ts";
 import type { HostQueue } from "./fabric/host-queue.ts";
+import type { Rule } from "./rules/rules.ts";
 import type { Side, StreamEnd, StreamHandler } from "./tcp/stream.ts";
 
 /** The process behind a host's UDP port. */
@@ -24,6 +25,8 @@ export interface HostedConnection {
   fail(side: Side, reason: string): void;
   /** Notifies the other side that this one is gone, unless the network drops the packet. */
   reset(side: Side): void;
+  /** Applies a rule that was added after the connection was opened. */
+  adopt(rule: Rule): void;
   /** The run is over: reports what has left by now. */
   settle(): void;
 }
@@ -82,6 +85,10 @@ export class Endpoint implements AttachedHost {
     );
     const connection = socket?.connection ?? this.#connect(this, target);
     return connection.open(handler);
+  }
+
+  connections(): HostedConnection[] {
+    return this.#sockets.map(({ connection }) => connection);
   }
 
   addSocket(socket: Socket): void {

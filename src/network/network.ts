@@ -1,6 +1,7 @@
 import { type Duration, second } from "../kernel/time.ts";
 import { Endpoint } from "./endpoint.ts";
 import { Fabric, type FabricOptions } from "./fabric/fabric.ts";
+import type { Rule, Rules } from "./rules/rules.ts";
 import { Connection } from "./tcp/connection.ts";
 import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
 import { PlainConnection } from "./tcp/plain-connection.ts";
@@ -71,6 +72,15 @@ export class Network extends Fabric implements Transport {
     this.#endpoints.push(endpoint);
     this.udp.attach(endpoint);
     return endpoint;
+  }
+
+  /** Adds a rule, which also applies to the connections that are already open. */
+  addRule(...description: Parameters<Rules["add"]>): Rule {
+    const rule = this.rules.add(...description);
+    if (rule.verdict.drop || this.scheduler.executed === 0) return rule;
+    for (const connection of new Set(this.#endpoints.flatMap((endpoint) => endpoint.connections())))
+      connection.adopt(rule);
+    return rule;
   }
 
   /** The run is over: reports to the observer what has left by now. */

@@ -17,7 +17,7 @@ export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Ou
   const code = isCockroach(settings)
     ? cockroachCode(scenario, {
         policy: loadPolicy(scenario, given.policy),
-        app: loadApplication(scenario, given.app),
+        app: loadApplication(scenario, given.app, given.onAppError),
         outside,
       })
     : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));

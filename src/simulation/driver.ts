@@ -12,6 +12,8 @@ export interface Driver
   readonly code: ProtocolCode;
   /** The length of its slowest regular round; Infinity for none. */
   readonly period: Duration;
+  /** A test drives the run, and may add to `scenario.faults` at any time. */
+  readonly isStepped?: true;
   /** Watches what `expect.invariants` asks for. */
   invariants(): InvariantWatch;
 }

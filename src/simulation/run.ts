@@ -3,7 +3,7 @@ import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "./driver.ts";
-import { scheduleFaults } from "./faults/faults.ts";
+import { RunFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { type Inspection, scheduleInspection } from "./inspection.ts";
 import { scheduleInvariants } from "./invariants.ts";
@@ -50,6 +50,7 @@ export function run(driver: Driver, options: RunOptions): RunResult {
 export interface BegunRun {
   readonly scheduler: Scheduler;
   readonly world: World;
+  readonly faults: RunFaults;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
   /** To be called at the end. */
@@ -69,11 +70,13 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
   const finishInvariants = scheduleInvariants(world);
   const finishInspection = scheduleInspection(world, options.inspection);
   scheduleStarts(world, scenario);
-  const faults = scheduleFaults(world, scenario.faults);
-  const isOver = scenario.stop === null ? () => false : stopCondition(world, membership, faults, scenario.stop);
+  const faults = new RunFaults(world);
+  const isOver =
+    scenario.stop === null ? () => false : stopCondition(world, membership, faults.timeline, scenario.stop);
   return {
     scheduler,
     world,
+    faults,
     isOver: onProgress === undefined ? isOver : reporting(onProgress, world, membership, isOver),
     finish() {
       finishInspection();

@@ -59,6 +59,14 @@ export interface SystemProtocol extends Protocol<Record<string, unknown>, unknow
   upgrade?(node: number, to: Release, policy?: PolicyName): void;
   /** What an inspection sees of a running node. */
   inspect?(node: number): { readonly id: number };
+  /** Calls a method of a running node for a test. Without it, nodes offer `publish`. */
+  call?(node: number, method: string, values: readonly unknown[], reply: CallReply): void;
   /** Called after the last event. */
   finish?(): void;
+}
+
+/** Takes the result of a test's call. */
+export interface CallReply {
+  resolve(value: unknown): void;
+  reject(error: unknown): void;
 }

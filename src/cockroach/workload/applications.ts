@@ -60,6 +60,11 @@ export class Applications implements Workload {
     core?.perform(() => this.#start(machine, core));
   }
 
+  /** The library's node in a running process. */
+  nodeOf(id: number): AppNode | undefined {
+    return this.#running.get(id);
+  }
+
   nodeConnected(): void {}
 
   nodeStopping(id: number): void {

@@ -26,8 +26,8 @@ export interface ImpactProbes {
 }
 
 /** Measures what each fault does to the cluster. */
-export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch): ImpactProbes {
-  if (scenario.faults.length === 0) return { probes: [], spread() {}, impacts: () => [] };
+export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch, isStepped = false): ImpactProbes {
+  if (scenario.faults.length === 0 && !isStepped) return { probes: [], spread() {}, impacts: () => [] };
   const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
   const faults: ActiveFault[] = [];

@@ -44,8 +44,9 @@ export class Path {
   readonly #loss: number;
   readonly #mayChange: boolean;
   readonly #rules: readonly Rule[];
-  /** When the packet before came to each queue, and to the end. */
-  readonly #arrivals: Time[];
+  /** When the packet before came to the end, and to each queue, counted from the end. */
+  #arrivals: Time[];
+  readonly #options: ConstructorParameters<typeof Path>[0];
 
   /**
    * `mean` is the whole latency; `up` is the queue of the sender's host; `rules` are those that may change what passes;
@@ -61,6 +62,7 @@ export class Path {
     mayChange: boolean;
   }) {
     const { mean, up, way, loss, rules, changes } = options;
+    this.#options = options;
     this.#up = up;
     this.#loss = loss;
     this.#mayChange = options.mayChange;
@@ -73,6 +75,22 @@ export class Path {
     this.#changes = changes;
     this.#followed = changes?.count() ?? 0;
     this.#arrivals = new Array(this.#stages.length + 1).fill(0);
+  }
+
+  /** This path with one more rule. The two share their arrival times, so no packet overtakes one on this path. */
+  withRule(rule: Rule, queues: readonly HostQueue[]): Path {
+    const path = new Path({ ...this.#options, rules: [{ rule, queues }, ...this.#options.rules] });
+    this.#arrivals.push(...queues.map(() => 0));
+    path.#arrivals = this.#arrivals;
+    // Latencies may have changed since this path was made.
+    path.#followed = -1;
+    return path;
+  }
+
+  /** Lets no packet reach the end before `time`. */
+  behind(time: Time): this {
+    this.#arrivals[0] = time;
+    return this;
   }
 
   #stretchesOf({ hops, jitter }: Way, mean: Duration): Stretch[] {
@@ -129,8 +147,9 @@ export class Path {
    * before it.
    */
   arrival(hop: number, time: Time, random: Random | null): Time {
-    const arrival = Math.max(assertDefined(this.#arrivals[hop]), time + this.transit(hop, random));
-    this.#arrivals[hop] = arrival;
+    const place = this.#stages.length - hop;
+    const arrival = Math.max(assertDefined(this.#arrivals[place]), time + this.transit(hop, random));
+    this.#arrivals[place] = arrival;
     return arrival;
   }
 

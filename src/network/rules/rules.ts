@@ -71,7 +71,7 @@ export class Rule {
  *     const rule = network.rules.add(between([1], [2, 3], false), { loss: 0.1 });
  *     scheduler.schedule(10 * second, () => rule.begin());
  *
- * Add a rule before the first connection that it may affect is opened, since a connection looks up its rules once.
+ * A connection looks up its rules once; `Network.addRule` also reaches those that are already open.
  */
 export class Rules {
   readonly #all: Rule[] = [];

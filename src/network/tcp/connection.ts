@@ -2,6 +2,7 @@ import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
 import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
+import type { Rule } from "../rules/rules.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
@@ -124,9 +125,13 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     });
   }
 
+  protected isListening(): boolean {
+    return this.target.isUp;
+  }
+
   /** A host that is down refuses. */
   #answerSyn(): boolean {
-    if (!this.target.isUp) {
+    if (!this.isListening()) {
       this.#reverse.isAlive = false;
       this.reset(1);
       return false;
@@ -221,6 +226,11 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     const cost = this.#network.overhead.reset;
     const onArrival = () => this.fail(other(side), this.#isUp ? "connection reset" : "connection refused");
     carrier.put(new ControlPacket({ carrier, cost, component: "handshake", isReset: true, onArrival }));
+  }
+
+  adopt(rule: Rule): void {
+    this.#forward.adopt(rule);
+    this.#reverse.adopt(rule);
   }
 
   settle(): void {

@@ -8,6 +8,7 @@ import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Endpoint, HostedConnection, Socket } from "../endpoint.ts";
 import type { Path } from "../fabric/path.ts";
 import type { NetworkObserver, PacketContent, TransportComponent, Waypoint } from "../observer.ts";
+import type { Rule } from "../rules/rules.ts";
 import { Backlog, type BlockedLink } from "./backlog.ts";
 import { CongestionWindow, type WindowedLink } from "./congestion.ts";
 import { fullSegment } from "./overhead.ts";
@@ -70,17 +71,17 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   /** The mean latency, where there is no path. */
   readonly #latency: Duration;
   readonly #random: Random | null;
-  /** Null where there is nothing but a latency between the hosts, which then stays so. */
+  /** Null where there is nothing but a latency between the hosts. */
   #path: Path | null;
   #routeChanges: number;
   /** Packets on the path, which may only change while there are none: they would overtake each other. */
   #underWay = 0;
   /** Null where nothing is ever lost. */
-  readonly #recovery: Recovery | null;
+  #recovery: Recovery | null;
   /** Null where the hosts are so close that it would change nothing. */
   readonly #window: CongestionWindow | null;
   /** Draws which segments arrive twice; null where none ever does. */
-  readonly #duplicates: Random | null;
+  #duplicates: Random | null;
   /** How many packets the receiver's queue is taking in. */
   #waiting = 0;
   /** Null while packets get through. */
@@ -115,6 +116,19 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
       : null;
     this.#window = network.hasCongestionWindow(from, to) ? new CongestionWindow(network.scheduler, this) : null;
     this.#duplicates = this.#path?.mayHave("duplication") ? network.stream("duplicate", from, to) : null;
+  }
+
+  /** Applies a rule that was added after the connection was opened, to the packets that leave from now on. */
+  adopt(rule: Rule): void {
+    const { from, to } = this;
+    const network = this.#network;
+    const current = rule.link.includes(from.id, to.id) ? network.path(from, to) : null;
+    if (current === null) return;
+    const path =
+      this.#path?.withRule(rule, rule.queues(from.id, to.id)) ?? current.behind(this.#times[this.#at + lastArrivalAt]!);
+    this.#path = path;
+    if (path.mayLose) this.#recovery ??= new Recovery(network.scheduler, this, network.stream("loss", from, to));
+    if (path.mayHave("duplication")) this.#duplicates ??= network.stream("duplicate", from, to);
   }
 
   now(): Time {

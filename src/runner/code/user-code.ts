@@ -15,6 +15,8 @@ import { type CodeKind, loadCode } from "./loader.ts";
 /** Code that a program passes in place of the scenario's modules. It cannot be sent to another thread. */
 export interface GivenCode {
   readonly app?: App | undefined;
+  /** Takes the errors of the application's callbacks, which its nodes survive. */
+  readonly onAppError?: (error: Error) => void;
   readonly protocol?: Protocol | undefined;
   readonly policy?: GossipPolicy | undefined;
 }
@@ -49,7 +51,11 @@ function objectWithStart(exports: unknown, kind: string, parameter: string): unk
 const maxWarnings = 3;
 
 /** The scenario's application, if it has one. Its module is first evaluated when a node starts. */
-export function loadApplication(scenario: Scenario, given?: App): AppCode | undefined {
+export function loadApplication(
+  scenario: Scenario,
+  given?: App,
+  onError?: GivenCode["onAppError"],
+): AppCode | undefined {
   const item = applicationOf(scenario);
   if (item == null) return undefined;
   const code = loadCode(applications, { ...item, name: "app", given });
@@ -57,6 +63,7 @@ export function loadApplication(scenario: Scenario, given?: App): AppCode | unde
   return {
     ...code,
     warn(error, at) {
+      if (onError !== undefined) return onError(code.failure(error, at));
       if (warned.size >= maxWarnings || warned.has(error.message)) return;
       warned.add(error.message);
       process.emitWarning(code.failure(error, at).message, "GossipWarning");

@@ -57,6 +57,8 @@ export function resolveNodeNames(
     }
     const members = named.get(name) ?? named.get(known[indexOfName(known, name)] ?? "") ?? regions.members(name);
     if (members === undefined) {
+      const range = idsInRange(name, ids);
+      if (range !== undefined) return range;
       if (knownSites === null) return [];
       const nearest = nearestName(name, [...known, ...regions.names()]);
       return `no group or site is called ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
@@ -75,6 +77,14 @@ export function resolveNodeNames(
     return [...found].sort((a, b) => a - b);
   };
   return { find, findAll, seek, known, regions: () => regions.describe() };
+}
+
+/** The nodes of a range such as `1-100`, or what is wrong with it; undefined for any other text. */
+function idsInRange(name: string, ids: readonly number[]): readonly number[] | string | undefined {
+  const [, first, last] = (/^(\d+) ?- ?(\d+)$/.exec(name) ?? []).map(Number);
+  if (first === undefined || last === undefined) return undefined;
+  if (first >= 1 && first <= last && last <= ids.length) return ids.slice(first - 1, last);
+  return `expected an ascending range of ids from 1 to ${ids.length}, found ${show(name)}`;
 }
 
 /** A region is the value of a tier of localities, or else what the names of its zones begin with. */

@@ -63,7 +63,7 @@ export function faultFields() {
         },
         (value) => (isMapping(value) ? "ways" : "sides"),
       ).describe(
-        "Two or more lists of nodes that cannot reach each other; nodes in none of the lists reach everybody; or `{ from: eu, to: us }` for one way only.",
+        "Two or more lists of nodes that cannot reach each other, such as `[[1-100], [rest]]`; nodes in none of the lists reach everybody; or `{ from: eu, to: us }` for one way only.",
       ),
       name: text("the name of the partition").exactOptional().describe("Name by which `heal` refers to it."),
       ...timeFields(),

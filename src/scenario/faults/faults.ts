@@ -17,15 +17,20 @@ type DeclaredTimes = Pick<DeclaredAs<"partition">, "at" | "every" | "times" | "u
 type DeclaredAffected = DeclaredAs<"crash">["crash"];
 type DeclaredChurn = DeclaredAs<"churn">;
 
-/** `count` is the number of nodes. */
+/** `count` is the number of nodes; `earlier` are the faults that a running simulation already has. */
 export function resolveFaults(
   declared: readonly DeclaredFault[],
   count: number,
   names: NodeNames,
   network: NetworkSettings,
   context: Context,
+  earlier: readonly Fault[] = [],
 ): Fault[] {
-  const resolver = new Resolver(declared, { count, names, network, context });
+  const partitions = [
+    ...earlier.flatMap((fault) => (fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [])),
+    ...declared.flatMap((fault) => ("partition" in fault ? [fault.name ?? null] : [])),
+  ];
+  const resolver = new Resolver(partitions, { count, names, network, context });
   const faults = declared.map((fault, index) => resolver.fault(fault, ["faults", index]));
   checkNodesAreUp(faults, context);
   return faults;
@@ -39,17 +44,18 @@ export function endOfFault(fault: Fault): Time {
 }
 
 class Resolver {
-  readonly #declared: readonly DeclaredFault[];
+  /** The name of each partition. */
+  readonly #partitions: readonly (string | null)[];
   readonly #count: number;
   readonly #names: NodeNames;
   readonly #network: NetworkSettings;
   readonly #context: Context;
 
   constructor(
-    declared: readonly DeclaredFault[],
+    partitions: readonly (string | null)[],
     world: { count: number; names: NodeNames; network: NetworkSettings; context: Context },
   ) {
-    this.#declared = declared;
+    this.#partitions = partitions;
     this.#count = world.count;
     this.#names = world.names;
     this.#network = world.network;
@@ -189,7 +195,7 @@ class Resolver {
       const ids = new Set<number>();
       for (const [index, name] of members.entries()) {
         const place = [...path, side, index];
-        const found = this.#names.find(name, place);
+        const found = this.#isRest(name) ? this.#rest(declared.flat(), place) : this.#names.find(name, place);
         const shared = found.find((id) => taken.has(id));
         if (shared !== undefined) this.#context.problems.add(place, `node ${shared} is already on another side`);
         for (const id of found) ids.add(id);
@@ -199,9 +205,21 @@ class Resolver {
     });
   }
 
+  /** A group or site called `rest` keeps its meaning. */
+  #isRest(name: string | number): boolean {
+    return name === "rest" && typeof this.#names.seek(name) === "string";
+  }
+
+  #rest(named: readonly (string | number)[], path: FieldPath): readonly number[] {
+    const others = new Set(named.flatMap<string | number>((name) => this.#names.seek(name)));
+    const rest = this.#names.find("all", path).filter((id) => !others.has(id));
+    if (rest.length === 0) this.#context.problems.add(path, 'no node is left for "rest"');
+    return rest;
+  }
+
   #healed({ heal }: DeclaredAs<"heal">, path: FieldPath): readonly string[] | null {
-    const partitions = this.#declared.filter((fault): fault is DeclaredAs<"partition"> => "partition" in fault);
-    const known = partitions.flatMap(({ name }) => (name === undefined ? [] : [name]));
+    const partitions = this.#partitions;
+    const known = partitions.filter((name) => name !== null);
     const { problems } = this.#context;
     const place = [...path, "heal"];
     if (heal === "all") {

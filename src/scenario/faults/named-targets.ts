@@ -14,7 +14,7 @@ export function namedTargets(
 ): { readonly faultTargets?: readonly NamedNodes[] } {
   const groups = new Set(["all", ...nodes.map(({ group }) => group)]);
   const faultTargets = [...new Set(textsIn(faults))].flatMap((name) => {
-    const members = groups.has(name) ? [] : names.seek(name);
+    const members = groups.has(name) || (/^[\d -]+$/.test(name) && !names.known.includes(name)) ? [] : names.seek(name);
     return typeof members === "string" || members.length === 0 ? [] : { name, members };
   });
   return faultTargets.length === 0 ? {} : { faultTargets };

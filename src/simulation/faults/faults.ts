@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import { across, between, incidentTo, type LinkSelector } from "../../network/rules/link-selector.ts";
+import { across, between, type LinkSelector } from "../../network/rules/link-selector.ts";
 import type { PacketVerdict } from "../../network/rules/rules.ts";
 import type { Affected, Fault, LinkFault } from "../../scenario/faults/settings.ts";
 import type { Machine } from "../machine.ts";
@@ -9,6 +9,7 @@ import type { World } from "../world.ts";
 import { scheduleChurn } from "./churn.ts";
 import type { FaultEffect } from "./fault-effect.ts";
 import { linksIn, verdictOf } from "./link-faults.ts";
+import { MachineHold } from "./machine-hold.ts";
 import { FaultTimeline } from "./timeline.ts";
 
 type Kind<K extends Fault["kind"]> = Extract<Fault, { kind: K }>;
@@ -16,13 +17,35 @@ type Outage = Kind<"crash" | "stop" | "powerOff" | "upgrade" | "pause">;
 
 const never = Number.POSITIVE_INFINITY;
 
-/** Schedules the scenario's faults; returns the timeline that knows when they are over. */
-export function scheduleFaults(world: World, faults: readonly Fault[]): FaultTimeline {
-  const timeline = new FaultTimeline(world.scheduler);
-  const partitions: Partition[] = [];
-  for (const [index, fault] of faults.entries())
-    new Schedule({ world, timeline, partitions }, index).add(fault, world.random.fork(`fault ${index}`));
-  return timeline;
+/** The faults of a run: those of its scenario, and those that a test adds while it runs. */
+export class RunFaults {
+  readonly timeline: FaultTimeline;
+  readonly #world: World;
+  readonly #partitions: Partition[] = [];
+  readonly #schedules: Schedule[] = [];
+
+  constructor(world: World) {
+    this.#world = world;
+    this.timeline = new FaultTimeline(world.scheduler);
+    for (const fault of world.scenario.faults) this.add(fault);
+  }
+
+  add(fault: Fault): void {
+    const [world, index] = [this.#world, this.#schedules.length];
+    const schedule = new Schedule({ world, timeline: this.timeline, partitions: this.#partitions }, index);
+    this.#schedules.push(schedule);
+    schedule.add(fault, world.random.fork(`fault ${index}`));
+  }
+
+  /** Undoes a fault now, and cancels its repetitions. Returns whether it was in effect. */
+  end(index: number): boolean {
+    return assertDefined(this.#schedules[index]).end();
+  }
+
+  /** Brings back nodes that faults keep down or paused. Returns the indices of the faults that are over with that. */
+  release(nodes: readonly number[]): number[] {
+    return this.#schedules.flatMap((schedule, index) => (schedule.release(nodes) ? index : []));
+  }
 }
 
 /** The moments at which a fault strikes; random ones are drawn independently. */
@@ -47,6 +70,10 @@ class Schedule {
   /** The partitions of all faults, in the order in which they began. */
   readonly #partitions: Partition[];
   readonly #index: number;
+  /** What ends each of its present effects. */
+  readonly #ends = new Set<() => void>();
+  readonly #holds = new Set<MachineHold>();
+  #isCancelled = false;
 
   constructor(shared: { world: World; timeline: FaultTimeline; partitions: Partition[] }, index: number) {
     this.#world = shared.world;
@@ -60,31 +87,55 @@ class Schedule {
     else for (const time of momentsOf(fault, random)) this.#addOnce(fault, time, random);
   }
 
+  end(): boolean {
+    const wasActive = this.#ends.size > 0;
+    this.#isCancelled = true;
+    for (const end of this.#ends) end();
+    return wasActive;
+  }
+
+  release(nodes: readonly number[]): boolean {
+    const wasActive = this.#holds.size > 0;
+    for (const hold of this.#holds) hold.release(nodes);
+    return wasActive && this.#holds.size === 0;
+  }
+
+  #during(time: Time, lasts: Duration, begin: () => () => void): void {
+    this.#timeline.during(time, lasts, () => (this.#isCancelled ? () => {} : this.#endOnce(begin())));
+  }
+
+  /** An effect ends at its time or when a test says so, whichever comes first. */
+  #endOnce(end: () => void): () => void {
+    const once = () => void (this.#ends.delete(once) && end());
+    this.#ends.add(once);
+    return once;
+  }
+
   #addOnce(fault: Exclude<Fault, Kind<"churn">>, time: Time, random: Random): void {
     const timeline = this.#timeline;
     switch (fault.kind) {
       case "partition": {
         const { kind, sides, name } = fault;
-        timeline.during(time, fault.for, this.#cut(name, across(sides), { kind, sides }));
+        this.#during(time, fault.for, this.#cut(name, across(sides), { kind, sides }));
         break;
       }
       case "one-way": {
         const { kind, from, to, name } = fault;
-        timeline.during(time, fault.for, this.#cut(name, between(from, to, true), { kind, from, to }));
+        this.#during(time, fault.for, this.#cut(name, between(from, to, true), { kind, from, to }));
         break;
       }
       case "heal":
         timeline.at(time, () => this.#heal(fault));
         break;
       case "slow":
-        timeline.during(time, fault.for, () => this.#slow(fault, random));
+        this.#during(time, fault.for, () => this.#slow(fault, random));
         break;
       case "clock":
-        timeline.during(time, fault.for, () => this.#skew(fault, random));
+        this.#during(time, fault.for, () => this.#skew(fault, random));
         break;
       case "degrade":
       case "linkDown":
-        timeline.during(time, fault.for, this.#changeLinks(fault));
+        this.#during(time, fault.for, this.#changeLinks(fault));
         break;
       case "crash":
       case "stop":
@@ -126,7 +177,7 @@ class Schedule {
    * Changes what the network does to the packets on these links; returns what begins it, which returns what ends it.
    */
   #change(links: LinkSelector, verdict: Partial<PacketVerdict>, effect: FaultEffect): () => () => void {
-    const rule = this.#world.network.rules.add(links, verdict);
+    const rule = this.#world.network.addRule(links, verdict);
     const end = () => {
       // A partition may have been healed ahead of its time.
       if (!rule.isActive) return;
@@ -188,7 +239,7 @@ class Schedule {
   #outage(fault: Outage, machines: readonly Machine[]): void {
     // A random moment may find a node down.
     const hit = fault.within === 0 ? machines : machines.filter(({ isDown }) => !isDown);
-    if (hit.length === 0) return;
+    if (hit.length === 0 || this.#isCancelled) return;
     const nodes = idsOf(hit);
     switch (fault.kind) {
       case "pause":
@@ -242,18 +293,17 @@ class Schedule {
     outage: { readonly state: "down" | "suspended" | "paused"; readonly lasts: Duration; readonly effect: FaultEffect },
   ): void {
     const { state, lasts, effect } = outage;
-    // A machine without power answers nothing: the resets of its connections are lost, and so is what comes in.
-    const silence =
-      effect.kind === "powerOff" ? this.#world.network.rules.add(incidentTo(effect.nodes), { drop: true }) : null;
-    silence?.begin();
-    for (const machine of machines) machine.hold(state, effect.kind === "stop" || effect.kind === "upgrade");
-    this.#report(effect, true);
-    if (!Number.isFinite(lasts)) return;
-    this.#timeline.after(lasts, () => {
-      silence?.end();
-      for (const machine of machines) machine.release(state);
+    const hold = new MachineHold(machines, { state, effect, rules: this.#world.network.rules }, () => {
+      this.#holds.delete(hold);
+      this.#ends.delete(end);
       this.#report(effect, false);
     });
+    const end = this.#endOnce(() => hold.release(idsOf(machines)));
+    this.#holds.add(hold);
+    this.#report(effect, true);
+    // It was cancelled while its nodes were draining.
+    if (this.#isCancelled) end();
+    else if (Number.isFinite(lasts)) this.#timeline.after(lasts, end);
   }
 
   #churn(fault: Kind<"churn">, random: Random): void {
@@ -262,7 +312,7 @@ class Schedule {
     const takeDown = (down: Duration) => {
       const live = this.#world.live();
       const candidates = live.filter((id) => fault.nodes.includes(id));
-      if (candidates.length <= keep || live.length === 1) return;
+      if (candidates.length <= keep || live.length === 1 || this.#isCancelled) return;
       const nodes = [assertDefined(candidates[draws.below(candidates.length)])];
       const effect: FaultEffect = by === "powerOff" ? { kind: by, nodes } : { kind: by, nodes, memory: "lost" };
       this.#hold(this.#machines(nodes), { state: "down", lasts: down, effect });

@@ -1,0 +1,163 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import type { Time } from "../../kernel/time.ts";
+import { formatDuration } from "../../kernel/units.ts";
+import type { Fault } from "../../scenario/faults/settings.ts";
+import type { HostedProcess } from "../../simulation/hosted/process.ts";
+import { type BegunRun, begin } from "../../simulation/run.ts";
+import type { CallReply } from "../../simulation/system.ts";
+import { driverOf } from "../drivers.ts";
+import { observed } from "../simulate.ts";
+import type { SimulationJob, SimulationResult } from "../simulator.ts";
+import { callNode } from "./node-calls.ts";
+import type { CallRequest, FinishedRun, StepOutcome, Stepper, StepRequest, StepResult } from "./requests.ts";
+
+/** A request that takes virtual time. */
+interface Waiting {
+  readonly deadline: Time;
+  expire(): void;
+  /** Called after each event. */
+  poll?(): void;
+}
+
+/** After so many events a step returns, so that the test's own timers get their turn. */
+const eventsPerStep = 50_000;
+
+/** A run that moves only while a test waits for something. It schedules no events of its own. */
+export class SteppedRun implements Stepper {
+  readonly #run: BegunRun;
+  readonly #result: (events: number) => SimulationResult;
+  /** The list in the scenario that the probes see. */
+  readonly #faults: Fault[];
+  readonly #waiting = new Map<number, Waiting>();
+  #outcomes = new Map<number, StepOutcome>();
+  #appError: Error | null = null;
+
+  constructor(job: SimulationJob) {
+    this.#faults = [...job.scenario.faults];
+    const scenario = { ...job.scenario, faults: this.#faults };
+    const onAppError = (error: Error) => {
+      this.#appError ??= error;
+    };
+    const driver = { ...driverOf(scenario, { ...job.given, onAppError }), isStepped: true as const };
+    const { options, result } = observed(driver, { ...job, scenario }, () => {}, { exporters: [], statuses: null });
+    this.#run = begin(driver, options);
+    this.#result = result;
+  }
+
+  step(requests: ReadonlyMap<number, StepRequest>): StepResult {
+    this.#outcomes = new Map();
+    for (const [id, request] of requests) this.#begin(id, request);
+    if (!this.#hasNews()) this.#advance();
+    if (this.#appError !== null) {
+      for (const id of [...this.#waiting.keys(), ...this.#outcomes.keys()])
+        this.#outcomes.set(id, { error: this.#appError });
+      this.#waiting.clear();
+      this.#appError = null;
+    }
+    return { now: this.#run.scheduler.now, outcomes: this.#outcomes };
+  }
+
+  #hasNews(): boolean {
+    return this.#outcomes.size > 0 || this.#appError !== null;
+  }
+
+  #begin(id: number, request: StepRequest): void {
+    const settle = (outcome: StepOutcome) => void (this.#waiting.delete(id) && this.#outcomes.set(id, outcome));
+    const reply: CallReply = { resolve: (value) => settle({ value }), reject: (error) => settle({ error }) };
+    if (request.kind === "finish") {
+      this.#outcomes.set(id, { value: this.#finish() });
+      return;
+    }
+    const waiting = this.#waitFor(request, reply);
+    this.#waiting.set(id, waiting);
+    waiting.poll?.();
+  }
+
+  #waitFor(request: Exclude<StepRequest, { kind: "finish" }>, reply: CallReply): Waiting {
+    const { now } = this.#run.scheduler;
+    const atOnce = (value: unknown): Waiting => ({ deadline: now, expire: () => reply.resolve(value) });
+    switch (request.kind) {
+      case "advance":
+        return { ...atOnce(undefined), deadline: now + request.span };
+      case "call":
+        return this.#call(request, reply);
+      case "fault":
+        this.#run.faults.add(request.fault);
+        return atOnce(this.#faults.push(request.fault) - 1);
+      case "end":
+        return atOnce(this.#cutShort(request.index, this.#run.faults.end(request.index)));
+      case "release":
+        return atOnce(this.#release(request.nodes));
+    }
+  }
+
+  #advance(): void {
+    const { scheduler, world } = this.#run;
+    const waiting = [...this.#waiting.values()];
+    const until = waiting.reduce((first, { deadline }) => Math.min(first, deadline), world.scenario.duration);
+    const lastEvent = scheduler.executed + eventsPerStep;
+    const isInterrupted = () => this.#hasNews() || scheduler.executed >= lastEvent;
+    scheduler.run(until, () => {
+      for (const { poll } of waiting) poll?.();
+      return isInterrupted();
+    });
+    if (isInterrupted()) return;
+    for (const { deadline, expire } of waiting) if (deadline === until) expire();
+    if (this.#hasNews()) return;
+    const error = new RangeError(`the simulation has reached its duration of ${formatDuration(until)}`);
+    for (const id of this.#waiting.keys()) this.#outcomes.set(id, { error });
+    this.#waiting.clear();
+  }
+
+  /** A call waits for the node's first start, and fails if the process is not running or dies. */
+  #call(request: CallRequest, reply: CallReply): Waiting {
+    const { scheduler, world } = this.#run;
+    const machine = world.machine(request.node);
+    const fail = (what: string) =>
+      reply.reject(new Error(`${request.method}: node ${machine.id} ${what} at ${formatDuration(scheduler.now)}`));
+    let callee: HostedProcess | null = null;
+    return {
+      deadline: scheduler.now + request.timeout,
+      expire: () =>
+        fail(
+          `has not ${callee ? "answered" : "started"} within the callTimeout of ${formatDuration(request.timeout)},`,
+        ),
+      poll() {
+        const { host, life } = machine;
+        if (life === 0 || (callee !== null && host === callee)) return;
+        if (callee !== null) fail("went down");
+        else if (host === null) fail("is down");
+        else if (host.isSuspended) fail("is suspended");
+        else if (callNode(world, host, request, reply)) callee = host;
+      },
+    };
+  }
+
+  #release(nodes: readonly number[]): number[] {
+    const running = nodes.filter((id) => this.#run.world.machine(id).isRunning);
+    for (const index of this.#run.faults.release(nodes)) {
+      const fault = assertDefined(this.#faults[index]);
+      if (fault.kind !== "churn" && fault.times === 1) this.#cutShort(index, true);
+    }
+    return running;
+  }
+
+  /** Reports describe a fault by its settings, so these must say when it really ended. */
+  #cutShort(index: number, wasActive: boolean): void {
+    this.#faults[index] = endedAt(assertDefined(this.#faults[index]), this.#run.scheduler.now, wasActive);
+  }
+
+  #finish(): FinishedRun {
+    return { ...this.#result(this.#run.finish().events), faults: this.#faults };
+  }
+}
+
+function endedAt(fault: Fault, now: Time, wasActive: boolean): Fault {
+  const lasted = Math.max(0, now - fault.at);
+  if (fault.kind === "churn") return { ...fault, until: Math.min(fault.until, now) };
+  if (fault.every !== null) return { ...fault, times: Math.min(fault.times, Math.floor(lasted / fault.every) + 1) };
+  if (!wasActive || fault.kind === "heal" || ("each" in fault && fault.each > 0)) return fault;
+  return "for" in fault
+    ? { ...fault, for: lasted }
+    : { ...fault, restart: lasted - ("drain" in fault ? fault.drain : 0) };
+}
