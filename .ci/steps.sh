@@ -22,6 +22,9 @@ finish() {
 install_tools() {
   local missing=()
   command -v protoc > /dev/null || missing+=(protobuf-compiler)
+  command -v tshark > /dev/null || missing+=(tshark)
+  command -v promtool > /dev/null || missing+=(prometheus)
+  command -v openssl > /dev/null || missing+=(openssl)
   command -v g++ > /dev/null || missing+=(g++)
   command -v chromium > /dev/null || missing+=(chromium)
   command -v firefox-esr > /dev/null || missing+=(firefox-esr)

@@ -1,8 +1,8 @@
 /** A whole number from 1 on that was given as an option; anything else ends the program with one line. */
 export function wholeNumber(option, text) {
   const number = Number(text);
-  if (Number.isSafeInteger(number) && number > 0) return number;
-  refuse(option, "a whole number from 1 on", text);
+  if (!Number.isSafeInteger(number) || number < 1) refuse(option, "a whole number from 1 on", text);
+  return number;
 }
 
 /** A list of such words, separated by commas; likewise. */

@@ -6,10 +6,11 @@
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs, promisify } from "node:util";
-import { measure } from "../dist/measure/measure.js";
-import { driverOf } from "../dist/runner/drivers.js";
-import { readScenarioFile } from "../dist/runner/files/load-scenario.js";
-import { run } from "../dist/simulation/run.js";
+import { assertDefined } from "#built/kernel/assert";
+import { measure } from "#built/measure/measure";
+import { driverOf } from "#built/runner/drivers";
+import { readScenarioFile } from "#built/runner/files/load-scenario";
+import { run } from "#built/simulation/run";
 import { median, v8Flags } from "./gossip/run-case.mjs";
 import { wholeNumber } from "./options.mjs";
 import { repository } from "./whole-run.mjs";
@@ -59,7 +60,7 @@ async function timeOfProcess(name, probes) {
 
 /** @type {(name: string, isMeasured: boolean) => number} */
 function timeOfRun(name, isMeasured) {
-  const [file, ...overrides] = cases[name];
+  const [file, ...overrides] = assertDefined(cases[name]);
   const scenario = readScenarioFile(file, overrides, { cwd: repository });
   const probes = isMeasured ? measure(driverOf(scenario)).probes : [];
   const before = process.cpuUsage();

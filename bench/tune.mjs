@@ -4,12 +4,13 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { Random } from "../dist/kernel/random.js";
-import { alignedTable } from "../dist/report/text-table.js";
-import { summarizeRun } from "../dist/runner/simulate.js";
-import { judgeCandidate } from "../dist/studies/tune/plan/judge.js";
-import { planTuning } from "../dist/studies/tune/plan/plan.js";
-import { searchSettings } from "../dist/studies/tune/search/search.js";
+import { assertDefined } from "#built/kernel/assert";
+import { Random } from "#built/kernel/random";
+import { alignedTable } from "#built/report/text-table";
+import { summarizeRun } from "#built/runner/simulate";
+import { judgeCandidate } from "#built/studies/tune/plan/judge";
+import { planTuning } from "#built/studies/tune/plan/plan";
+import { searchSettings } from "#built/studies/tune/search/search";
 import { wholeNumber, words } from "./options.mjs";
 
 /** @typedef {import("../src/studies/tune/search/problem.ts").Levels} Levels */
@@ -47,7 +48,7 @@ function remembered(compute) {
 /**
  * A scenario as a problem whose runs are remembered.
  * @param {string} name
- * @param {Record<string, object>} runs by levels and seed
+ * @param {Record<string, import("../src/studies/tune/plan/candidate-runs.ts").CandidateRun>} runs by levels and seed
  */
 function landscape(name, runs) {
   const request = { minimize: [], maximize: [], overrides: [], runs: null, confirm: null, seeds: null, seed: 1 };
@@ -59,9 +60,15 @@ function landscape(name, runs) {
   for (const { size } of axes)
     points = points.flatMap((some) => Array.from({ length: size }, (_, level) => [...some, level]));
   const runAt = (/** @type {Levels} */ levels, /** @type {number} */ seed) => {
-    const simulated = () => summarizeRun({ scenario: plan.space.scenarioAt(levels), seed, wire: "counted" }, () => {});
-    runs[`${levels} ${seed}`] ??= { ...simulated(), curves: undefined, seed };
-    return runs[`${levels} ${seed}`];
+    const simulated = () => {
+      const { curves: _, ...run } = summarizeRun(
+        { scenario: plan.space.scenarioAt(levels), seed, wire: "counted" },
+        () => {},
+      );
+      return { ...run, seed };
+    };
+    runs[`${levels} ${seed}`] ??= simulated();
+    return assertDefined(runs[`${levels} ${seed}`]);
   };
   const judge = (
     /** @type {"search" | "confirmation"} */ stage,
@@ -85,7 +92,7 @@ function landscape(name, runs) {
   };
   const costOf = remembered((levels) => {
     const { meets, costs } = judge("search", levels);
-    return meets ? costs[0].reduce((sum, cost) => sum + cost, 0) : Number.POSITIVE_INFINITY;
+    return meets ? assertDefined(costs?.[0]).reduce((sum, cost) => sum + cost, 0) : Number.POSITIVE_INFINITY;
   });
   return { problem, points, costOf, passes: (/** @type {Levels} */ levels) => judge("confirmation", levels).meets };
 }
@@ -111,8 +118,8 @@ function inWords(gaps) {
   const sorted = gaps.toSorted((a, b) => a - b);
   return [
     `${nearCount(gaps)} of ${gaps.length}`,
-    percent(sorted[Math.floor(gaps.length / 2)]),
-    percent(sorted[gaps.length - 1]),
+    percent(assertDefined(sorted[Math.floor(gaps.length / 2)])),
+    percent(assertDefined(sorted.at(-1))),
   ];
 }
 
@@ -130,8 +137,8 @@ async function compare(name) {
   const keep = () => file !== null && writeFileSync(file, JSON.stringify(runs));
   keep();
   const gapOf = (/** @type {Levels | undefined} */ levels, best = ranked[0]) =>
-    levels === undefined ? Number.POSITIVE_INFINITY : costOf(levels) / costOf(best) - 1;
-  /** @type {Record<string, number[]>} */
+    levels === undefined ? Number.POSITIVE_INFINITY : costOf(levels) / costOf(assertDefined(best)) - 1;
+  /** @type {Record<"tune" | "random, dropping early" | "random" | "tune, confirmed", number[]>} */
   const gaps = { tune: [], "random, dropping early": [], random: [], "tune, confirmed": [] };
   for (const seed of searches) {
     const { race, leaders, finalists } = await searchSettings(problem, seed);

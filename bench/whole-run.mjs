@@ -18,7 +18,7 @@ export const repository = join(import.meta.dirname, "..");
  * What `gossipsim run` of one scenario takes as a whole process. Paths in `args` are those of the checkout.
  *
  * @param {readonly string[]} args
- * @param {{ checkout?: string, node?: string }} [program]
+ * @param {{ checkout?: string | undefined, node?: string | undefined }} [program]
  * @returns {Usage}
  */
 export function wholeRun(args, { checkout = repository, node = process.execPath } = {}) {

@@ -2,7 +2,7 @@
 # How do CockroachDB's gossip, memberlist and push gossip compare on the same network, workload and fault?
 #
 # 30 nodes in three regions. Each publishes a 200 B value every 30 s, and one region is cut off for 5 s.
-# `gossipsim sweep scenarios/protocols.yaml --allow-code` runs all three, since push gossip is a module; `gossipsim run` runs
+# `gossipsim sweep protocols --allow-code` runs all three, since push gossip is a module; `gossipsim run` runs
 # CockroachDB, and --set protocol.preset=memberlist-lan another.
 #
 # Look at the convergence curves. CockroachDB forwards at once over open connections, so it takes little more than the latency, and

@@ -3,7 +3,7 @@
 #
 # Compare "steady state" (--verbose): 2.1 sends more than ten times as many bytes. "components" shows why: nine tenths of them are high-water stamps, which 2.1
 # repeats in every message and 25.4 sends only when they change. "membership" hardly differs, because joining is a matter of round trips in both.
-# `npx gossipsim compare scenarios/thirteen-regions-2-1.yaml scenarios/thirteen-regions.yaml` has all metrics side by side.
+# `npx gossipsim compare thirteen-regions-2-1 thirteen-regions` has all metrics side by side.
 
 extends: thirteen-regions.yaml
 

@@ -2,7 +2,7 @@
 # Which overlay spreads infos fastest, and what does it cost in bytes?
 #
 # The same 30 nodes gossip over nine fixed overlays and over the one that the protocol builds by itself, with 5 ms on every
-# connection. `gossipsim sweep scenarios/topologies.yaml` runs them all; `gossipsim run` runs the ring, and --set
+# connection. `gossipsim sweep topologies` runs them all; `gossipsim run` runs the ring, and --set
 # cluster.overlay=star any other.
 #
 # Look at the convergence curves: time follows the diameter, which is 29 hops in the line and 2 in the star. Bytes follow the number

@@ -79,6 +79,10 @@ describe("rooms", () => {
     expect([...page.matchAll(/^\| \[?`src\/(\w+)`/gm)].map(([, room]) => room)).toEqual(rooms);
   });
 
+  test.each(rooms)("%s has a head that names its entry point", (room) => {
+    expect(readFileSync(join(src, room, "README.md"), "utf8")).toMatch(/^Start at .*\.ts\)/m);
+  });
+
   test.each(files)("$file imports only from earlier rooms", ({ file, text }) => {
     expect(forbiddenImports(file, text)).toEqual([]);
   });
@@ -151,6 +155,21 @@ test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
   const parts = loadedBy("node/index.ts").map((name) => name.split(/[/:]/)[0]);
   const own = ["gossip", "kernel", "node"];
   expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "protobufjs"]));
+});
+
+test.each(["index.ts"])("every function that %s exports has an example", (entry) => {
+  const textOf = (path: string) => readFileSync(join(src, path), "utf8");
+  const comments = [...textOf(entry).matchAll(/^export \{([^}]*)\} from "(.*)"/gm)].flatMap(([, names, source]) =>
+    [
+      ...textOf(join(entry, "..", source!)).matchAll(
+        /^(\/\*\*(?:(?!\*\/).)*\*\/\n)?export (?:async )?function (\w+)/gms,
+      ),
+    ]
+      .map(([, comment = "", name]) => ({ name: name!, comment }))
+      .filter(({ name }) => names!.split(/\W+/).includes(name)),
+  );
+  expect(comments).not.toEqual([]);
+  expect(comments.filter(({ comment }) => !/@example|@deprecated/.test(comment)).map(({ name }) => name)).toEqual([]);
 });
 
 describe("a thread that simulates", () => {

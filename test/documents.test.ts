@@ -10,8 +10,11 @@ const pages = [
   "CHANGELOG.md",
   "SECURITY.md",
   ...markdownIn("docs"),
+  ...markdownIn("src"),
   ...markdownIn("test").filter((file) => file.endsWith("/README.md")),
 ].filter((page) => existsSync(join(root, page)));
+
+const shipped: string[] = JSON.parse(read("package.json")).files;
 
 describe("links", () => {
   test.each(pages)("in %s point to existing files and headings", (page) => {
@@ -34,6 +37,46 @@ describe("links", () => {
     expect(anchorsOf(page)).toEqual(new Set(["s4.1", "the-run-command-what-and-why", "same", "same-1"]));
   });
 });
+
+describe("commands work in an installed project", () => {
+  const examples = ["scenarios", "templates", "src/cli"].flatMap((folder) => filesIn(folder, /\.(?:yaml|ts)$/));
+  const manual = ["README.md", ...markdownIn("docs"), ...markdownIn("examples")];
+
+  test("in the manual, the help and the built-in scenarios", () => {
+    const found = [...manual, ...examples].flatMap((file) =>
+      missingPaths(read(file)).map((path) => `${file}: ${path}`),
+    );
+    expect(found, "use a built-in scenario's name, or a path under node_modules/gossipsim").toEqual([]);
+  });
+
+  test.each([
+    ["npx gossipsim run scenarios/quickstart.yaml", ["scenarios/quickstart.yaml"]],
+    ["Try `node examples/protocols/push.mjs`.", ["examples/protocols/push.mjs"]],
+    ['tshark -r a \\\n -o "$PWD/proto"', ["proto"]],
+    ["cp -r node_modules/gossipsim/bench .", ["node_modules/gossipsim/bench"]],
+    ["npx gossipsim sweep studies/gone", ["studies/gone"]],
+    ["npx gossipsim run releases/settled scenarios/mine.yaml", []],
+    ["cp -r node_modules/gossipsim/examples/protocols .", []],
+  ])("%s lacks %j", (text, paths) => expect(missingPaths(text)).toEqual(paths));
+});
+
+/** The paths in a text's commands that a project with gossipsim installed does not have. */
+function missingPaths(text: string): string[] {
+  // `npm ci && …` is the quick start of a checkout. `["run …` is an example in the help.
+  const command =
+    /(?:(?:^[#\s]*|`|: |\[")(?:npx gossipsim|gossipsim|node|cp|cd|tshark|docker|kubectl|sbatch)|\["[a-z]+) [^`\n]*/gm;
+  const words = (text.replaceAll("\\\n", "").match(command) ?? []).flatMap((line) => line.split(/[\s"'=\\,]+/));
+  const exists = (path: string) => existsSync(join(root, path));
+  return words.flatMap((word) => {
+    const path = word.replace(/^(?:\$PWD|\.)\//, "");
+    const [, inPackage] = /^node_modules\/gossipsim\/([^*{]*)/.exec(path) ?? [];
+    if (inPackage !== undefined)
+      return exists(inPackage) && shipped.some((file) => inPackage.startsWith(file)) ? [] : [path];
+    if (/^(?:studies|releases|behaviours)\/[\w-]+$/.test(path)) return exists(`scenarios/${path}.yaml`) ? [] : [path];
+    const isOurs = /\/\w/.test(word) && /^(?:scenarios|examples|templates|proto|schema|docs|dist)\b/.test(path);
+    return isOurs && exists(path) && !text.includes(`init ${path}`) ? [path] : [];
+  });
+}
 
 function resolves(page: string, link: string): boolean {
   const [path = "", anchor] = link.split("#");
@@ -66,9 +109,13 @@ function withoutCode(text: string): string {
 }
 
 function markdownIn(folder: string): string[] {
+  return filesIn(folder, /\.md$/);
+}
+
+function filesIn(folder: string, name: RegExp): string[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
     .map((file) => `${folder}/${file.replaceAll("\\", "/")}`)
-    .filter((file) => file.endsWith(".md"))
+    .filter((file) => name.test(file))
     .sort();
 }
 

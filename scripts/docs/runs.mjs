@@ -82,7 +82,9 @@ export function median(values) {
 /** @type {(experiment: Experiment) => string} */
 export function commandOf({ file, set, seeds }) {
   const options = set.map((one) => `--set ${/[^\w.=:-]/.test(one) ? `'${one}'` : one}`);
-  return ["npx gossipsim run", file, ...options, ...(seeds > 1 ? [`--seeds ${seeds}`] : [])].join(" ");
+  // An installed project reaches built-in scenarios by name.
+  const name = file.replace(/^scenarios\/(.*)\.yaml$/, "$1");
+  return ["npx gossipsim run", name, ...options, ...(seeds > 1 ? [`--seeds ${seeds}`] : [])].join(" ");
 }
 
 /** @type {(bytesPerSecond: number) => string} */

@@ -5,7 +5,12 @@ export class QuantityError extends Error {
   override readonly name = "QuantityError";
 }
 
-/** `"1.5 s"`, `"1 min 30 s"` or Go's `"1m30s"` → whole nanoseconds, rounded to the nearest. Throws `QuantityError`. */
+/**
+ * `"1.5 s"`, `"1 min 30 s"` or Go's `"1m30s"` → whole nanoseconds, rounded to the nearest. Throws `QuantityError`.
+ *
+ * @example
+ * parseDuration("1.5 s"); // 1_500_000_000
+ */
 export function parseDuration(text: string): Duration {
   const nanoseconds = Math.round(durationInParts(text) ?? parseQuantity(text, durations));
   if (nanoseconds > Number.MAX_SAFE_INTEGER) throw new QuantityError(`${quoted(text)} is too long: at most 104 d`);
@@ -23,7 +28,12 @@ export function parseOffset(text: string): Duration {
   return nanoseconds;
 }
 
-/** `"64 KiB"` → whole bytes, rounded to the nearest. Throws `QuantityError`. */
+/**
+ * `"64 KiB"` → whole bytes, rounded to the nearest. Throws `QuantityError`.
+ *
+ * @example
+ * parseSize("2 KiB"); // 2048
+ */
 export function parseSize(text: string): number {
   const bytes = Math.round(parseQuantity(text, sizes));
   if (bytes > Number.MAX_SAFE_INTEGER) throw new QuantityError(`${quoted(text)} is too large: at most 8 PiB`);

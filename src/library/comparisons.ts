@@ -18,6 +18,8 @@ import {
  * Compares two reports seed by seed: which metrics changed, by how much, and whether for the better.
  *
  * @throws RangeError when the two have no seed in common.
+ * @example
+ * const comparison = compareReports(await simulateAll(before), await simulateAll(after));
  */
 export function compareReports(before: Report, after: Report): PublicComparison {
   const comparison = compareRecords(recordOf(migratedReport(before)), recordOf(migratedReport(after)));
@@ -29,6 +31,8 @@ export function compareReports(before: Report, after: Report): PublicComparison 
  * Compares a report with the baseline that `gossipsim check --update` recorded in `file`, as `gossipsim check` does.
  *
  * @throws BaselineError in one line when the file is missing, damaged, of a newer version or of other seeds.
+ * @example
+ * const comparison = compareWithBaseline(await simulateAll(scenario), "reports/baselines/my.yaml");
  */
 export function compareWithBaseline(
   report: Report,
@@ -46,7 +50,12 @@ export function compareWithBaseline(
   }
 }
 
-/** The differences in a few lines, for the message of an assertion; empty when there are none. */
+/**
+ * The differences in a few lines, for the message of an assertion; empty when there are none.
+ *
+ * @example
+ * console.log(comparisonInWords(compareReports(before, after)));
+ */
 export function comparisonInWords(comparison: Comparison): string {
   const { verdict, shortfall } = comparison;
   if (verdict === "same") return "";

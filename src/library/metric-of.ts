@@ -7,6 +7,8 @@ import { suggestion } from "../scenario/nearest-name.ts";
  * what never happened, this throws: in a test, `null < limit` would pass.
  *
  * @throws RangeError in one line when there is no such metric, or the run has no value for it.
+ * @example
+ * assert(metricOf(simulate(scenario), "membership.time") < parseDuration("2 s"));
  */
 export function metricOf({ seed, metrics }: Pick<ReportedRun, "seed" | "metrics">, name: MetricName): number {
   if (!metricByName.has(name)) {

@@ -22,6 +22,8 @@ export interface ParseOptions extends LoadOptions {
  * Reads a scenario file and the files it refers to. Paths are relative to the working directory.
  *
  * @throws ScenarioError in one line that names file, line, column, what was found, and what would be right.
+ * @example
+ * const scenario = loadScenario("my.yaml", { set: ["cluster.nodes=20"] });
  */
 export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {}): PublicScenario {
   return published(() => load(typeof file === "string" ? file : fileURLToPath(file), set, { cwd: process.cwd() }));
@@ -31,16 +33,25 @@ export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {})
  * Reads a scenario from the text of a scenario file (YAML).
  *
  * @throws ScenarioError as `loadScenario` does.
+ * @example
+ * const scenario = parseScenario(await readFile("my.yaml", "utf8"), { file: "my.yaml" });
  */
 export function parseScenario(text: string, { file = "scenario", set = [], read }: ParseOptions = {}): PublicScenario {
   return published(() => parse({ file, text, read: read ?? fileReader({ cwd: process.cwd() }), overrides: set }));
 }
 
 /**
- * A scenario written in code, with the fields of a scenario file: `{ name: "ten", duration: "10 s", cluster: { nodes:
- * 10 }, … }`. Files it refers to (`extends`, `network.sites.rtt`) are relative to the working directory.
+ * A scenario written in code, with the fields of a scenario file. Files it refers to (`extends`,
+ * `network.sites.rtt`) are relative to the working directory.
  *
  * @throws ScenarioError in one line: `defineScenario: cluster.nodes: expected a whole number …`.
+ * @example
+ * const scenario = defineScenario({
+ *   name: "ten",
+ *   duration: "10 s",
+ *   cluster: { nodes: 10 },
+ *   network: { sites: { latency: "1 ms" } },
+ * });
  */
 export function defineScenario(definition: PublicDefinition): PublicScenario {
   return published(() => define(definition as ScenarioDefinition, fileReader({ cwd: process.cwd() })));

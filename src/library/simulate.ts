@@ -63,6 +63,9 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  *
  * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the
  * application throws.
+ * @example
+ * const run = simulate(loadScenario("my.yaml"), { seed: 7 });
+ * console.log(run.metrics["bytes.total"]);
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = assertDefined(given.seeds[0]) } = options;
@@ -92,6 +95,10 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
 /**
  * Runs every seed of the scenario in worker threads and reports on all of them. Rejects with the error of the first run
  * that fails (for example, out of memory) or with the reason of `signal`, and ends the other runs.
+ *
+ * @example
+ * const report = await simulateAll(loadScenario("my.yaml", { set: ["seeds=10"] }), { jobs: 2 });
+ * assert(report.verdicts.every(({ met }) => met));
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
   const { jobs = availableParallelism(), signal } = options;

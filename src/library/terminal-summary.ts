@@ -5,8 +5,11 @@ import { width as usualWidth } from "../report/text-layout.ts";
 import { restoreSettings } from "../runner/files/read-report.ts";
 
 /**
- * The summary that `gossipsim run` prints, in at most `width` columns (by default 100), tables apart. Ends with a
- * newline.
+ * The summary that `gossipsim run --verbose` prints, ending with a newline. Text other than tables is wrapped at
+ * `width` columns (100 by default).
+ *
+ * @example
+ * process.stdout.write(terminalSummary(await simulateAll(scenario), 80));
  */
 export function terminalSummary(report: Report, width: number = usualWidth): string {
   // The report may be a report.json that the program has parsed.

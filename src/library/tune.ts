@@ -34,6 +34,9 @@ export interface TuneOptions extends LoadOptions {
  *
  * Rejects with `ScenarioError` as `loadScenario` throws it, with `RangeError` for a number out of range, with an
  * `Error` for an unknown metric or a failed run of the present settings, or with the reason of `signal`.
+ *
+ * @example
+ * const { outcome } = await tune("my.yaml", { minimize: "bytes.wire" });
  */
 export async function tune(file: string | URL, options: TuneOptions = {}): Promise<TuningResult> {
   const { minimize = [], maximize = [], set = [], signal = new AbortController().signal } = options;

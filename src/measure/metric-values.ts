@@ -27,6 +27,12 @@ export function runMetrics(measurements: Omit<Measurements, "expected">): RunMet
   return { metrics: metricValues(measurements), ...(censored.length === 0 ? {} : { censored }) };
 }
 
+/**
+ * Whether a run's value for a metric is only a lower bound, because the run ended before the awaited event.
+ *
+ * @example
+ * if (isCensored(run, "dissemination.t99.max")) console.log("some update never arrived");
+ */
 export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: string): boolean {
   return censored?.includes(name) ?? false;
 }

@@ -5,6 +5,9 @@ import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/catalog.
 /**
  * A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower
  * bound: `> 55 s`.
+ *
+ * @example
+ * formatMetric(1_320_000_000, "ns"); // "1.32 s"
  */
 export function formatMetric(value: number, unit: MetricUnit, censored = false): string {
   if (censored) return `> ${formatMetric(value, unit)}`;

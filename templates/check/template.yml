@@ -7,7 +7,7 @@ spec:
     stage:
       default: test
     image:
-      description: An image with Node.js 20 or newer
+      description: An image with Node.js 20.19+ or 22.12+
       default: node:22
 ---
 gossipsim:

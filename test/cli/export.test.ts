@@ -1,11 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
 import { gossipIn } from "../../src/node/grpc/capture/gossip-in.ts";
 import { packetsIn } from "../../src/node/grpc/capture/packets.ts";
+import { lacksTool } from "../machine.ts";
 import { folderWith, gossipsim, parquetRows, repository } from "./support.ts";
 
 const scenario = `name: six
@@ -105,8 +106,8 @@ describe("run --export", () => {
     expect(read("overlay.dot")).toContain('label = "\\"us\\" <&>"');
   });
 
-  test("metrics.om can be read by Prometheus", { tags: "slow" }, async () => {
-    const { read, folder, metrics } = await exported("metrics.om");
+  test("metrics.om ends with the totals of the report", { tags: "slow" }, async () => {
+    const { read, metrics } = await exported("metrics.om");
     const text = read("metrics.om");
     const last = (name: string) =>
       [...text.matchAll(new RegExp(`^gossipsim_${name} (\\S+) 1530000004$`, "gm"))].reduce(
@@ -117,12 +118,14 @@ describe("run --export", () => {
     expect(last("message_bytes_total\\{.*\\}")).toBe(metrics["bytes.total"]);
     expect(last("nodes_up")).toBe(5);
     expect(text.endsWith("\n# EOF\n")).toBe(true);
-    if (existsSync("/usr/bin/promtool")) {
-      const blocks = execFileSync("promtool", ["tsdb", "create-blocks-from", "openmetrics", "metrics.om", "data"], {
-        cwd: folder,
-      });
-      expect(blocks.toString()).toContain("BLOCK ULID");
-    }
+  });
+
+  test.skipIf(lacksTool("promtool"))("OpenMetrics that promtool imports", { tags: "slow" }, async () => {
+    const { folder } = await exported("metrics.om");
+    const blocks = execFileSync("promtool", ["tsdb", "create-blocks-from", "openmetrics", "metrics.om", "data"], {
+      cwd: folder,
+    });
+    expect(blocks.toString()).toContain("BLOCK ULID");
   });
 
   const busy = ["host.cores=2", "host.processing.message=2ms"];
@@ -191,29 +194,27 @@ describe("run --export", () => {
     expect(packets.reduce((sum, { data }) => sum + data.length, 0)).toBe(metrics["bytes.wire"]);
   });
 
-  test.skipIf(!existsSync("/usr/bin/tshark"))(
-    "which tshark dissects down to the fields of proto/",
-    { tags: "slow" },
-    async () => {
-      const { folder, metrics } = await exported("a.pcapng");
-      const [, command = ""] =
-        /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/guide.md"), "utf8")) ?? [];
-      const shown = command.replace("run.pcapng", "a.pcapng").replace("$PWD", repository.replace(/\/$/, ""));
-      const dissect = (more: string) =>
-        execFileSync("sh", ["-c", `${shown.trimEnd()} ${more}`], {
-          cwd: folder,
-          stdio: ["ignore", "pipe", "ignore"],
-          maxBuffer: 1e9,
-        }).toString();
-      expect(dissect("-Y _ws.malformed")).toBe("");
-      const text = dissect("-Y grpc -V");
-      expect(text).not.toContain("Dissector bug");
-      expect(text.match(/^ {4}Message: cockroach\.gossip\.Re(?:quest|sponse)$/gm)).toHaveLength(
-        metrics["bytes.messages"],
-      );
-      expect(text).toContain("Field(1): key = load:4 (string)");
-    },
-  );
+  test.skipIf(lacksTool("tshark"))("which tshark dissects down to the fields of proto/", { tags: "slow" }, async () => {
+    const { folder, metrics } = await exported("a.pcapng");
+    const [, command = ""] =
+      /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/guide.md"), "utf8")) ?? [];
+    const shown = command
+      .replace("run.pcapng", "a.pcapng")
+      .replace("$PWD/node_modules/gossipsim", repository.replace(/\/$/, ""));
+    const dissect = (more: string) =>
+      execFileSync("sh", ["-c", `${shown.trimEnd()} ${more}`], {
+        cwd: folder,
+        stdio: ["ignore", "pipe", "ignore"],
+        maxBuffer: 1e9,
+      }).toString();
+    expect(dissect("-Y _ws.malformed")).toBe("");
+    const text = dissect("-Y grpc -V");
+    expect(text).not.toContain("Dissector bug");
+    expect(text.match(/^ {4}Message: cockroach\.gossip\.Re(?:quest|sponse)$/gm)).toHaveLength(
+      metrics["bytes.messages"],
+    );
+    expect(text).toContain("Field(1): key = load:4 (string)");
+  });
 
   test("can be limited to some nodes and keys", { tags: "slow" }, async () => {
     const folder = folderWith({ "six.yaml": scenario });

@@ -64,7 +64,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["run tiny.yaml --set cluster.nodes=0", "--set cluster.nodes=0: expected a whole number from 1 to 200000, found 0"],
   ["run missing.yaml", "missing.yaml: no such file or folder"],
   ["run folder", "folder: expected a folder with scenario files (*.yaml), found none"],
-  ["run /dev/null", "/dev/null: not a regular file (device)"],
+  ...(process.platform === "win32" ? [] : ([["run /dev/null", "/dev/null: not a regular file (device)"]] as const)),
   ["run tiny.yaml/x", "tiny.yaml/x: a part of the path is a file, not a folder"],
   ["run empty.yaml", "empty.yaml:1:1: expected a scenario, found an empty file"],
   ["run binary.yaml", "binary.yaml:1:1: expected UTF-8 text, found the character U+FFFD"],

@@ -85,14 +85,18 @@ describe("destinations", () => {
     expect(text).toMatch(/omitted for length/i);
   });
 
-  test("an earlier report, a symbolic link, and a special file", { tags: "slow" }, async () => {
-    const folder = await project();
-    writeFileSync(join(folder, "real.json"), "earlier");
-    symlinkSync("real.json", join(folder, "link.json"));
-    await gossipsim(folder, [...changed, "--reporter", "json=link.json", "--reporter", "markdown=/dev/null"]);
-    expect(read(folder, "real.json")).toContain("gossipsim-check/1");
-    expect(existsSync("/dev/null") && read("/", "dev/null")).toBe("");
-  });
+  test.skipIf(process.platform === "win32")(
+    "an earlier report, a symbolic link, and a special file",
+    { tags: "slow" },
+    async () => {
+      const folder = await project();
+      writeFileSync(join(folder, "real.json"), "earlier");
+      symlinkSync("real.json", join(folder, "link.json"));
+      await gossipsim(folder, [...changed, "--reporter", "json=link.json", "--reporter", "markdown=/dev/null"]);
+      expect(read(folder, "real.json")).toContain("gossipsim-check/1");
+      expect(existsSync("/dev/null") && read("/", "dev/null")).toBe("");
+    },
+  );
 });
 
 describe("contents", () => {

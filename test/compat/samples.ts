@@ -4,19 +4,20 @@ import { fileURLToPath } from "node:url";
 import { inflateSync } from "node:zlib";
 import { expect } from "vitest";
 import { parse } from "yaml";
+import { AddressFile } from "../../src/node/process/address-file.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 
-/** Two scenarios, and a folder for each release with the files that it stored of them. */
+/** Three scenarios, and a folder for each release with the files that it stored of them. */
 export const samples = fileURLToPath(new URL("samples/", import.meta.url));
 
 export const releases = readdirSync(samples, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-/** A project with the two scenarios and, in `stored`, the files of a release. */
+/** A project with the scenarios and, in `stored`, the files of a release. */
 export function projectWith(release?: string): string {
   const folder = folderWith();
-  for (const name of ["crash.yaml", "sizes.yaml"]) cpSync(join(samples, name), join(folder, name));
+  for (const name of ["crash.yaml", "sizes.yaml", "tuned.yaml"]) cpSync(join(samples, name), join(folder, name));
   if (release !== undefined) cpSync(join(samples, release), join(folder, "stored"), { recursive: true });
   return folder;
 }
@@ -37,7 +38,10 @@ export async function storeAll(folder: string): Promise<Map<string, Buffer>> {
   await output(folder, "check crash.yaml --update --no-html --baselines short");
   await output(folder, "sweep sizes.yaml --no-charts --no-html --quiet");
   await output(folder, "verify crash.yaml --record verify.json");
+  await output(folder, "tune tuned.yaml --no-charts --quiet");
+  new AddressFile(join(folder, "addresses.json")).write(["127.0.0.1:7946"]);
   const paths = [
+    ...["reports/tuned-tune.journal", "addresses.json"],
     ...["report.json", "recording.bin"].map((name) => `reports/crash/${name}`),
     ...["reports/sizes-sweep.journal", "reports/sizes-sweep/sweep.json", "verify.json", "short/table.txt"],
   ];

@@ -4,10 +4,13 @@ import { deflateSync, inflateSync } from "node:zlib";
 import crc32 from "crc-32";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { AddressFile } from "../../src/node/process/address-file.ts";
 import { parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { fnv1a } from "../../src/report/fnv.ts";
 import { reportFormat } from "../../src/report/run/report.ts";
 import { readReport } from "../../src/runner/files/read-report.ts";
+import { JournalReader } from "../../src/runner/jobs/journal.ts";
+import { tuningJournal } from "../../src/studies/tune/plan/journal.ts";
 import { gossipsim } from "../cli/support.ts";
 import { output, projectWith, releases, samples } from "./samples.ts";
 
@@ -68,6 +71,24 @@ describe.each(releases)("what %s stored", (release) => {
   test.runIf(has("verify.json"))("a verify record is compared", async () => {
     const printed = await output(projectWith(release), "verify crash.yaml --against stored/verify.json", 1);
     expect(printed).toMatch(/stored\/verify\.json \(.*\): (the same|different from)/);
+  });
+
+  test.runIf(has("addresses.json"))("an address file opens with every address, and keeps them", () => {
+    const path = join(projectWith(release), "stored/addresses.json");
+    const { addresses } = JSON.parse(textOf(path));
+    expect(addresses).not.toEqual([]);
+    // Opening rewrites the file.
+    for (const _ of ["first", "again"]) expect(new AddressFile(path).addresses).toEqual(addresses);
+  });
+
+  test.runIf(has("tuned-tune.journal"))("a tuning journal opens with every run", async () => {
+    const path = join(samples, release, "tuned-tune.journal");
+    const lines = textOf(path).trim().split("\n").slice(1);
+    const journal = (await JournalReader.open(path, "stored", tuningJournal))!;
+    const entries = [...journal.entries()];
+    await journal.close();
+    expect(entries).not.toEqual([]);
+    expect(entries).toMatchObject(lines.map((line) => JSON.parse(line.slice(9))));
   });
 
   test("a journal is merged, and every value is written out", async () => {

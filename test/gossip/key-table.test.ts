@@ -51,7 +51,7 @@ test("keys sort by their texts while they come and go", () => {
       expect(Array.from(list.values(), (index) => table.at(index).text)).toEqual([...held.keys()].sort());
     }
   });
-  fc.assert(sorts, cases(50));
+  fc.assert(sorts, { numRuns: cases(50) });
 });
 
 test("S11: a node that sees keys come and go keeps only the live ones, and sends each once", () => {

@@ -116,21 +116,14 @@ describe("defineScenario", () => {
     );
   });
 
-  test("has types that reject mistakes", () => {
-    const mistaken: readonly ScenarioDefinition[] = [
-      // @ts-expect-error: a duration has a unit
+  test("rejects at run time what its types reject (compiled in test/package)", () => {
+    const mistaken = [
       { ...whole, duration: 10 },
-      // @ts-expect-error: one of several words
       { ...whole, protocol: { highWaterStamps: "some" } },
-      // @ts-expect-error: no form of a fault
       { ...whole, faults: [{ at: "1 s", crsh: 1 }] },
-      // @ts-expect-error: no form of a join
       { ...whole, cluster: { nodes: 2, join: { rnadom: 1 } } },
-      // @ts-expect-error: a whole scenario has a cluster
       { name: "x", duration: "1 s", network: { sites: { latency: "1 ms" } } },
-      // @ts-expect-error: an expectation about no metric
       { ...whole, expect: { "bytes.totl": { max: "1 KiB" } } },
-      // @ts-expect-error: null takes away only what a file said
       { ...whole, stop: null },
     ];
     for (const definition of mistaken) expect(() => defineScenario(definition)).toThrow(ScenarioError);

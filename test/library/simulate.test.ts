@@ -57,7 +57,6 @@ describe("metricOf", () => {
     expect(() => metricOf(run, "membership.time")).toThrow(
       new RangeError("metricOf: membership.time has no value in the run with seed 1"),
     );
-    // @ts-expect-error: no such metric
     expect(() => metricOf(run, "bytes.totl")).toThrow(
       new RangeError('metricOf: unknown metric "bytes.totl"; did you mean "bytes.total"?'),
     );

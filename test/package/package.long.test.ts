@@ -163,6 +163,26 @@ describe("the types", () => {
     export const metrics: readonly Metric[] = gossipsim.metrics;
     // @ts-expect-error: known by their types, not of any
     export const nodes: string = run.measurements.nodes;
+    // @ts-expect-error: no such metric
+    gossipsim.metricOf(run, "bytes.totl");
+    const whole = { name: "x", duration: "1 s", cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } } as const;
+    gossipsim.defineScenario(whole);
+    export const mistaken: readonly ScenarioDefinition[] = [
+      // @ts-expect-error: a duration has a unit
+      { ...whole, duration: 10 },
+      // @ts-expect-error: one of several words
+      { ...whole, protocol: { highWaterStamps: "some" } },
+      // @ts-expect-error: no form of a fault
+      { ...whole, faults: [{ at: "1 s", crsh: 1 }] },
+      // @ts-expect-error: no form of a join
+      { ...whole, cluster: { nodes: 2, join: { rnadom: 1 } } },
+      // @ts-expect-error: a whole scenario has a cluster
+      { name: "x", duration: "1 s", network: { sites: { latency: "1 ms" } } },
+      // @ts-expect-error: an expectation about no metric
+      { ...whole, expect: { "bytes.totl": { max: "1 KiB" } } },
+      // @ts-expect-error: null takes away only what a file said
+      { ...whole, stop: null },
+    ];
     // @ts-expect-error: a quantity has a unit
     gossipsim.defineScenario({ ...definition, duration: 1 });
   `;

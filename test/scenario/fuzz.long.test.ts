@@ -5,6 +5,7 @@ import type { Scenario } from "../../src/scenario/scenario.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
 import { repository } from "../cli/support.ts";
+import { releaseTimeLimit } from "../machine.ts";
 import { run } from "../running.ts";
 import { mutations } from "./mutations.ts";
 
@@ -40,9 +41,6 @@ const message = /^(?:templates|scenarios)\/[\w/.-]+:\d+:\d+: [^\p{Cc}\u2028\u202
 /** The first of the same mutations, unless a release is being checked. */
 const [fileCount, runCount] = process.env.TEST_FULL === "1" ? [10_000, 300] : [2000, 100];
 
-/** Milliseconds of processor time, which a busy machine does not stretch. */
-const now = () => process.cpuUsage().user / 1000;
-
 /** Kept for the second test. */
 const small: { readonly scenario: Scenario; readonly text: string }[] = [];
 
@@ -50,7 +48,7 @@ test(`${fileCount} mutated files: each is valid, or gives one line with a positi
   let refused = 0;
   const seen = new Set<string>();
   for (const { file, text } of mutations(files, fileCount, "fuzz")) {
-    const before = now();
+    const expectInTime = releaseTimeLimit(3);
     try {
       const { scenario, study } = readWithSweep({ file, text, read });
       for (const point of study === null ? [] : [0, study.sweep.points.length - 1]) study!.scenarioAt(point);
@@ -62,7 +60,7 @@ test(`${fileCount} mutated files: each is valid, or gives one line with a positi
       seen.add(error.message.replace(/^.*?:\d+:\d+: /, "").replace(/"(?:[^"\\]|\\.)*"|\d+/g, "…"));
       refused++;
     }
-    if (now() - before > 3000) expect.fail(`takes too long:\n${text}`);
+    expectInTime(text);
   }
   expect(refused).toBeGreaterThan(0.4 * fileCount);
   expect(seen.size).toBeGreaterThan(200);

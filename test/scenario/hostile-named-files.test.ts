@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
+import { releaseTimeLimit } from "../machine.ts";
 import fc, { cases } from "../property.ts";
 import { parse } from "./support.ts";
 
@@ -154,9 +155,6 @@ const formats: readonly (readonly [string, string, fc.Arbitrary<string>])[] = [
 
 const count = cases(2000, 40);
 
-/** Processor time in seconds, which does not depend on what else the machine does. */
-const limit = 2;
-
 describe("any file that a scenario refers to is read, or refused in short lines", () => {
   test.each(formats)("%s", (name, line, texts) => {
     const join = name === "a join list" ? ", join: { file: file }" : "";
@@ -164,7 +162,7 @@ describe("any file that a scenario refers to is read, or refused in short lines"
     const seen = { read: 0, refused: 0 };
     fc.assert(
       fc.property(texts, (text) => {
-        const before = process.cpuUsage();
+        const expectInTime = releaseTimeLimit(2);
         try {
           parse(scenario, { files: { "scenarios/file": text } });
           seen.read++;
@@ -176,7 +174,7 @@ describe("any file that a scenario refers to is read, or refused in short lines"
             expect(line).toMatch(/^(?:scenarios\/|… and )[^\p{Cc}\u2028\u2029\u202a-\u202e]+$/u);
           }
         }
-        expect(process.cpuUsage(before).user / 1e6).toBeLessThan(limit);
+        expectInTime();
       }),
       { numRuns: count },
     );

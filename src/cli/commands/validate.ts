@@ -26,7 +26,7 @@ export const validate: Command = {
     },
   },
   examples: [
-    ["validate scenarios/quickstart.yaml", "check it, and show its size"],
+    ["validate quickstart", "check it, and show its size"],
     ["validate my.yaml --set cluster.nodes=1000", "the same with one value replaced"],
     ["validate my.yaml --print > all.yaml", "the scenario with every default filled in"],
   ],

@@ -102,7 +102,12 @@ export function countSeeds({ runs, failed = [] }: Report): string {
   return runs.length === 1 ? `seed ${assertDefined(runs[0]).seed}` : `${runs.length} seeds`;
 }
 
-/** `report.json`: deterministic to the byte, no dates, no names of machines. */
+/**
+ * `report.json`: deterministic to the byte, no dates, no names of machines.
+ *
+ * @example
+ * await writeFile("report.json", serializeReport(await simulateAll(scenario)));
+ */
 export function serializeReport(report: Report): string {
   return writeJson(withOldReportNames(report));
 }

@@ -11,6 +11,7 @@ import {
   isKnown,
   type TrialRun,
 } from "../../../src/studies/sweep/plan/estimate.ts";
+import { releaseTimeLimit } from "../../machine.ts";
 import { tiny } from "../support.ts";
 
 const trial = (nodes: number, milliseconds: number, found: TrialRun["found"]): TrialRun => ({
@@ -122,9 +123,9 @@ test("measures a short run, and estimates a very long one within the time limit"
   const job = (text: string) => ({ scenario: scenarioOf(text), seed: 1, wire: "counted" }) as const;
   expect(await estimate(job(tiny), 2000)).toMatchObject({ found: "measured" });
   const endless = tiny.replace("duration: 3 s", "duration: 1000 h\nmeasure: { bin: 1 min }").replace(/^stop.*\n/m, "");
-  const startedAt = performance.now();
+  const expectInTime = releaseTimeLimit(10);
   const { milliseconds, found } = await estimate(job(endless), 100);
-  expect(performance.now() - startedAt).toBeLessThan(10_000);
+  expectInTime();
   expect(found).toBe("extrapolated");
   expect(milliseconds).toBeGreaterThan(60_000);
 });

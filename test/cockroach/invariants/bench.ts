@@ -1,4 +1,5 @@
 import { Ledger, type Message } from "../../../src/cockroach/invariants/ledger.ts";
+import type { OverlayChecks } from "../../../src/cockroach/invariants/overlay-checks.ts";
 import { watch } from "../../../src/cockroach/invariants/watch.ts";
 import type { TracedGossip } from "../../../src/cockroach/probe.ts";
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
@@ -29,7 +30,7 @@ export class FakeNode implements TracedGossip {
   readonly options: GossipOptions;
   readonly out: Places = { ids: [], more: 0, maxSize: 3 };
   readonly in: Places = { ids: [], more: 0, maxSize: 3 };
-  readonly policyName = null;
+  policyName: string | null = null;
   readonly longestWait = 0;
   readonly pacesLinks = false;
   clients: number[] = [];
@@ -76,9 +77,9 @@ export class Bench {
   time = second;
   readonly #options: GossipOptions;
 
-  constructor(protocol: Partial<GossipOptions> = {}) {
+  constructor(protocol: Partial<GossipOptions> = {}, overlay: OverlayChecks | null = null) {
     this.#options = { ...quiet, ...protocol };
-    this.probe = watch(this.ledger) as Bench["probe"];
+    this.probe = watch(this.ledger, overlay) as Bench["probe"];
     for (let id = 1; id <= 4; id++) this.up(id);
   }
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { convergence } from "../../../src/cockroach/invariants/convergence.ts";
 import type { Message } from "../../../src/cockroach/invariants/ledger.ts";
-import type { Invariant } from "../../../src/cockroach/invariants/violation.ts";
+import { OverlayChecks } from "../../../src/cockroach/invariants/overlay-checks.ts";
+import { type Invariant, invariantNames } from "../../../src/cockroach/invariants/violation.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import type { TracedStreamEnd } from "../../../src/simulation/trace.ts";
 import { info } from "../../gossip/support.ts";
@@ -340,6 +341,26 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
   ],
   "tightens only to distant nodes": [(b) => b.event(1, { type: "dialled", address: address(3), cause: "tighten" })],
 
+  "announces its policy": [
+    (b) => b.send(b.stream(1, 2)[0], "request-first", { stamps: [[0, 7]] }),
+    (b) => {
+      b.node(1).policyName = "regional";
+      opened(b);
+    },
+  ],
+  "keeps to the overlay": [
+    () => onALine().event(2, { type: "dialled", address: address(4), cause: "policy" }),
+    () => accept(onALine(), 1, 3),
+  ],
+  redials: [
+    () => {
+      const b = onALine();
+      b.event(2, { type: "hung-up", address: address(1), peerId: 1, reason: "closed" });
+      b.pass(20);
+      b.end();
+    },
+  ],
+
   convergence: [
     (b) => {
       described(b);
@@ -362,6 +383,12 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
   ],
 };
+
+/** Four nodes in a fixed overlay, where each dials the one before it. */
+function onALine(): Bench {
+  const connections = [2, 3, 4].map((id) => [id, id - 1] as const);
+  return new Bench({}, new OverlayChecks({ shape: { kind: "line" }, connections }, 4));
+}
 
 /** Node 1 takes an info of node 2 and stores it so. */
 function relayed(b: Bench, fields: Parameters<Bench["store"]>[2]): void {
@@ -406,6 +433,10 @@ function converged(
 }
 
 const all = Object.entries(lies).flatMap(([invariant, each]) => each.map((lie, index) => ({ invariant, index, lie })));
+
+it("every invariant has an invalid trace", () => {
+  expect(new Set(all.map(({ invariant }) => invariant))).toEqual(new Set(invariantNames));
+});
 
 it.each(all)("$invariant: invalid trace $index is detected", ({ invariant, lie }) => {
   expect(() => lie(new Bench())).toThrow(expect.objectContaining({ name: "Violation", invariant }));

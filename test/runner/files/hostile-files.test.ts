@@ -8,18 +8,16 @@ import { parse } from "yaml";
 import { fnv1a } from "../../../src/report/fnv.ts";
 import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../../cockroach/import/cluster-of.ts";
+import { releaseTimeLimit } from "../../machine.ts";
 import fc, { cases } from "../../property.ts";
 import { type Json, mutated, mutation } from "./mutated.ts";
-
-/** Seconds of processor time, which does not depend on what else the machine does. */
-const maxSeconds = 2;
 
 /** Whatever a file holds, the command succeeds, or ends with one line and 2; it leaves nothing outside of `reports`. */
 async function survives(folder: string, args: readonly string[], allowed: readonly number[]): Promise<number> {
   const before = readdirSync(folder);
-  const begun = process.cpuUsage();
+  const expectInTime = releaseTimeLimit(2);
   const { code, err } = await gossipsim(folder, args);
-  expect(process.cpuUsage(begun).user / 1e6).toBeLessThan(maxSeconds);
+  expectInTime();
   const lines = err.split("\n").filter((line) => line !== "" && !line.startsWith("engine: "));
   expect(allowed, err.slice(0, 2000)).toContain(code);
   if (code === 2) expect(lines).toHaveLength(1);

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -8,6 +8,7 @@ import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
 import { encodeScenario } from "../../../src/runner/queue/scenario-body.ts";
 import { folderWith, repository } from "../../cli/support.ts";
+import { lacksTool } from "../../machine.ts";
 import {
   coordinator,
   endless,
@@ -181,7 +182,7 @@ describe.skipIf(!isWanted)("a worker", () => {
     const killedAt = performance.now();
     new Worker(["--queue", server.url]);
     expect(await all).toEqual(seeds(8).map((seed) => local(some, seed)));
-    expect(performance.now() - killedAt).toBeLessThan(40_000);
+    if (process.env.TEST_FULL === "1") expect(performance.now() - killedAt).toBeLessThan(40_000);
   });
 
   test("of another version refuses jobs, and both sides report it", async () => {
@@ -322,7 +323,7 @@ describe.skipIf(!isWanted)("a server", () => {
     });
   });
 
-  test.skipIf(spawnSync("openssl", ["version"]).status !== 0)("may be one that wants TLS", async () => {
+  test.skipIf(lacksTool("openssl"))("may be one that wants TLS", async () => {
     const folder = folderWith();
     const [key, certificate] = [join(folder, "key.pem"), join(folder, "certificate.pem")];
     const names = ["-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1"];

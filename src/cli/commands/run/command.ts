@@ -52,7 +52,7 @@ export const run: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
-    ["run scenarios/quickstart.yaml", "simulate, print a summary, write reports/quickstart/"],
+    ["run quickstart", "simulate, print a summary, write reports/quickstart/"],
     ["run my.yaml --seeds 20", "twenty runs on all cores, with means and confidence intervals"],
     ["run my.yaml --set protocol.highWaterStamps=delta --out tmp", "one value replaced, report in tmp/"],
     ["run my.yaml --real --seeds 5", "the same cluster as gRPC servers on this machine, five times"],
