@@ -157,7 +157,7 @@ test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
   expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "protobufjs"]));
 });
 
-test.each(["index.ts"])("every function that %s exports has an example", (entry) => {
+test.each(["index.ts", "node/app/public.ts"])("every function that %s exports has an example", (entry) => {
   const textOf = (path: string) => readFileSync(join(src, path), "utf8");
   const comments = [...textOf(entry).matchAll(/^export \{([^}]*)\} from "(.*)"/gm)].flatMap(([, names, source]) =>
     [

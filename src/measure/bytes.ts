@@ -16,7 +16,7 @@ export interface BytesSoFar {
   readonly wire: number;
 }
 
-/** Protobuf bytes, those of them between sites, bytes on the wire, and messages. */
+/** Payload bytes, those of them between sites, bytes on the wire, and messages. */
 export interface Traffic {
   readonly total: number;
   readonly crossSite: number;

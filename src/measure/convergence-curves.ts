@@ -11,7 +11,7 @@ export interface ConvergenceCurves {
    * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
    */
   readonly dissemination: readonly CurvePoint[];
-  /** Protobuf bytes sent so far; the last point is at the end of the run. */
+  /** Payload bytes sent so far; the last point is at the end of the run. */
   readonly bytes: readonly CurvePoint[];
 }
 

@@ -215,11 +215,11 @@ export interface DisseminationMeasurement {
 }
 
 /**
- * Components of protobuf bytes; they add up to the total exactly. Infos are split by the key's prefix (`node`, `store`
+ * Components of payload bytes; they add up to the total exactly. Infos are split by the key's prefix (`node`, `store`
  * …).
  */
 export interface BytesMeasurement {
-  /** Protobuf bytes sent, and messages. */
+  /** Payload bytes sent, and messages. */
   readonly total: number;
   readonly messages: number;
   /** The part of `total` that was sent to a node at another site. */
@@ -244,7 +244,7 @@ export interface BytesMeasurement {
   /** What left for the wire, by parts that add up to the total exactly. */
   readonly wire: {
     readonly total: number;
-    /** Protobuf bytes of the messages that left: all of them but what a crash or a closed stream swallowed. */
+    /** Payload bytes of the messages that left: all of them but what a crash or a closed stream swallowed. */
     readonly protobuf: number;
     /** What messages weigh after compression, less what they weighed before: negative when it saves. */
     readonly compression: number;
@@ -262,20 +262,20 @@ export interface BytesMeasurement {
     /** Packets that were lost and sent again, with all that is in them. */
     readonly retransmitted: number;
   };
-  /** Protobuf bytes in the measured window, by node. */
+  /** Payload bytes in the measured window, by node. */
   readonly sentPerNode: readonly number[];
   readonly receivedPerNode: readonly number[];
-  /** Over the nodes: protobuf bytes sent, and received. */
+  /** Over the nodes: payload bytes sent, and received. */
   readonly perNode: Summary<number>;
   readonly perNodeDown: Summary<number>;
-  /** Over the directed pairs of nodes of which the one ever sent to the other: protobuf bytes sent. */
+  /** Over the directed pairs of nodes of which the one ever sent to the other: payload bytes sent. */
   readonly perLink: Summary<number>;
   /** Payload bytes per directed pair of sites, including each site with itself. */
   readonly perSitePair: Summary<number>;
-  /** Over the whole bins of `perSecond`: protobuf bytes, and bytes on the wire, a second. */
+  /** Over the whole bins of `perSecond`: payload bytes, and bytes on the wire, a second. */
   readonly rate: Summary<number>;
   readonly wireRate: Summary<number>;
-  /** Protobuf bytes by bin of `bin` nanoseconds from time 0; the last bin may be cut short by the end of the run. */
+  /** Payload bytes by bin of `bin` nanoseconds from time 0; the last bin may be cut short by the end of the run. */
   readonly perSecond: {
     readonly bin: Duration;
     readonly infos: readonly number[];
@@ -295,7 +295,7 @@ export interface BytesMeasurement {
   readonly steady: SteadyTraffic | null;
   /** The steady state before the first fault; null as well in a run without faults. */
   readonly steadyBeforeFaults: SteadyTraffic | null;
-  /** Steady protobuf bytes after the last fault over those before the first, whatever the window of the measurement. */
+  /** Steady payload bytes after the last fault over those before the first, whatever the window of the measurement. */
   readonly recovery: number | null;
 }
 
@@ -350,7 +350,7 @@ export interface BoundMeasurement {
    * delivered.
    */
   readonly bytes: number;
-  /** Protobuf bytes sent over that bound; null without any delivery. */
+  /** Payload bytes sent over that bound; null without any delivery. */
   readonly overhead: number | null;
 }
 

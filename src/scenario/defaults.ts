@@ -63,7 +63,7 @@ export const defaults = {
   /** What CockroachDB runs over. */
   transport: "grpc",
   /**
-   * Compressing makes a run several times slower, and does not change protobuf bytes.
+   * Compressing makes a run several times slower, and does not change payload bytes.
    */
   compression: "none",
   /** Everything that CockroachDB puts on the wire. */

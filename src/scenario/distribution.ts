@@ -30,8 +30,8 @@ export function drawn<Quantity>(
   const kinds = {
     uniform: mapping({
       kind: enumOf("uniform").describe("Uniform between two bounds."),
-      min: quantity().describe("The least."),
-      max: quantity().describe("The most."),
+      min: quantity().describe("Minimum."),
+      max: quantity().describe("Maximum."),
     }),
     exponential: mapping({
       kind: enumOf("exponential").describe("As between independent events (Poisson)."),

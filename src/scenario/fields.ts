@@ -120,7 +120,9 @@ export function positiveDurationOr(word: string) {
 
 /** A duration that may be negative. */
 export const offset = once(() => {
-  const input = z.union([z.string(), z.literal(0)], expected('a duration with its unit such as "-250 ms"', "duration"));
+  const input = z
+    .union([z.string(), z.literal(0)], expected('a duration with its unit such as "-250 ms"', "duration"))
+    .meta({ title: "signed duration" });
   return input.transform((written, context) => (written === 0 ? 0 : quantity(parseOffset, written, context)));
 });
 

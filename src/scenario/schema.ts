@@ -39,7 +39,7 @@ export const scenarioSchema = mapping({
   extends: filePath("a scenario file")
     .exactOptional()
     .describe(
-      "Scenario file, relative to this one, that this one changes: mappings merge, lists and scalars replace, and a key without a value removes the field.",
+      "Base scenario that this one overrides: mappings merge, lists and scalars replace, and a key without a value removes the field.",
     ),
   description: text("text").prefault("").describe("What question the scenario answers."),
   seed: seedNumber().exactOptional().describe(`Seed of the run (default ${defaults.seed}); either this or \`seeds\`.`),
@@ -57,7 +57,7 @@ export const scenarioSchema = mapping({
     when: enumOf("membership").describe(
       "Every live node holds the descriptor of every live node, and the faults are over.",
     ),
-    settle: duration().prefault(defaults.settle).describe("How long the run goes on after that."),
+    settle: duration().prefault(defaults.settle).describe("How long the run continues after that."),
   })
     .exactOptional()
     .describe("Ends a run before its duration is over."),
@@ -85,7 +85,7 @@ export const scenarioSchema = mapping({
       .describe(
         "Restricts every metric that can have a window to the time from this moment on. An expectation with a `from` or `to` of its own has its own window.",
       ),
-    to: positiveDurationOr("end").exactOptional().describe("The same, to the time before this moment."),
+    to: positiveDurationOr("end").exactOptional().describe("The end of that window, exclusive."),
   })
     .prefault({})
     .describe("How the run is measured."),

@@ -10,7 +10,7 @@ export interface FaultImpact {
   /** Null: the live nodes stayed connected. */
   readonly cutOff: CutOff | null;
   /**
-   * Protobuf bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin
+   * Payload bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin
    * fits.
    */
   readonly traffic: BeforeAndAfter;

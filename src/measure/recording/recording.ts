@@ -54,7 +54,7 @@ export interface RecordedFault {
  * | release  | change of the release that a node runs     |
  * | link     | attempt of a node to connect to another   |
  * | known    | change of how many nodes a node knows     |
- * | sent     | frame and node: protobuf bytes            |
+ * | sent     | frame and node: payload bytes            |
  * | busy     | frame and node                            |
  * | kind     | frame and message kind                    |
  * | hop      | frame: fresh infos that arrived           |

@@ -8,7 +8,7 @@ import { PairTraffic } from "../pair-traffic.ts";
 const maxLoads = 80_000;
 
 /**
- * Protobuf bytes over time: by node, by kind of message, and by directed pair of nodes. Frames begin at a millisecond
+ * Payload bytes over time: by node, by kind of message, and by directed pair of nodes. Frames begin at a millisecond
  * and become twice as wide whenever there are too many.
  */
 export class TrafficLog {

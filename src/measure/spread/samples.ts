@@ -93,7 +93,7 @@ export class SpreadSamples {
     return assertDefined(this.#times[thresholds.indexOf(threshold as Threshold)]).within(limit);
   }
 
-  /** `bytes`: the protobuf bytes that were sent. */
+  /** `bytes`: the payload bytes that were sent. */
   bound(bytes: number): BoundMeasurement {
     return {
       time: this.#bounds.quantile(50),

@@ -10,6 +10,9 @@ export interface ProtobufType<Read, Written> {
 /**
  * A codec for the messages of a protobufjs type. Encoding throws a `TypeError` for a message that the type's `verify`
  * refuses.
+ *
+ * @example
+ * node.addInfo("load", { requests: 7 }, { codec: protobufCodec(root.lookupType("Load")) });
  */
 export function protobufCodec<Read, Written = Read>(type: ProtobufType<Read, Written>): ValueCodec<Read, Written> {
   return {

@@ -19,7 +19,7 @@ export interface RunData {
   readonly measuredSpan: string;
 }
 
-/** Columns: protobuf bytes of each component by bin, all bytes on the wire by bin, bytes sent and received by node. */
+/** Columns: payload bytes of each component by bin, all bytes on the wire by bin, bytes sent and received by node. */
 export type RunDataColumn = "infos" | "stamps" | "identity" | "envelope" | "wire" | "sentPerNode" | "receivedPerNode";
 
 export function packRunData(

@@ -51,7 +51,7 @@ function stepsOf(
   return [...steps, ...steps.slice(-1).map(({ y }) => ({ x: endTime, y }))];
 }
 
-/** Protobuf bytes, all components. */
+/** Payload bytes, all components. */
 export function protobufRates({ infos, stamps, identity, envelope }: ByteRates): Point[] {
   const others = [stamps, identity, envelope];
   return infos.map(({ x, y }, index) => ({ x, y: others.reduce((sum, points) => sum + (points[index]?.y ?? 0), y) }));

@@ -11,7 +11,7 @@ import { formatMeasuredSpan } from "./rows.ts";
 /** Up to this many nodes each has a bar of its own under its id; more are drawn as curves from the busiest down. */
 const nodesAsBars = 40;
 
-/** Protobuf bytes that each node sent and received. Several seeds: the mean over them, of each bar or each rank. */
+/** Payload bytes that each node sent and received. Several seeds: the mean over them, of each bar or each rank. */
 export function bytesPerNodePicture(report: Report): Picture | null {
   const runs = measurementsOf(report);
   const count = Math.max(...runs.map(({ bytes }) => bytes.sentPerNode.length));

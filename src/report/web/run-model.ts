@@ -51,7 +51,7 @@ export class RunModel {
   readonly header: RecordingHeader;
   readonly links: readonly RecordedConnection[];
   readonly versions: readonly Version[];
-  /** Protobuf bytes that all nodes sent, by frame. */
+  /** Payload bytes that all nodes sent, by frame. */
   readonly totalByFrame: Float64Array;
   readonly #columns: Readonly<Record<string, Float64Array>>;
   readonly #states: NodeSteps;
@@ -173,13 +173,13 @@ export class RunModel {
     return this.header.kinds === undefined;
   }
 
-  /** Protobuf bytes per second that a node sent about then. */
+  /** Payload bytes per second that a node sent about then. */
   sendingRate(node: number, time: Time): number {
     const { nodes, frame } = this.header;
     return ((this.column("sentBytes")[this.frameAt(time) * nodes + node - 1] ?? 0) * 1e9) / frame;
   }
 
-  /** Protobuf bytes that a node sent, by frame. */
+  /** Payload bytes that a node sent, by frame. */
   sentBy(node: number): Float64Array {
     const sent = this.column("sentBytes");
     return this.totalByFrame.map((_, frame) => sent[frame * this.header.nodes + node - 1] ?? 0);

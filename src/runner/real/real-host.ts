@@ -21,7 +21,7 @@ import { leadToServer, Tunnel, type TunnelOwner } from "./tunnel.ts";
 export interface RealRun extends TunnelOwner {
   readonly compresses: boolean;
   readonly pingInterval: Duration;
-  /** These protobuf bytes leave a host. */
+  /** These payload bytes leave a host. */
   readonly sent: (host: number, bytes: number) => void;
   /** They share the gRPC servers of all hosts. */
   readonly threads: readonly GrpcThread[];

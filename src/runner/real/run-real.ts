@@ -76,14 +76,14 @@ class WireBytes implements NetworkObserver {
   readonly messageReached = null;
   readonly packets = null;
   readonly #trace: Trace;
-  /** Protobuf bytes of messages that have not left yet, by host. */
+  /** Payload bytes of messages that have not left yet, by host. */
   readonly #unsent = new Map<number, number>();
 
   constructor(probes: readonly Probe[]) {
     this.#trace = fanOut(probes);
   }
 
-  /** A host's node has sent a message of so many protobuf bytes. */
+  /** A host's node has sent a message of so many payload bytes. */
   sent(host: number, bytes: number): void {
     this.#unsent.set(host, (this.#unsent.get(host) ?? 0) + bytes);
   }

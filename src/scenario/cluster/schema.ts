@@ -124,18 +124,16 @@ export const clusterSchema = mapping({
     as: enumOf("new", "restart")
       .prefault(defaults.startAs)
       .describe(
-        "`new`: the first node (of each cluster) that all others find through their join lists makes the cluster, and the others join it, asking the addresses of their join lists in turn, as since CockroachDB 20.2 (before, a node that reached another joining one paused for a second). `restart`: all nodes have been members before, so that they have their ids and the addresses of the others. That is all that outlives their processes: infos and high-water stamps are in memory only, and since clocks go on, new infos bear later stamps than any before.",
+        "`new`: the first node that all others can find through their join lists founds the cluster. The others try their join addresses in turn, as CockroachDB has since 20.2 (before, a node that reached another joining one paused for a second). `restart`: all nodes were members before, and keep only their ids and each other's addresses. New infos have later stamps than the lost ones.",
       ),
     ids: idsSchema
       .exactOptional()
       .describe(
-        "With `as: new`: when a joining node gets its id, without which it publishes nothing: `round-trip` (the default), once it has connected and has asked the first range; `20 ms`, so long after it has connected; `at-start` (the default with a fixed overlay), as in test programs that hand out ids themselves.",
+        "With `as: new`: when a joining node gets its id, without which it publishes nothing: `round-trip` (the default), once it has connected and has asked the first range; `20 ms`, that long after it has connected; `at-start` (the default with a fixed overlay), as in test programs that hand out ids themselves.",
       ),
     dialSelf: boolean()
       .prefault(defaults.dialSelf)
-      .describe(
-        "Whether a node also dials its own address where that is in its join list. A real node leaves it out, some test programs do not.",
-      ),
+      .describe("Whether a node also dials its own address where that is in its join list. Some test programs do."),
     within: duration().prefault(defaults.startWithin).describe("Each node starts at a random moment within this time."),
     listen: enumOf("at-start", "early")
       .exactOptional()

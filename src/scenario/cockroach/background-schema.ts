@@ -38,12 +38,12 @@ const options = {
   nodeSize: valueSize()
     .exactOptional()
     .describe(
-      "Size of a node descriptor. Its real fields take 44 B in 2.1, 70 B from 19.2 on and 94 B from 22.1 on, where host names are short, and the rest is filled up; with long names, localities and build tags they take about 110 B, 145 B and 180 B.",
+      "Size of a node descriptor. Its real fields take 44 B in 2.1, 70 B from 19.2 on and 94 B from 22.1 on, where host names are short, and the rest is padding; with long names, localities and build tags they take about 110 B, 145 B and 180 B.",
     ),
   storesPerNode: whole(0, 1000).exactOptional().describe("Stores of each node."),
   storeSize: valueSize()
     .exactOptional()
-    .describe("Size of a store descriptor; its real fields take about 230 B, and the rest is filled up."),
+    .describe("Size of a store descriptor; its real fields take about 230 B, and the rest is padding."),
   storeInterval: positiveDuration()
     .exactOptional()
     .describe("How often a store's descriptor is published; it lives twice as long."),
@@ -53,7 +53,7 @@ const options = {
   storeChangeInterval: positiveDurationOr("off")
     .exactOptional()
     .describe(
-      "Mean time between two changes of a store's ranges or leases, or `off` for none; ranges and leases are equally likely to change, up or down. After enough changes its descriptor is published ahead of its turn.",
+      "Mean time between two changes of a store's ranges or leases, or `off` for none; ranges and leases are equally likely to change, up or down. After enough changes its descriptor is published early.",
     ),
   storeChangeRule: enumOf("count", "net")
     .exactOptional()
@@ -62,18 +62,18 @@ const options = {
     ),
   storeChangeShare: share()
     .exactOptional()
-    .describe("How many changes are enough, as a share of the store's ranges or of its leases, each on their own."),
-  minStoreChanges: whole(1, 1_000_000).exactOptional().describe("Minimum of the number of changes that are enough."),
-  maxStoreChanges: whole(1, 1_000_000)
-    .exactOptional()
-    .describe("Maximum of the number of changes of ranges that are enough."),
+    .describe(
+      "The threshold for publishing early, as a share of the store's ranges or of its leases, counted separately.",
+    ),
+  minStoreChanges: whole(1, 1_000_000).exactOptional().describe("Lower limit of that threshold, in changes."),
+  maxStoreChanges: whole(1, 1_000_000).exactOptional().describe("Upper limit of the threshold for ranges."),
   storeSpacing: duration()
     .exactOptional()
-    .describe("Minimum time between a store's last publication and one ahead of its turn."),
+    .describe("Minimum time between a store's last publication and an early one."),
   storeQueries: real(0, 1e9)
     .exactOptional()
     .describe(
-      "Queries a second of each store on average, 0 for an idle cluster. Every 10 s a store compares its load with what it published, and publishes its descriptor ahead of its turn when the load has changed by more than half, and by more than 100 queries a second.",
+      "Queries a second of each store on average, 0 for an idle cluster. Every 10 s a store compares its load with what it published, and publishes its descriptor early when the load has changed by more than half, and by more than 100 queries a second.",
     ),
   storeQueriesSpread: real(0, 3)
     .exactOptional()
@@ -106,7 +106,7 @@ export const useField = () =>
     {
       name: version(),
       options: mapping({
-        version: version().describe("The release whose options hold where none is given here."),
+        version: version().describe("The release that supplies the defaults."),
         ...options,
       }),
     },

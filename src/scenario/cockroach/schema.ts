@@ -57,10 +57,8 @@ function orderOf(name: string): number | null {
 /** One field for each option, of the same type: an option without a field does not compile. */
 const options = {
   maxHops: whole(1, 100).exactOptional().describe("Nodes further away than this are dialled directly."),
-  minPeers: whole(1, 1000).exactOptional().describe("Minimum of the limit on a node's connections in each direction."),
-  peersRoot: whole(1, 10)
-    .exactOptional()
-    .describe("A node allows as many connections as this root of the number of nodes."),
+  minPeers: whole(1, 1000).exactOptional().describe("The lowest connection limit, in each direction."),
+  peersRoot: whole(1, 10).exactOptional().describe("The connection limit is this root of the cluster size."),
   resend: enumOf("ratchet", "replace")
     .exactOptional()
     .describe(
@@ -91,7 +89,7 @@ const options = {
     .exactOptional()
     .describe("How often a node with no room left hangs up on its least useful peer."),
   jitter: share().exactOptional().describe("Relative half-width of the jitter of the stall and cull timers."),
-  batchDelay: duration().exactOptional().describe("How long a sender waits for more to send along."),
+  batchDelay: duration().exactOptional().describe("How long a sender waits to batch more infos."),
   tightenInterval: duration()
     .exactOptional()
     .describe("How long a node waits after a search for distant nodes that found none."),
@@ -132,7 +130,7 @@ const noRounds = (key: string): [string, string] => [
 /** `protocol` with a release of CockroachDB. */
 export const releaseSchema = mapping(
   {
-    preset: version().prefault(defaults.preset).describe("The release whose options hold where none is given here."),
+    preset: version().prefault(defaults.preset).describe("The release that supplies the defaults."),
     ...options,
     policy: policyField,
     ...regionalFields,

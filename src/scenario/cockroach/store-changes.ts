@@ -8,7 +8,7 @@ const leaseShare = 1 / 3;
 const maxSteps = 16;
 
 /**
- * Draws after how many changes a store publishes its descriptor ahead of its turn. Ranges and leases have a threshold
+ * Draws after how many changes a store publishes its descriptor early. Ranges and leases have a threshold
  * each. A change is as likely to concern a lease as a range, and as likely to add one as to remove one: the cluster is
  * rebalancing, not growing.
  *

@@ -60,7 +60,7 @@ export function expectationFields() {
     invariants: enumOf("hold", "converge")
       .exactOptional()
       .describe(
-        "Ends a run at the first invariant of the protocol that does not hold; `converge`: the cluster must also be whole again in time after its start and its faults; with other protocols than CockroachDB's, by the end of the run.",
+        "Ends a run at the first invariant of the protocol that does not hold; `converge`: the cluster must also be whole again in time after its start and its faults; with other protocols, by the end of the run.",
       ),
     ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
     protocol: mappingAndMore(

@@ -30,9 +30,7 @@ export const maxTimes = 10_000;
 export function faultFields() {
   const each = positiveDuration()
     .exactOptional()
-    .describe(
-      "Time between two nodes, in the order in which they are listed, and within a name by id; without it, all at once.",
-    );
+    .describe("Time between two nodes, in the listed order (by id within a group); without it, all at once.");
   const memory = enumOf("lost", "kept")
     .exactOptional()
     .describe(
@@ -107,9 +105,7 @@ export function faultFields() {
       upgrade: mapping({
         nodes: affected()
           .exactOptional()
-          .describe(
-            "Which nodes, in the order in which they are listed, and within a name by id, as for `crash`; without it, all.",
-          ),
+          .describe("Which nodes, in the listed order (by id within a group), as for `crash`; without it, all."),
         to: version().describe("The release that they run afterwards: a newer one, or an older one for a rollback."),
         policy: policyName().exactOptional().describe("Their policy afterwards; without it, each keeps its own."),
       }).describe(
@@ -118,12 +114,10 @@ export function faultFields() {
       ...timeFields(),
       each: positiveDuration()
         .prefault(defaults.upgrade.each)
-        .describe(
-          "Time between the upgrades of two nodes, in the order in which they are listed, and within a name by id.",
-        ),
+        .describe("Time between the upgrades of two nodes, in the listed order (by id within a group)."),
       drain: duration()
         .prefault(defaults.upgrade.drain)
-        .describe("How long a node keeps running after it has announced its shutdown."),
+        .describe("How long a node drains before it stops for its upgrade."),
       restart: positiveDuration()
         .prefault(defaults.upgrade.restart)
         .describe("How long a node stays down for its upgrade."),
@@ -152,7 +146,7 @@ export function faultFields() {
         offset: offset().exactOptional().describe("How far the clock is ahead, or behind if negative."),
         drift: ppm(100_000).exactOptional().describe("How fast it gains from then on, or loses if negative."),
       }).describe(
-        "Nodes whose wall clock is wrong, such as `{ node: 7, offset: -250 ms, drift: 50 ppm }`: the one that they stamp with and judge expiry by.",
+        "Nodes whose wall clock is wrong, such as `{ node: 7, offset: -250 ms, drift: 50 ppm }`. It affects stamps and expiry.",
       ),
       ...timeFields(),
       ...lasts("How long the clock is wrong"),
@@ -179,9 +173,7 @@ export function faultFields() {
           .describe("How nodes go down: see the faults `crash`, `stop` and `powerOff`."),
       }).describe("Nodes that go down at random moments (a Poisson process), and come back with empty memory."),
       at: duration().prefault(defaults.churnAt).describe("When it begins."),
-      until: positiveDuration()
-        .exactOptional()
-        .describe("From when on no node goes down (default: to the end of the run)."),
+      until: positiveDuration().exactOptional().describe("When the churn ends (default: with the run)."),
     }),
   };
 }

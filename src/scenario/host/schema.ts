@@ -6,9 +6,7 @@ const callback = mapping({
   keys: text('a pattern such as "liveness:*"').describe(
     "Keys of the infos, as a pattern in which `*` stands for anything.",
   ),
-  duration: positiveDuration().describe(
-    "How long one call keeps its worker busy. The node's processor goes on meanwhile.",
-  ),
+  duration: positiveDuration().describe("How long one call keeps its worker busy. The node's processor stays free."),
   late: mapping({
     after: duration().describe("Minimum age of such an info."),
     duration: positiveDuration().describe("How long a call for it takes."),
@@ -63,14 +61,14 @@ export const hostSchema = mapping({
       .describe("Relative half-width of the uniform variation of `stream`."),
   })
     .prefault({})
-    .describe("Processor time. Each core of a node does one thing at a time."),
+    .describe("Processor time. Each core does one thing at a time."),
   processor: enumOf("own", "shared")
     .prefault(defaults.processor)
     .describe("Whether each node has its own processor, or all share one, as nodes in one process do."),
   cores: whole(1, 1024)
     .exactOptional()
     .describe(
-      "How many cores each processor has, 1 by default. It works on as many things at a time, but on the messages that a stream receives one after the other, and on those that it sends.",
+      "How many cores each processor has, 1 by default. Each direction of a stream is still processed in order.",
     ),
   order: enumOf("arrival", "go")
     .prefault(defaults.order)

@@ -29,7 +29,7 @@ const limits = {
 const linkSchema = oneOf(
   {
     both: mapping({
-      between: listOf(siteName(), "a list of two sites", 2).describe("Two sites; holds in both directions."),
+      between: listOf(siteName(), "a list of two sites", 2).describe("Two sites; applies in both directions."),
       ...limits,
     }),
     one: mapping({

@@ -30,7 +30,7 @@ const transportSchema = oneOf(
         .describe("How messages are compressed; CockroachDB uses `snappy`."),
       headers: boolean()
         .prefault(defaults.counted)
-        .describe("Whether TCP/IP headers are counted, and packets that are nothing else."),
+        .describe("Whether TCP/IP headers are counted, including packets without payload."),
       acknowledgements: boolean()
         .prefault(defaults.counted)
         .describe("Whether packets that only acknowledge are counted."),
@@ -59,7 +59,7 @@ export const networkSchema = mapping({
   jitter: jitterSchema
     .prefault(defaults.networkJitter)
     .describe(
-      "Random factor on each one-way latency, with mean 1: `none`, `{ kind: uniform, spread: 20 % }`, `{ kind: normal, deviation: 10 % }`, `{ kind: lognormal, sigma: 0.1 }`, `{ kind: exponential, share: 20 % }`, `{ kind: pareto, shape: 3 }` or `{ kind: empirical, file: latencies.csv }`. A log-normal factor is cut off four sigma below its median. Packets of one connection do not overtake each other.",
+      "Random factor on each one-way latency, with mean 1: `none`, `{ kind: uniform, spread: 20 % }`, `{ kind: normal, deviation: 10 % }`, `{ kind: lognormal, sigma: 0.1 }`, `{ kind: exponential, share: 20 % }`, `{ kind: pareto, shape: 3 }` or `{ kind: empirical, file: latencies.csv }`. Packets of one connection do not overtake each other.",
     ),
   loss: share()
     .prefault(defaults.loss)
@@ -69,7 +69,7 @@ export const networkSchema = mapping({
   links: linksSchema
     .prefault([])
     .describe(
-      "What individual links between sites are like: `{ between: [west, east], latency: 80 ms, jitter: { kind: lognormal, sigma: 0.3 }, rate: 10 Mbit/s, loss: 1 % }`, or `from` and `to` for one direction. A link is one queue each way, shared by all connections over it.",
+      "Settings of individual links between sites: `{ between: [west, east], latency: 80 ms, jitter: { kind: lognormal, sigma: 0.3 }, rate: 10 Mbit/s, loss: 1 % }`, or `from` and `to` for one direction. A link is one queue each way, shared by all connections over it.",
     ),
   latencyChanges: filePath("a CSV file")
     .exactOptional()
@@ -97,7 +97,7 @@ export const networkSchema = mapping({
   transport: transportSchema
     .prefault(defaults.transport)
     .describe(
-      "Whose framing, headers, handshakes and heartbeats cost bytes and round trips: `grpc`, `grpc-tls`, `none` for protobuf bytes only, or `{ kind: grpc, compression: snappy, heartbeats: false }`.",
+      "Whose framing, headers, handshakes and heartbeats cost bytes and round trips: `grpc`, `grpc-tls`, `none` for payload bytes only, or `{ kind: grpc, compression: snappy, heartbeats: false }`.",
     ),
   congestionWindow: enumOf("distant", "all", "none")
     .prefault(defaults.congestionWindow)

@@ -28,7 +28,7 @@ export interface GraphFileOptions {
   readonly rate: number;
   /** Which part to use of a graph that is not connected; without it, the graph must be connected. */
   readonly component?: "largest";
-  /** What edges' weights are; without it they say nothing. */
+  /** What edges' weights are; without it they are ignored. */
   readonly weightUnit?: WeightUnit;
 }
 

@@ -24,12 +24,10 @@ const latencyOrRange = (ofWhat: string) =>
   oneOf(
     {
       constant: positiveDuration(),
-      range: mapping({ from: positiveDuration().describe("The least."), to: positiveDuration().describe("The most.") }),
+      range: mapping({ from: positiveDuration().describe("Minimum."), to: positiveDuration().describe("Maximum.") }),
     },
     (value) => (isMapping(value) ? "range" : "constant"),
-  ).describe(
-    `One-way latency of ${ofWhat}, or \`{ from: 2 ms, to: 10 ms }\`, drawn evenly from between for each link.`,
-  );
+  ).describe(`One-way latency of ${ofWhat}, or \`{ from: 2 ms, to: 10 ms }\`, drawn uniformly for each link.`);
 
 const within = () =>
   duration()
@@ -53,7 +51,7 @@ const graphmlSchema = mapping({
   )
     .prefault(defaults.missing)
     .describe(
-      "Where nodes without coordinates stand: in the middle of their `neighbours`; or the one-way latency of each of their links.",
+      "Where to place nodes without coordinates: in the middle of their `neighbours`; or the one-way latency of each of their links.",
     ),
   rate: rate()
     .prefault(defaults.bandwidth)
@@ -61,11 +59,11 @@ const graphmlSchema = mapping({
   weightUnit: enumOf("ms", "us", "ns", "s", "km")
     .exactOptional()
     .describe(
-      "Unit of edges' `weight`, `distance` or `length`, which then are latencies, or kilometres of cable; without it they say nothing.",
+      "Unit of edges' `weight`, `distance` or `length`, which then are latencies, or kilometres of cable; without it they are ignored.",
     ),
   component: enumOf("largest")
     .exactOptional()
-    .describe("Takes the `largest` part of a graph that falls into several; without it such a graph is refused."),
+    .describe("Takes the `largest` part of a disconnected graph; without it such a graph is refused."),
 });
 
 const siteNameList = () => listOf(text("the name of a site"), "a list of site names", 1);
@@ -74,7 +72,7 @@ const siteCount = () => whole(1, maxSites);
 
 const drawnShapes = oneKind({
   "random-regular": mapping({
-    "random-regular": siteCount().describe("A random graph in which each site has so many links."),
+    "random-regular": siteCount().describe("A random graph in which each site has this many links."),
   }),
   "erdos-renyi": mapping({
     "erdos-renyi": share().describe("A random graph in which each pair of sites has a link with this probability."),
@@ -87,18 +85,18 @@ const drawnShapes = oneKind({
   }),
   "barabasi-albert": mapping({
     "barabasi-albert": siteCount().describe(
-      "A graph that grows: each new site has so many links, to sites drawn in proportion to the links they have.",
+      "A graph that grows: each new site has this many links, to sites drawn in proportion to the links they have.",
     ),
   }),
   regions: mapping({
     regions: mapping({
-      count: siteCount().describe("How many regions; the sites are dealt out to them in equal blocks."),
+      count: siteCount().describe("How many regions; the sites are assigned to them in equal blocks."),
       latency: latencyOrRange("a link between two regions"),
       rate: rate()
         .prefault(defaults.bandwidth)
         .describe("Capacity of a link between two regions, in each direction, or `unlimited`."),
     }).describe(
-      "Inside a region each site has a link to each other; the first sites of all regions have links to each other, which are these.",
+      "Each region is a full mesh, and so are the regions' first sites. These settings describe the links between regions.",
     ),
   }),
 });
@@ -149,7 +147,7 @@ export const sitesSchema = oneOf(
     generate: generatedSchema,
     rtt: mapping({
       rtt: filePath("a CSV file").describe(
-        "Table of round-trip times between sites, relative to this file: a matrix, with the sites' names above, at the side, or both, where a packet goes from the row to the column; or a list with a source, a destination and a value in each row. In milliseconds, or with units. There and back may differ: a one-way latency is half the round trip of its direction. What is missing one way is taken from the other; `validate` says what was assumed.",
+        "Table of round-trip times between sites, relative to this file: a matrix, with the sites' names above, at the side, or both, where a packet goes from the row to the column; or a list with a source, a destination and a value in each row. In milliseconds, or with units. The directions may differ: a one-way latency is half the round trip of its direction. What is missing one way is taken from the other; `validate` says what was assumed.",
       ),
       ...tableFields(),
     }),

@@ -22,17 +22,17 @@ export const tuneSchema = mappingAndMore(
   {
     minimize: metrics()
       .exactOptional()
-      .describe("The metric whose mean over the seeds is to be least. Two metrics in all give a Pareto front."),
-    maximize: metrics().exactOptional().describe("The same for metrics of which more is better."),
+      .describe("The metric whose mean over the seeds is minimized. Two objectives give a Pareto front."),
+    maximize: metrics().exactOptional().describe("The metric whose mean over the seeds is maximized."),
     runs: whole(1, 1_000_000)
       .exactOptional()
-      .describe("The most runs, with those that confirm (default: 300 for each metric, more with many seeds)."),
+      .describe("The budget of runs, including confirmation (default: 300 for each metric, more with many seeds)."),
     confirm: whole(2, 100_000)
       .exactOptional()
       .describe("On how many new seeds the result is confirmed (default: as many as the search has, at least 10)."),
   },
   values.describe(
-    "The values of the field with this path, as `--set` takes it: a list, a range as in `sweep`, or `auto` for the protocol's own. Without any such path, all that the protocol declares varies.",
+    "The values of the field with this path, as `--set` takes it: a list, a range as in `sweep`, or `auto` for the protocol's own. Without any such path, every tunable option varies.",
   ),
 );
 

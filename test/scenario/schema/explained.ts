@@ -1,6 +1,8 @@
 import { type Release, releases } from "../../../src/gossip/releases/versions.ts";
+import { exactDuration, exactSize } from "../../../src/kernel/units.ts";
 import { presetOptions } from "../../../src/scenario/cockroach/preset-options.ts";
 import type { Outline } from "../../../src/scenario/outline.ts";
+import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
 import { reasonFor } from "./reasons.ts";
 
 /** What a field means, what holds when it is not written, and why. */
@@ -13,8 +15,8 @@ export function explained(outline: Outline, path: string): string {
 }
 
 /** In words; empty where nothing has to hold, or where what is within says it. */
-export function defaultOf({ default: value }: Outline, path: string): string {
-  if (value === undefined) return byVersion(path);
+export function defaultOf({ default: value, description }: Outline, path: string): string {
+  if (value === undefined) return byPreset(path, description) || byVersion(path);
   const isEmpty = typeof value === "object" ? JSON.stringify(value) === "{}" : value === "";
   return isEmpty ? "" : code(value);
 }
@@ -34,6 +36,23 @@ function byVersion(path: string): string {
     value === values[index - 1] ? [] : [`${code(value)} ${since(index)}`],
   );
   return changes.join(", ");
+}
+
+/** An option of another shipped protocol: its value in the first preset, and in those that differ. */
+function byPreset(path: string, description: string): string {
+  const name = path.replace(/^protocol\./, "");
+  const shipped = shippedProtocols.find(({ protocol }) => protocol.options?.[name]?.description === description);
+  if (shipped === undefined) return "";
+  const { type } = shipped.protocol.options![name]!;
+  const written = type === "duration" ? exactDuration : type === "size" ? exactSize : String;
+  const presetsOf = new Map<string, string[]>();
+  for (const [preset, { options }] of Object.entries(shipped.presets)) {
+    const value = options[name] === undefined ? "unset" : code(written(options[name] as number));
+    presetsOf.set(value, [...(presetsOf.get(value) ?? []), preset.replace(`${shipped.protocol.name}-`, "")]);
+  }
+  return [...presetsOf]
+    .map(([value, names], index) => (index === 0 ? value : `${names.join(", ")}: ${value}`))
+    .join("; ");
 }
 
 const code = (value: unknown) => `\`${typeof value === "object" ? JSON.stringify(value) : String(value)}\``;

@@ -3,9 +3,8 @@ import { join } from "node:path";
 import { repository } from "../../cli/support.ts";
 
 const folder = join(repository, "src/scenario");
-const own = join(repository, "src/scenario/cockroach");
-const sources = [folder, own]
-  .flatMap((place) => readdirSync(place, { recursive: true, encoding: "utf8" }).map((file) => join(place, file)))
+const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
+  .map((file) => join(folder, file))
   .filter((file) => file.endsWith(".ts"))
   .map((file) => readFileSync(file, "utf8"));
 const written = readFileSync(join(folder, "defaults.ts"), "utf8");
@@ -19,15 +18,15 @@ const reasons = new Map(
 );
 
 /** Which default a field has, by its description: the two stand beside each other in the schema. */
-const names = new Map(
-  sources.flatMap((text) =>
-    [...text.matchAll(/\.prefault\(defaults\.(\w+)[\w.]*\)\s*\.describe\(\s*(["`'])((?:(?!\2)[\s\S])*)\2/g)].map(
-      ([, name, , description]) => [description!, name!] as const,
-    ),
+const names = sources.flatMap((text) =>
+  [...text.matchAll(/\.prefault\(defaults\.(\w+)[\w.]*\)\s*\.describe\(\s*(["`'])((?:(?!\2)[\s\S])*)\2/g)].map(
+    ([, name, , description]) => [description!, name!] as const,
   ),
 );
 
 /** Why the field with this description has its default; undefined when nothing says so. */
 export function reasonFor(description: string): string | undefined {
-  return reasons.get(names.get(description) ?? "");
+  const [name = "", other] = new Set(names.filter(([text]) => text === description).map(([, name]) => name));
+  if (other !== undefined) throw new Error(`the defaults ${name} and ${other} share the description "${description}"`);
+  return reasons.get(name);
 }

@@ -32,7 +32,7 @@ const head = `# Scenario reference
 | release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
 | path | relative to the file in which it is written |
 
-\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* holds within its form.`;
+\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* applies within a form, and parentheses name the form that a row is about.`;
 
 interface Field {
   readonly key: string;
@@ -142,11 +142,26 @@ function partsOf({ kind }: Outline): (readonly [string, Outline])[] {
     case "any keys":
       return partsOf(kind.value);
     case "forms":
-      // `kind` only names a form, and the description of the whole field shows them all.
-      return [...new Map([...kind.forms.values()].flatMap(partsOf))].filter(([key, field]) => !namesForm(key, field));
+      return fieldsOfForms(kind.forms);
     case "value":
       return [];
   }
+}
+
+/** A key that means different things in different forms gets a row for each meaning, which names its forms. */
+function fieldsOfForms(forms: ReadonlyMap<string, Outline>): (readonly [string, Outline])[] {
+  const all = [...forms]
+    .flatMap(([form, outline]) => partsOf(outline).map(([key, field]) => ({ form, key, field })))
+    // `kind` only names a form, and the description of the whole field shows them all.
+    .filter(({ key, field }) => !namesForm(key, field));
+  return all.flatMap((one) => {
+    const { key, field } = one;
+    const named = all.filter((other) => other.key === key);
+    const alike = named.filter((other) => other.field.description === field.description);
+    if (alike[0] !== one) return [];
+    const where = alike.length === named.length ? "" : `(${alike.map(({ form }) => form).join(", ")}) `;
+    return [[key, { ...field, description: where + field.description }] as const];
+  });
 }
 
 function namesForm(key: string, { kind }: Outline): boolean {

@@ -32,8 +32,12 @@ function valueType({ notation, schema }: OutlineKind & { type: "value" }): strin
       : words.map((word) => `\`${word}\``).join(", ");
   }
   if (typeof title === "string") return title;
+  const choices = (schema.anyOf ??
+    (Array.isArray(type) ? type.map((one) => ({ type: one })) : [])) as (typeof schema)[];
+  if (choices.length > 0) return choices.map((one) => valueType({ type: "value", notation, schema: one })).join(" or ");
   if (type === "boolean") return "boolean";
   if (type === "string") return "text";
+  if (type !== "integer" && type !== "number") throw new Error(`no words for the type ${JSON.stringify(schema)}`);
   const what = type === "integer" ? "integer" : "number";
   if (minimum === undefined) return what;
   return `${what} ${minimum}${maximum === undefined || maximum === Number.MAX_SAFE_INTEGER ? "+" : `–${maximum}`}`;
