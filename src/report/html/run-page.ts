@@ -2,17 +2,18 @@ import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { countOf, describeMetric } from "../format.ts";
+import { countOf } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
-import { formatClock, formatLag, formatLateRuns } from "../run/real-time.ts";
+import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
-import { formatWindow, refusalsOf } from "../run/rows.ts";
+import { formatWindow } from "../run/rows.ts";
+import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "../run/sections.ts";
 import { formatSettings } from "../run/settings.ts";
-import { formatMembership, formatReplication } from "../run/terminal.ts";
+import { formatMembership } from "../run/terminal.ts";
 import { codeSpans } from "../safe-text.ts";
 import { commandBlock } from "./command-block.ts";
 import { keyFigures } from "./key-figures.ts";
@@ -42,7 +43,7 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
   const { scenario, runs } = report;
   const [first] = runs;
   if (first === undefined) throw new RangeError("a report without runs");
-  const [lag, late] = [formatLag(first), formatLateRuns(report)];
+  const lag = formatLag(first);
   const cause = causesOf(report).at(-1) ?? null;
   const data = new Map<string, Uint8Array>(
     recording === null
@@ -60,15 +61,13 @@ ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}"
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
 <p class="answer">${answer(report, first)}</p>
-${incomplete(report)}
+${warningsOf(report).map(warning)}
 ${olderNote(report)}
-${late === null ? null : html`<p class="warning" role="note"><strong>Does not count:</strong> ${late}.</p>`}
 ${keyFigures(report)}
 </header>
 ${faultList(report)}
-${refusalsOf(report).map((refusal) => html`<p class="warning" role="note"><strong>Refused:</strong> ${refusal}.</p>`)}
 ${expectationList(report)}
-${recording === null ? noRecording(report) : html`<h2 class="unseen">The run in motion</h2><div id="viewer"></div>`}
+${recording === null ? noRecording(report) : html`<h2 class="unseen">Replay of the run</h2><div id="viewer"></div>`}
 ${picturesOf(pictures, recording !== null)}
 <div class="columns">
 ${metricTable(report)}
@@ -82,7 +81,7 @@ ${metricTable(report)}
 <section aria-labelledby="repeat-title">
 <h2 id="repeat-title">Repeat this run</h2>
 ${command === null ? null : commandBlock(command)}
-${lag === null ? html`<p>Fingerprint <code>${first.fingerprint}</code>: the same scenario and seed give it on every machine.</p>` : html`<p>In real time no run is like another: ${lag}.</p>`}
+${lag === null ? html`<p>Fingerprint <code>${first.fingerprint}</code>: the same scenario and seed give it on every machine.</p>` : html`<p>Real-time runs are not reproducible: ${lag}.</p>`}
 </section>
 </div>
 </div>`,
@@ -91,7 +90,7 @@ ${lag === null ? html`<p>Fingerprint <code>${first.fingerprint}</code>: the same
 
 function conditions({ runs, scenario }: Report, { seed, measurements }: ReportedRun): string {
   const nodes = countOf(scenario.cluster.nodes, "node");
-  const seeds = runs.length === 1 ? `seed ${seed}` : `medians of ${runs.length} seeds, in motion seed ${seed}`;
+  const seeds = runs.length === 1 ? `seed ${seed}` : `medians of ${runs.length} seeds, replay of seed ${seed}`;
   const window = formatWindow(scenario);
   return `${nodes}, ${formatDuration(measurements.endTime)} of ${formatClock({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
 }
@@ -123,10 +122,9 @@ function olderNote({ format, scenario }: Report): Markup | null {
   return html`<p class="note">An older gossipsim wrote this report, and newer metrics are not recorded in it.${faults}</p>`;
 }
 
-function incomplete({ failed = [] }: Report): Markup | null {
-  if (failed.length === 0) return null;
-  return html`<div class="warning" role="note"><strong>Incomplete: ${countOf(failed.length, "run")} failed.</strong>
-<ul>${failed.map(({ seed, reason }) => html`<li>seed ${seed}: ${reason}</li>`)}</ul></div>`;
+function warning({ title, text, items }: ReportWarning): Markup {
+  const list = items === undefined ? null : html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+  return html`<div class="warning" role="note"><strong>${title}</strong> ${text}${list}</div>`;
 }
 
 function noRecording({ scenario }: Report): Markup {
@@ -134,7 +132,7 @@ function noRecording({ scenario }: Report): Markup {
     scenario.cluster.nodes > 20_000
       ? "clusters of more than 20,000 nodes are not recorded"
       : "the report has no recording";
-  return html`<p class="note">No overlay in motion: ${why}.</p>`;
+  return html`<p class="note">No replay: ${why}.</p>`;
 }
 
 /** Pictures; where there is an interactive part, only for paper and for browsers that run no scripts. */
@@ -173,24 +171,17 @@ ${met.length === 0 ? null : html`<details><summary>${countOf(met.length, "expect
 
 /** All metrics, the key ones first; a field that the script adds searches them. */
 function metricTable(report: Report): Markup {
-  const { scenario, runs, replications } = report;
+  const { scenario, runs } = report;
   const rows = metricsNamed([...metrics.map(({ name }) => name), ...Object.keys(runs[0]?.metrics ?? {})])
     .filter(({ name }) => isApplicable(name, scenario))
     .sort((a, b) => Number(isKeyMetric(b.name, scenario)) - Number(isKeyMetric(a.name, scenario)));
-  const many = runs.length > 1;
-  const cells = (name: string, unit: (typeof rows)[number]["unit"]): readonly string[] => {
-    if (!many)
-      return [describeMetric({ name, unit }, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
-    const replication = replications.find((candidate) => candidate.name === name);
-    return replication === undefined ? [] : formatReplication(replication);
-  };
-  const columns = many ? ["median", "mean", "95 % interval", "worst (seed)"] : ["value"];
+  const columns = metricHeadings(report);
   return html`<section class="metrics">
 <h2 id="metrics-title">Metrics</h2>
 <div class="scroll" tabindex="0" role="region" aria-labelledby="metrics-title"><table id="metrics">
 <thead><tr><th scope="col">metric</th>${columns.map((column) => html`<th scope="col" class="number">${column}</th>`)}<th scope="col">name</th></tr></thead>
 <tbody>${rows.map(
     ({ name, unit, label }) =>
-      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${label}</th>${cells(name, unit).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
+      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${label}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
   )}</tbody></table></div></section>`;
 }

@@ -4,8 +4,9 @@ import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts"
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
+import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { countOf, describeMetric, formatMetric, formatStatistic, shareOf } from "../format.ts";
+import { countOf, formatMetric, formatStatistic, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
 import { billRows } from "./bill.ts";
@@ -13,12 +14,12 @@ import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
-import { formatClock, formatLag, formatLateRuns } from "./real-time.ts";
+import { formatClock, formatLag } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
-import type { ReportedScenario } from "./reported-scenario.ts";
-import { formatWindow, refusalsOf } from "./rows.ts";
+import { formatWindow } from "./rows.ts";
+import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "./sections.ts";
 import { formatSettings } from "./settings.ts";
-import { formatMembership, formatReplication, noMembership } from "./terminal.ts";
+import { formatMembership, noMembership } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
 
 export interface SummaryOptions {
@@ -34,12 +35,10 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   const first = assertDefined(runs[0]);
   const many = runs.length > 1;
   const window = formatWindow(scenario);
-  const late = formatLateRuns(report);
   const parts = [
     `# ${scenario.name}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
-    incomplete(report),
-    late === null ? "" : `**Does not count:** ${late}.`,
+    ...warningsOf(report).flatMap(warning),
     formatSettings(scenario)
       .map(({ topic, text }) => `- **${topic}:** ${prose(text)}.`)
       .join("\n"),
@@ -49,8 +48,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
     ...billRows(report).map(([, bill]) => `**Across sites:** ${bill}.`),
-    ...refusalsOf(report).map((refusal) => `**Refused:** ${plain(refusal)}.`),
-    ...(many ? resultOfMany(report) : resultOfOne(first, scenario)),
+    ...(many ? resultOfMany(report) : resultOfOne(first, report)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),
     many ? `The tables below show seed ${first.seed}.` : "",
     ...details(first.measurements),
@@ -61,11 +59,14 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-function incomplete({ runs, failed = [] }: Report): string {
-  if (failed.length === 0) return "";
-  const lines = failed.map(({ seed, reason }) => `- seed ${seed}: ${plain(reason)}`);
-  const others = runs.map(({ seed }) => seed).join(", ");
-  return `**Incomplete: ${countOf(failed.length, "run")} failed.** All metrics are over the other seeds (${others}).\n\n${lines.join("\n")}`;
+function warning({ title, text, items = [] }: ReportWarning): string[] {
+  return [`**${title}** ${plain(text)}`, items.map((item) => `- ${plain(item)}`).join("\n")];
+}
+
+function metricTable(report: Report, shown: readonly Pick<Metric, "name" | "unit" | "label">[]): string {
+  const headings = metricHeadings(report);
+  const rows = shown.map((metric) => [metric.label, ...metricCells(report, metric), code(metric.name)]);
+  return markdownTable(`l${"r".repeat(headings.length)}l`, ["metric", ...headings, "name"], rows);
 }
 
 function expectations(verdicts: readonly Verdict[]): string[] {
@@ -79,25 +80,20 @@ function expectations(verdicts: readonly Verdict[]): string[] {
   return ["## Expectations", markdownTable("llll", ["", "metric", "found", "name"], rows)];
 }
 
-function resultOfOne(run: ReportedRun, scenario: ReportedScenario): string[] {
-  const { seed, metrics, censored, measurements } = run;
-  const rows = keyMetricsOf(scenario).map(({ name, label, unit }) => [
-    label,
-    describeMetric({ name, unit }, metrics[name] ?? null, censored?.includes(name)),
-    `\`${name}\``,
-  ]);
+function resultOfOne(run: ReportedRun, report: Report): string[] {
+  const { seed, measurements } = run;
+  const { scenario } = report;
   const end = formatDuration(measurements.endTime);
   const membership = scenario.cluster.descriptors ? formatMembership(measurements) : noMembership(measurements);
   return [
     `Seed ${seed}, ${end} of ${formatClock({ runs: [run] })}. Membership ${membership}.`,
-    markdownTable("lrl", ["metric", "value", "name"], rows),
+    metricTable(report, keyMetricsOf(scenario)),
   ];
 }
 
-function resultOfMany({ runs, replications, scenario }: Report): string[] {
-  const rows = replications
-    .filter(({ name }) => isKeyMetric(name, scenario))
-    .map((replication) => [replication.label, ...formatReplication(replication), `\`${replication.name}\``]);
+function resultOfMany(report: Report): string[] {
+  const { runs, replications, scenario } = report;
+  const shown = replications.filter(({ name }) => isKeyMetric(name, scenario));
   const time = (value: number | null) => (value === null ? "never" : formatDuration(value));
   const bySeed = runs.map(({ seed, measurements, fingerprint }) => [
     `${seed}`,
@@ -109,7 +105,7 @@ function resultOfMany({ runs, replications, scenario }: Report): string[] {
   ]);
   return [
     `${countOf(runs.length, "seed")}. The interval is the 95 % confidence interval of the mean. Seeds without a value count in the median only, as the worst.`,
-    markdownTable("lrrrrl", ["metric", "median", "mean", "95 % interval", "worst (seed)", "name"], rows),
+    metricTable(report, shown),
     markdownTable("rrrrrl", ["seed", "membership", "settled", "payload", "wire", "fingerprint"], bySeed),
   ];
 }
@@ -297,7 +293,7 @@ function reproduce(runs: readonly ReportedRun[], command: string): string {
     return lag === null ? [] : [`- Seed ${run.seed}: ${lag}.`];
   });
   if (lags.length > 0)
-    return `${codeBlock([command], "sh")}\n\nIn real time no run is like another:\n\n${lags.join("\n")}`;
+    return `${codeBlock([command], "sh")}\n\nReal-time runs are not reproducible:\n\n${lags.join("\n")}`;
   const result = `It ends with the fingerprint \`${first.fingerprint}\`.`;
   const others = runs.length > 1 ? " The other seeds are in the table above." : "";
   return `${codeBlock([command], "sh")}\n\n${result}${others}`;

@@ -43,7 +43,7 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   if (table.seeds.length === 0) return code;
   const [first, ...later] = table.sides;
   const pairs = later.map((side) => pairOf(assertDefined(first), side));
-  // In real time no run is like another.
+  // Real-time runs are not reproducible.
   const isLocated = pairs.length === 1 && !request.isReal;
   const compared = { table, pairs: isLocated ? [await located(assertDefined(pairs[0]), sides, simulator)] : pairs };
   if (folder !== null) await writeComparison(compared, { folder, recordings }, request, io);

@@ -38,11 +38,11 @@ export interface SweepOutput {
 }
 
 /** What a journal holds of a run. */
-export type FinishedRun = Omit<SweepRun, "seed">;
+export type FinishedSweepRun = Omit<SweepRun, "seed">;
 
 interface SweepOutcome {
   /** Null for a run that no journal holds. */
-  readonly finished: (run: PlannedRun) => FinishedRun | null;
+  readonly finished: (run: PlannedRun) => FinishedSweepRun | null;
   readonly failed: readonly FailedSweepRun[];
 }
 
@@ -122,7 +122,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
 }
 
 /** A run of an older version has no value for newer metrics. */
-function unrecorded({ metrics }: FinishedRun): Record<string, null> {
+function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
   return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
 }
 

@@ -18,7 +18,7 @@ import {
 } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
-import { type FinishedRun, finishSweep, type SweepOutput } from "./finish-sweep.ts";
+import { type FinishedSweepRun, finishSweep, type SweepOutput } from "./finish-sweep.ts";
 
 /**
  * Writes the report of a sweep from journals of any version; only what gets a page runs once more. Returns the exit
@@ -57,7 +57,7 @@ interface FoundRun {
   readonly engine: string;
   /** Metrics of this version that the run lacks. */
   readonly unrecorded: readonly string[];
-  readonly read: () => FinishedRun | null;
+  readonly read: () => FinishedSweepRun | null;
 }
 
 /**
@@ -100,7 +100,7 @@ function foundRuns(
   return found;
 }
 
-function foreignRun(engine: string, { metrics: values }: FinishedRun, read: FoundRun["read"]): FoundRun {
+function foreignRun(engine: string, { metrics: values }: FinishedSweepRun, read: FoundRun["read"]): FoundRun {
   return { engine, unrecorded: dueMetrics(values).filter((name) => !(name in values)), read };
 }
 
