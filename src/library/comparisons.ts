@@ -1,10 +1,22 @@
 import { fileURLToPath } from "node:url";
 import { readTextFile, sizeLimit } from "../node/files/read-file.ts";
-import { BaselineError, parseBaseline } from "../report/check/baseline.ts";
-import { type Comparison, compareRecords } from "../report/compare/comparison.ts";
+import { type Baseline, BaselineError, parseBaseline } from "../report/check/baseline.ts";
+import {
+  type BaselineComparison,
+  compareToBaseline,
+  formatSeeds,
+  misfitOf,
+  seedsToCheck,
+} from "../report/check/baseline-comparison.ts";
+import { comparisonDetails } from "../report/check/details.ts";
+import { sectionDigests } from "../report/check/inputs.ts";
+import { comparedLines } from "../report/check/text.ts";
+import { formatGate } from "../report/check/threshold/text.ts";
+import { compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
 import { formatDeliveredLess } from "../report/compare/delivery-gap.ts";
 import { migratedReport } from "../report/migrations/old-reports.ts";
+import { packageVersion } from "../report/package-folder.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
 import {
@@ -29,21 +41,44 @@ export function compareReports(before: Report, after: Report): PublicComparison 
 
 /**
  * Compares a report with the baseline that `gossipsim check --update` recorded in `file`, as `gossipsim check` does.
+ * The verdict is `changed` where `check` fails on the baseline, or the application had unhandled errors. `tolerances`
+ * replaces the scenario's `baseline` section.
+ *
+ * @example
+ * const baseline = "reports/baselines/gate.yaml";
+ * const report = await simulateAll(loadScenario("scenarios/gate.yaml"), { baseline });
+ * const comparison = compareWithBaseline(report, baseline);
+ * assert.notEqual(comparison.verdict, "changed", comparisonInWords(comparison));
  *
  * @throws BaselineError in one line when the file is missing, damaged, of a newer version or of other seeds.
- * @example
- * const comparison = compareWithBaseline(await simulateAll(scenario), "reports/baselines/my.yaml");
  */
 export function compareWithBaseline(
   report: Report,
   file: string | URL,
-  tolerances: GivenTolerances = report.scenario.tolerances,
+  tolerances?: GivenTolerances,
 ): PublicComparison {
+  const baseline = readBaseline(file);
+  const migrated = migratedReport(report);
+  const { scenario, runs, verdicts } = migrated;
+  const rules = tolerances === undefined ? scenario : { tolerances: givenTolerances(tolerances) };
+  const checked = { ...rules, seeds: runs.map(({ seed }) => seed) };
+  const misfit = misfitOf(checked, baseline, "the report has");
+  if (misfit !== null) throw new BaselineError(`${file}: ${misfit}`);
+  const seeds = seedsToCheck(checked, baseline);
+  if (seeds.join() !== checked.seeds.join())
+    throw new BaselineError(
+      `${file}: recorded with the seeds ${formatSeeds(seeds)}; run those with simulateAll(scenario, { baseline: file })`,
+    );
+  const inputs = { gossipsim: packageVersion(), settings: sectionDigests(scenario) };
+  const comparison = compareToBaseline(baseline, { ...recordOf(migrated), inputs }, rules);
+  const broken = verdicts.find(({ metric, met }) => metric === "app.errors" && !met);
+  return { ...publicComparison(comparison), ...(broken && { verdict: "changed", appError: broken.finding }) };
+}
+
+/** Throws a `BaselineError` that names the file. */
+export function readBaseline(file: string | URL): Baseline {
   try {
-    const baseline = parseBaseline(textOf(file));
-    const [recorded, found] = [baseline.runs, report.runs].map((runs) => runs.map(({ seed }) => seed).join(", "));
-    if (recorded !== found) throw new BaselineError(`recorded with the seeds ${recorded}, but the report has ${found}`);
-    return publicComparison(compareRecords(baseline, recordOf(migratedReport(report)), givenTolerances(tolerances)));
+    return parseBaseline(textOf(file));
   } catch (error) {
     if (!(error instanceof BaselineError)) throw error;
     throw new BaselineError(`${file}: ${error.message}`, error.isReplaceable);
@@ -56,12 +91,15 @@ export function compareWithBaseline(
  * @example
  * console.log(comparisonInWords(compareReports(before, after)));
  */
-export function comparisonInWords(comparison: Comparison): string {
-  const { verdict, shortfall } = comparison;
+export function comparisonInWords(comparison: BaselineComparison & Pick<PublicComparison, "appError">): string {
+  const { verdict, shortfall, gate, appError, changedInputs } = comparison;
   if (verdict === "same") return "";
-  return [...(shortfall === null ? [] : [formatDeliveredLess(shortfall)]), ...comparisonLines(comparison, null)].join(
-    "\n",
-  );
+  return [
+    ...(appError === undefined ? [] : [`app.errors: ${appError}`]),
+    ...(gate === undefined ? [] : [formatGate(gate)]),
+    ...(shortfall === null ? [] : [formatDeliveredLess(shortfall)]),
+    ...(changedInputs === undefined ? comparisonLines(comparison, null) : comparedLines(comparisonDetails(comparison))),
+  ].join("\n");
 }
 
 function textOf(file: string | URL): string {

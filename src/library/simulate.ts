@@ -5,6 +5,7 @@ import { maxSeed } from "../kernel/max-seed.ts";
 import type { App, AppHost, GossipNode } from "../node/app/interface.ts";
 import type { GossipPolicy, PolicyOptions } from "../node/app/policy-types.ts";
 import type { OptionValue } from "../protocols/options.ts";
+import { seedsToCheck } from "../report/check/baseline-comparison.ts";
 import { buildReport, type Run } from "../report/run/report.ts";
 import { hasModule } from "../runner/code/permission.ts";
 import type { GivenCode } from "../runner/code/user-code.ts";
@@ -12,6 +13,7 @@ import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
+import { readBaseline } from "./comparisons.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
 import { withGivenPolicy } from "./policy.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
@@ -55,6 +57,8 @@ export interface SimulateAllOptions extends AppSimulateOptions {
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
+  /** The file of a baseline: runs the seeds that `gossipsim check` would, for `compareWithBaseline`. */
+  readonly baseline?: string | URL;
 }
 
 /**
@@ -62,16 +66,25 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  * scenario and seed.
  *
  * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the
+<<<<<<< HEAD
  * application throws.
  * @example
  * const run = simulate(loadScenario("my.yaml"), { seed: 7 });
  * console.log(run.metrics["bytes.total"]);
+=======
+ * application throws at its start or in a timer, or an assertion fails in a callback. Other errors in callbacks are
+ * counted in `app.errors`.
+>>>>>>> 3873a5db (measure: count an application's unhandled errors, and fail on them)
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = assertDefined(given.seeds[0]) } = options;
   const scenario = withCode("simulate", given, options);
   checkSeed("simulate", seed);
-  return publicRun(assertDefined(buildReport(scenario, [runHere(scenario, seed, options)]).runs[0]));
+  const run = runHere(scenario, seed, options);
+  // A single run has no verdicts, so a test would pass in spite of its failed assertion.
+  const assertion = run.measurements.appErrors?.first.find(({ name }) => name === "AssertionError");
+  if (assertion !== undefined) throw new Error(assertion.text);
+  return publicRun(assertDefined(buildReport(scenario, [run]).runs[0]));
 }
 
 export function checkSeed(caller: string, seed: number): void {
@@ -101,8 +114,9 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
  * assert(report.verdicts.every(({ met }) => met));
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
-  const { jobs = availableParallelism(), signal } = options;
-  const scenario = withCode("simulateAll", given, options);
+  const { jobs = availableParallelism(), signal, baseline } = options;
+  const seeds = baseline === undefined ? given.seeds : seedsToCheck(given, readBaseline(baseline));
+  const scenario = withCode("simulateAll", { ...given, seeds }, options);
   if (!Number.isInteger(jobs) || jobs < 1) {
     throw new RangeError(`simulateAll: expected a number of parallel runs, at least 1, found ${jobs}`);
   }

@@ -1,9 +1,11 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
+import { applicationOf } from "../scenario/workload/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";
+import { appErrorsProbe } from "./app-errors.ts";
 import { batched } from "./batched.ts";
 import { pathBound } from "./bound.ts";
 import type { BytesSoFar } from "./bytes.ts";
@@ -76,6 +78,7 @@ export function measure(driver: Driver): {
     },
   });
   const nodesAtEnd = nodesAtEndProbe(scenario);
+  const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
   const reach = reachProbe(driver);
   const processors = processorsProbe({ nodes });
@@ -111,6 +114,7 @@ export function measure(driver: Driver): {
       ...impact.probes,
       nodesAtEnd,
       ...(conduct === null ? [] : [conduct]),
+      ...(appErrors === null ? [] : [appErrors]),
       digest,
       rest,
       ...restricted(window, windowed),
@@ -139,6 +143,7 @@ export function measure(driver: Driver): {
         endTime,
         nodes,
         nodesAtEnd: nodesAtEnd.measurement(),
+        ...(appErrors && { appErrors: appErrors.measurement() }),
         ...(conduct && { policy: conduct.measurement() }),
         membership: record.membership,
         settled: {

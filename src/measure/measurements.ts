@@ -1,5 +1,6 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { BrokenInvariant } from "../simulation/traced.ts";
+import type { AppErrors } from "./app-errors.ts";
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { PolicyConduct } from "./policy-conduct.ts";
@@ -12,6 +13,8 @@ export interface Measurements {
   readonly nodes: number;
   /** Absent from reports of release 0.1.0. */
   readonly nodesAtEnd?: NodesAtEnd;
+  /** Only with an application. */
+  readonly appErrors?: AppErrors;
   /** Only under a user's policy. */
   readonly policy?: PolicyConduct;
   readonly membership: MembershipMeasurement;

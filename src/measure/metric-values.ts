@@ -54,8 +54,9 @@ function censoredOf(name: string, summaries: Record<string, Summary<number>>): s
 }
 
 export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
-  const { protocol, bytes } = measurements;
-  if (protocol === undefined) return valuesOf(metrics, valuesIn(measurements));
+  const { protocol, bytes, appErrors } = measurements;
+  if (protocol === undefined)
+    return { ...valuesOf(metrics, valuesIn(measurements)), ...(appErrors && { "app.errors": appErrors.count }) };
   const { views } = protocol;
   const context = { cluster: { descriptors: views !== null }, protocol: { options: {} } };
   const meant = listedMetrics.filter(({ name }) => isApplicable(name, context));

@@ -1,6 +1,7 @@
 import { coverageProbe } from "../measure/coverage.ts";
 import { measure } from "../measure/measure.ts";
 import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
+import { appVerdicts } from "../report/run/app-verdicts.ts";
 import { invariantVerdicts } from "../report/run/invariant-verdicts.ts";
 import { type BoundVerdict, verdictsOn } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -45,7 +46,11 @@ export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probe
   const measurements = measured.measurements();
   const runs = [{ seed: options.seed, measurements }];
   const broken = measurements.invariants ?? null;
-  const verdicts = [...invariantVerdicts(scenario.invariants, runs), ...verdictsOn(scenario.expect, runs)];
+  const verdicts = [
+    ...invariantVerdicts(scenario.invariants, runs),
+    ...verdictsOn(scenario.expect, runs),
+    ...appVerdicts(scenario.expect, runs),
+  ];
   return {
     failures: verdicts
       .filter(({ met }) => !met)

@@ -8,6 +8,7 @@ import type { Join } from "./cluster/settings.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { resolveExpectations } from "./expect/expectations.ts";
+import { resolveGate } from "./expect/threshold.ts";
 import { resolveTolerances } from "./expect/tolerances.ts";
 import { type Exploration, resolveExploration } from "./explore/exploration.ts";
 import { resolveFaults } from "./faults/faults.ts";
@@ -126,6 +127,7 @@ export function resolve(
   const expect = resolveExpectations(expectations, scenario, names, context);
   for (const problem of invariants === "converge" ? rules.convergenceProblems(scenario, context) : [])
     problems.add(["expect", "invariants"], `cannot be converge: ${problem}`);
+  const gate = resolveGate(declared, scenario, problems);
   const sweep = resolveSweep(declared.sweep, tree, problems);
   const exploration = resolveExploration(declared.explore, tree, problems);
   const tuning = resolveTuning(declared.tune, tree, problems);
@@ -136,6 +138,7 @@ export function resolve(
       remarks: [...(sites.warnings ?? []), ...context.remarks, ...rules.remarks(scenario)],
       expect,
       invariants,
+      ...gate,
     },
     sweep,
     exploration,

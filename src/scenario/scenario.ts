@@ -3,6 +3,7 @@ import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { GroupRelease, ProtocolSettings } from "./cockroach/settings.ts";
 import type { Expectation } from "./expect/settings.ts";
+import type { Gate } from "./expect/threshold.ts";
 import type { Fault } from "./faults/settings.ts";
 import type { GroupHost, HostSettings } from "./host/settings.ts";
 import type { NetworkSettings } from "./network/settings.ts";
@@ -59,4 +60,6 @@ export interface Scenario {
    * exactly the same.
    */
   readonly tolerances: readonly { readonly metrics: string; readonly tolerance: number }[];
+  /** Only with `baseline.threshold`. */
+  readonly gate?: Gate;
 }

@@ -2,6 +2,7 @@ import type * as z from "zod";
 import { clusterSchema } from "./cluster/schema.ts";
 import { defaults } from "./defaults.ts";
 import { expectationFields, toleranceSchema } from "./expect/schema.ts";
+import { headlineMetrics } from "./expect/threshold.ts";
 import { exploreSchema } from "./explore/schema.ts";
 import { faultSchema } from "./faults/schema.ts";
 import {
@@ -15,6 +16,7 @@ import {
   positiveDuration,
   positiveDurationOr,
   seedNumber,
+  share,
   text,
   whole,
 } from "./fields.ts";
@@ -93,9 +95,19 @@ export const scenarioSchema = mapping({
     .prefault({})
     .describe("Bounds of metrics. A run whose metric is above `max` or below `min` violates the expectation."),
   baseline: mapping({
-    tolerance: toleranceSchema.describe(
-      'How far metrics may be from the baseline: `1 %` for all, or `{ "dissemination.*": 5 % }` for those that match a pattern; the last match applies.',
-    ),
+    threshold: share()
+      .exactOptional()
+      .describe(
+        "`check` fails only if a metric is worse by more than this, and beyond noise. Without `seeds`, it chooses how many to run.",
+      ),
+    metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
+      .exactOptional()
+      .describe(`The metrics that \`threshold\` applies to; by default ${headlineMetrics.join(", ")}.`),
+    tolerance: toleranceSchema
+      .exactOptional()
+      .describe(
+        'How far metrics may be from the baseline: `1 %` for all, or `{ "dissemination.*": 5 % }` for those that match a pattern; the last match applies.',
+      ),
   })
     .exactOptional()
     .describe("How runs are compared with the recorded baseline; by default, they must be exactly the same."),

@@ -60,6 +60,8 @@ export interface Probe<Of extends Traced = Traced> {
   /** A node has added to one of its protocol's counters. */
   counted?(time: Time, node: number, counter: string, amount: number): void;
   broke?(broken: BrokenInvariant): void;
+  /** An application's callback threw an error of this name, and had no listener. `describe` says where and when. */
+  appFailed?(name: string, describe: () => string): void;
   /**
    * A message left for the wire: its own bytes and what the transport added. `parts` can be read until this returns.
    */
@@ -219,6 +221,10 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
 
   broke(broken: BrokenInvariant): void {
     for (const probe of this.#probes) probe.broke?.(broken);
+  }
+
+  appFailed(name: string, describe: () => string): void {
+    for (const probe of this.#probes) probe.appFailed?.(name, describe);
   }
 
   nodeUp(time: Time, node: number, state: TracedNode, load: ProcessorLoad): void {

@@ -24,6 +24,8 @@ export interface AppCode {
   failure(error: Error, at: CodeMoment): unknown;
   /** An error that the node survives, and for which the application has no listener. */
   warn(error: Error, at: CodeMoment): void;
+  /** An error in one line, with its file, line, node and time. */
+  describe(error: Error, at: CodeMoment): string;
 }
 
 /** The world, as an application needs it. */
@@ -102,7 +104,11 @@ export class Applications implements Workload {
       timing: timingOf(this.#item.failureTimeout),
       founds: world.isFounder(id) || core.joinAddresses.includes(core.options.address),
       describe: () => world.descriptors && world.publishDescriptor(id),
-      warn: (error) => this.#code.warn(error, { node: id, time: world.scheduler.now }),
+      warn: (error) => {
+        const at = { node: id, time: world.scheduler.now };
+        core.trace.appFailed(error.name, () => this.#code.describe(error, at));
+        this.#code.warn(error, at);
+      },
       failure: (error) => this.#code.failure(error, { node: id, time: world.scheduler.now }),
     });
   }

@@ -2,6 +2,7 @@
 
 import type { Measurements } from "../../measure/measurements.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
+import type { BaselineFindings } from "../../report/check/baseline-comparison.ts";
 import type { Change, Comparison } from "../../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../../report/run/report.ts";
 import type { Verdict } from "../../report/run/verdicts.ts";
@@ -85,7 +86,9 @@ export interface PublicChange extends Change, OldMetric<Change["metric"]> {}
 type Recorded = Comparison["before"];
 type PublicRecord = With<Recorded, { readonly runs: readonly (Recorded["runs"][number] & OldMetrics<MetricValues>)[] }>;
 
-export interface PublicComparison extends Comparison {
+export interface PublicComparison extends Comparison, BaselineFindings {
+  /** From `compareWithBaseline`: the first unhandled error of the application, if it had any. */
+  readonly appError?: string;
   readonly before: PublicRecord;
   readonly after: PublicRecord;
   readonly changes: readonly PublicChange[];

@@ -2,32 +2,37 @@ import { parse } from "yaml";
 import * as z from "zod";
 import { assertDefined } from "../../kernel/assert.ts";
 import { maxSeed } from "../../kernel/max-seed.ts";
-import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import { fnv1a } from "../fnv.ts";
 import { formatAge, newerFormat } from "../migrations/formats.ts";
-import { baselineHasOldFingerprints, migratedBaseline } from "../migrations/old-baselines.ts";
-import type { Recorded, RecordedRun } from "../run/record.ts";
+import { baselineHasOldFingerprints, isBaselineBefore03, migratedBaseline } from "../migrations/old-baselines.ts";
+import type { Recorded } from "../run/record.ts";
+import { exactLines, inputLines, thresholdLines } from "./baseline-text.ts";
+import type { Inputs } from "./inputs.ts";
+
+/** The recorded runs of a scenario. */
+export interface Baseline extends Recorded {
+  /** Absent from tables, and from files before 0.3.0. */
+  readonly inputs?: Inputs;
+  /** Only in the baseline of a threshold, whose runs have few metrics. */
+  readonly means?: MetricValues;
+  /** Recorded before 0.3.0, which redefined some metrics. */
+  readonly isBefore03?: true;
+}
 
 /**
- * A baseline as text: YAML with a line for each metric, the seeds side by side, so that a changed metric is a changed
- * line. A censored value is written as `">55"`. The last line is a digest of all others: truncation, merging and manual
- * changes are detected. `recordedBy` is the command that records it.
+ * A baseline as YAML. A censored value is written as `">55"`. The last line is a digest of all others, which detects
+ * truncation, merging and manual changes. `recordedBy` is the command that records it.
  */
-export function serializeBaseline({ scenario, settings, runs }: Recorded, recordedBy: string): string {
-  const names = [...new Set(runs.flatMap(({ metrics }) => Object.keys(metrics)))];
+export function serializeBaseline({ scenario, settings, runs, inputs, means }: Baseline, recordedBy: string): string {
   const lines = [
-    "# The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.",
+    `# The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one ${means === undefined ? "column" : "row"} per seed.`,
     `# Recorded by: ${recordedBy}`,
     `format: ${format}`,
     `scenario: ${scenario}`,
     `settings: "${settings}"`,
-    `seeds: [${runs.map(({ seed }) => seed).join(", ")}]`,
-    "metrics:",
-    ...names.map((name) => `  ${quoted(name)}: [${runs.map((run) => written(run, name)).join(", ")}]`),
-    "runs:",
-    ...runs.flatMap(({ seed, fingerprint, course }) => [
-      `  - { seed: ${seed}, fingerprint: "${fingerprint}", events: ${course.events}, marks: "${course.marks}" }`,
-    ]),
+    ...(inputs === undefined ? [] : inputLines(inputs)),
+    ...(means === undefined ? exactLines(runs) : thresholdLines(runs, means)),
   ];
   const text = `${lines.join("\n")}\n`;
   return `${text}digest: "${fnv1a(text)}"\n`;
@@ -46,7 +51,7 @@ export class BaselineError extends Error {
 }
 
 /** Throws `BaselineError`. */
-export function parseBaseline(text: string): Recorded {
+export function parseBaseline(text: string): Baseline {
   const all = text.replace(/^\ufeff/, "").split(/\r\n?|\n/);
   const conflict = all.findIndex((line) => /^(?:<<<<<<<|=======|>>>>>>>)/.test(line));
   if (conflict >= 0) throw new BaselineError(`line ${conflict + 1} has an unresolved merge conflict`);
@@ -59,9 +64,13 @@ export function parseBaseline(text: string): Recorded {
   if (body === undefined) throw new BaselineError("it is truncated");
   if (fnv1a(body) !== digest)
     throw new BaselineError("it was changed since it was recorded: its digest does not match");
-  const { success, data } = documentSchema.safeParse(migratedBaseline(parsed(body)));
+  const { success, data } = documentSchema.safeParse(migratedBaseline(byMetric(parsed(body))));
   if (!success) throw new BaselineError("it is damaged: not what a baseline holds");
-  return { ...recordedIn(data), ...(baselineHasOldFingerprints(found) ? { hasOldFingerprints: true } : {}) };
+  return {
+    ...recordedIn(data),
+    ...(baselineHasOldFingerprints(found) ? { hasOldFingerprints: true } : {}),
+    ...(isBaselineBefore03(found) ? { isBefore03: true } : {}),
+  };
 }
 
 /** Null for what is no YAML. Baselines have no aliases, with which a small file can stand for a huge one. */
@@ -73,7 +82,22 @@ function parsed(text: string): unknown {
   }
 }
 
-const format = "gossipsim-baseline/3";
+const rowsSchema = z
+  .looseObject({ columns: z.array(z.string()), rows: z.array(z.array(z.unknown())) })
+  .refine(({ columns, rows }) => rows.every((row) => row.length === columns.length));
+
+/** Turns the rows of a threshold's baseline into the layout of an exact one. Anything else stays as it is. */
+function byMetric(document: unknown): unknown {
+  const { success, data } = rowsSchema.safeParse(document);
+  if (!success) return document;
+  const metrics = data.columns.map((name, column) => [name, data.rows.map((row) => row[column])]).slice(3);
+  const runs = data.rows.map(([seed, fingerprint, events]) => ({ seed, fingerprint, events, marks: "" }));
+  return { ...data, metrics: Object.fromEntries(metrics), runs };
+}
+
+const digests = z.record(z.string(), z.string().max(300)).default({});
+
+const format = "gossipsim-baseline/4";
 
 /** Every earlier version is read. */
 function checkFormat(found: string): void {
@@ -88,6 +112,10 @@ const documentSchema = z
   .object({
     scenario: z.string().max(100),
     settings: z.string().max(100),
+    inputs: z
+      .object({ gossipsim: z.string().max(100), settings: digests, modules: digests, packages: digests })
+      .optional(),
+    means: z.record(z.string(), z.number().nullable()).optional(),
     metrics: z.record(
       z.string(),
       z.array(
@@ -107,8 +135,10 @@ const documentSchema = z
   })
   .refine(({ metrics, runs }) => Object.values(metrics).every((values) => values.length === runs.length));
 
-function recordedIn({ scenario, settings, metrics, runs }: z.infer<typeof documentSchema>): Recorded {
+function recordedIn({ scenario, settings, metrics, runs, inputs, means }: z.infer<typeof documentSchema>): Baseline {
   return {
+    ...(inputs && { inputs }),
+    ...(means && { means }),
     scenario,
     settings,
     runs: runs.map(({ seed, fingerprint, events, marks }, column) => ({
@@ -125,16 +155,4 @@ export function storedMetrics(values: readonly (readonly [name: string, value: n
   const censored = values.filter(([, value]) => typeof value === "string").map(([name]) => name);
   const numbers = values.map(([name, value]) => [name, typeof value === "string" ? Number(value.slice(1)) : value]);
   return { metrics: Object.fromEntries(numbers), ...(censored.length === 0 ? {} : { censored }) };
-}
-
-/** Quotes names that YAML could read as something else; the keys of infos may contain anything. */
-function quoted(name: string): string {
-  return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
-}
-
-/** Only the keys of infos differ from seed to seed: where there were none, none were sent. */
-function written(run: RecordedRun, name: string): string {
-  const { [name]: value = 0 } = run.metrics;
-  if (value === Number.POSITIVE_INFINITY) return ".inf";
-  return JSON.stringify(value !== null && isCensored(run, name) ? `>${value}` : value);
 }

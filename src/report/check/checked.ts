@@ -1,7 +1,8 @@
-import type { Comparison } from "../compare/comparison.ts";
 import type { ShownDivergence } from "../compare/comparison-text.ts";
 import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
+import type { BaselineComparison } from "./baseline-comparison.ts";
+import type { Sensitivity } from "./threshold/sensitivity.ts";
 
 /** The result of checking one scenario against its expectations and its baseline. */
 export interface CheckedScenario {
@@ -15,11 +16,15 @@ export interface CheckedScenario {
   /** All metrics of the runs, also those that a short baseline omits; null when every run failed. */
   readonly current: Recorded | null;
   /** Null: there is no baseline to compare with. */
-  readonly comparison: Comparison | null;
+  readonly comparison: BaselineComparison | null;
   /** Where the events first differ, for the first seed in which they do. */
   readonly divergence: ShownDivergence | null;
   /** Failed runs. With any, the scenario has no other result. */
   readonly failed: readonly FailedRun[];
+  /** With `--update` and a threshold: what the new baseline can detect. */
+  readonly sensitivity?: readonly Sensitivity[];
+  /** Shell commands for advice. `record` is null with `--set`. */
+  readonly commands?: { readonly replay: (seed: number) => string; readonly record: string | null };
 }
 
 /** Whether baselines are compared with (`none`), were recorded (`done`), or could not be recorded (`withheld`). */
@@ -36,28 +41,45 @@ export interface CheckedExpectation {
 
 /**
  * `failed`: a run failed. `violated`: an expectation is violated. `changed`: against the baseline, with all
- * expectations met.
+ * expectations met. `undecided`: too noisy for its threshold, which does not fail the check.
  */
-export type Outcome = "ok" | "changed" | "violated" | "failed";
+export type Outcome = "ok" | "undecided" | "changed" | "violated" | "failed";
 
 export function outcomeOf({ expectations, comparison, failed }: CheckedScenario): Outcome {
   if (failed.length > 0) return "failed";
   if (expectations.some(({ met }) => !met)) return "violated";
-  return comparison?.verdict === "changed" ? "changed" : "ok";
+  return comparison?.verdict === "changed" || comparison?.verdict === "undecided" ? comparison.verdict : "ok";
 }
 
 /** With `--update`, what happened to the baseline; otherwise whether it matches. */
-export type State = Outcome | "tolerated" | "new" | "as before" | "updated";
+export type State = Outcome | "tolerated" | "improved" | "new" | "as before" | "updated";
 
 export function stateOf(checked: CheckedScenario, recording: Recording): State {
+  const { comparison, seeds } = checked;
   const outcome = outcomeOf(checked);
-  const verdict = checked.comparison?.verdict;
   if (outcome === "failed" || outcome === "violated") return outcome;
-  if (recording !== "done") return verdict === "tolerated" ? verdict : outcome;
-  return verdict === undefined ? "new" : verdict === "same" ? "as before" : "updated";
+  if (comparison === null) return recording === "done" ? "new" : outcome;
+  const { verdict, gate, before } = comparison;
+  if (recording === "done")
+    return verdict === "same" && before.runs.length === seeds.length && !isRedefined(checked) ? "as before" : "updated";
+  if (gate !== undefined) return gate.result === "better" ? "improved" : outcome;
+  return verdict === "tolerated" ? verdict : outcome;
+}
+
+export function isTooNoisy({ sensitivity = [] }: CheckedScenario): boolean {
+  return sensitivity.some((metric) => metric.isTooNoisy);
+}
+
+export function isRedefined({ comparison }: CheckedScenario): boolean {
+  return (comparison?.redefined ?? []).length > 0;
 }
 
 /** Whether there is more to say than its row in the overview. */
 export function hasDetails(checked: CheckedScenario): boolean {
-  return outcomeOf(checked) !== "ok" || checked.comparison?.verdict === "tolerated";
+  return (
+    outcomeOf(checked) !== "ok" ||
+    checked.comparison?.verdict === "tolerated" ||
+    checked.sensitivity !== undefined ||
+    isRedefined(checked)
+  );
 }

@@ -1,9 +1,8 @@
-import { attribute } from "../compare/attribution.ts";
-import { formatAttribution } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
-import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
-import { headline, otherSettings } from "./headline.ts";
+import { type CheckedScenario, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
+import { detailsOf } from "./details.ts";
+import { headline } from "./headline.ts";
 import { worstFirst } from "./overview.ts";
 
 /**
@@ -22,7 +21,8 @@ export function checkedGithub(
   if (rest.length > 0) {
     const names = rest.map(({ name }) => name).join(", ");
     const title = `gossipsim: ${countOf(rest.length, "more scenario")}`;
-    lines.push(command(rest.some(isBroken) || recording === "none" ? "error" : "notice", { title }, names));
+    const levels = rest.map((checked) => levelOf(checked, recording));
+    lines.push(command(levels.find((level) => level !== "notice") ?? "notice", { title }, names));
   }
   return lines.map((line) => `${line}\n`).join("");
 }
@@ -31,7 +31,7 @@ export function checkedGithub(
 const maxShown = 10;
 
 function isTold(checked: CheckedScenario, recording: Recording): boolean {
-  if (outcomeOf(checked) !== "ok") return true;
+  if (outcomeOf(checked) !== "ok" || stateOf(checked, recording) === "improved" || isTooNoisy(checked)) return true;
   return recording === "done" && checked.comparison?.verdict !== "same";
 }
 
@@ -42,30 +42,28 @@ function isBroken(checked: CheckedScenario): boolean {
 
 function annotation(checked: CheckedScenario, recording: Recording, fileOf: (file: string) => string): string {
   const file = fileOf(checked.file);
-  const level = isBroken(checked) || recording === "none" ? "error" : "notice";
   const title = `gossipsim: ${checked.name} ${titleWord(checked, recording)}`;
-  const isFirst = recording === "done" && checked.comparison === null;
-  return command(level, { file, title }, isFirst ? "recorded for the first time" : lines(checked).join("\n"));
+  const { problems, notes, sources, advice } = detailsOf(checked, recording);
+  const head = stateOf(checked, recording) === "new" ? "recorded for the first time" : headline(checked);
+  const lines = [head, ...problems.map(({ subject, text }) => `${subject}: ${text}`), ...notes, ...sources, ...advice];
+  return command(levelOf(checked, recording), { file, title }, lines.join("\n"));
 }
 
 function titleWord(checked: CheckedScenario, recording: Recording): string {
   if (isBroken(checked)) return outcomeOf(checked) === "failed" ? "failed" : "violates an expectation";
-  return recording === "done" ? "recorded" : "changed";
+  return recording === "done" ? "recorded" : stateOf(checked, recording);
 }
 
-function lines(checked: CheckedScenario): string[] {
-  const { failed, expectations, comparison, divergence } = checked;
-  const head = headline(checked);
-  if (failed.length > 0) return [head, ...failed.map(({ seed, reason }) => `seed ${seed}: ${reason}`)];
-  const violated = expectations.filter(({ met }) => !met).map(({ label, words }) => `${label}: ${words}`);
-  const from = comparison === null ? [] : attribute(comparison).map(formatAttribution);
-  const first = divergence === null ? [] : [`first difference: seed ${divergence.seed}: ${divergence.words}`];
-  const settings = comparison?.sameSettings === false ? [otherSettings] : [];
-  return [head, ...violated, ...settings, ...from, ...first];
+function levelOf(checked: CheckedScenario, recording: Recording): Level {
+  const outcome = outcomeOf(checked);
+  if (isBroken(checked) || (recording === "none" && outcome === "changed")) return "error";
+  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked)) ? "warning" : "notice";
 }
+
+type Level = "error" | "warning" | "notice";
 
 /** In the form, and with the escapes, of GitHub's workflow commands. */
-function command(name: "error" | "notice", properties: Readonly<Record<string, string>>, message: string): string {
+function command(name: Level, properties: Readonly<Record<string, string>>, message: string): string {
   const written = Object.entries(properties).map(([key, value]) => `${key}=${escapedProperty(value)}`);
   return `::${name} ${written.join(",")}::${escaped(visibleText(message))}`;
 }

@@ -7,7 +7,9 @@ import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-t
 import { formatDeliveredLess } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
+import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
+import { formatGate } from "./threshold/text.ts";
 
 /**
  * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: payload
@@ -27,9 +29,6 @@ export function headline(checked: CheckedScenario): string {
   }
 }
 
-/** Printed with the headline when the scenario is not the one that was recorded. */
-export const otherSettings = "its settings, defaults included, are not those that were recorded";
-
 /** `violates bytes.total and 1 more expectation`; at least one must be violated. */
 export function formatViolation(expectations: CheckedScenario["expectations"]): string {
   const violated = expectations.filter(({ met }) => !met);
@@ -38,10 +37,12 @@ export function formatViolation(expectations: CheckedScenario["expectations"]): 
 }
 
 /** Whether the scenario got better or worse overall, by how much, and where. */
-export function formatChange(comparison: Comparison): string {
-  const { verdict, changes } = comparison;
+export function formatChange(comparison: BaselineComparison): string {
+  const { verdict, changes, gate, shortfall, redefined = [] } = comparison;
+  if (verdict === "same" && redefined.length > 0) return "the same events as recorded";
   if (verdict === "same")
     return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
+  if (gate !== undefined) return formatGate(gate) + (shortfall === null ? "" : `; ${formatDeliveredLess(shortfall)}`);
   if (changes.length === 0) return "other events, with the same metrics";
   const told = tellings(comparison).map(({ words }) => words);
   return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join("; ")}`;
@@ -50,7 +51,9 @@ export function formatChange(comparison: Comparison): string {
 export type Overall = "better" | "worse" | "better and worse" | "different";
 
 /** The direction of the changes that a headline names. */
-export function overallOf(comparison: Comparison): Overall {
+export function overallOf(comparison: BaselineComparison): Overall {
+  const result = comparison.gate?.result;
+  if (result !== undefined) return result === "better" || result === "worse" ? result : "different";
   const directions = new Set(tellings(comparison).map(({ direction }) => direction));
   if (directions.has("better") && directions.has("worse")) return "better and worse";
   return directions.has("worse") ? "worse" : directions.has("better") ? "better" : "different";

@@ -2,6 +2,7 @@ import { renamedInCheck } from "../../scenario/compat/old-names.ts";
 import { withOldNames } from "../../scenario/compat/renamed.ts";
 import { comparisonFields } from "../compare/comparison-json.ts";
 import { writeJson } from "../json.ts";
+import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, type Outcome, outcomeOf, type Recording } from "./checked.ts";
 import { headline } from "./headline.ts";
 import { bandwidthOf } from "./overview.ts";
@@ -12,7 +13,13 @@ export function checkedJson(all: readonly CheckedScenario[], recording: Recordin
   const fields = {
     format: "gossipsim-check/1",
     recording,
-    counts: { ok: count("ok"), changed: count("changed"), violated: count("violated"), failed: count("failed") },
+    counts: {
+      ok: count("ok"),
+      changed: count("changed"),
+      violated: count("violated"),
+      failed: count("failed"),
+      undecided: count("undecided"),
+    },
     bandwidth: { protobuf: bandwidthOf(all, "bytes.total"), wire: bandwidthOf(all, "bytes.wire") },
     scenarios: all.map(scenario),
   };
@@ -28,8 +35,20 @@ function scenario(checked: CheckedScenario) {
     headline: headline(checked),
     seeds,
     expectations: expectations.map(({ label, met, words }) => ({ label, met, words })),
-    baseline: comparison === null ? null : comparisonFields(comparison),
+    baseline: comparison === null ? null : baselineFields(comparison),
+    sensitivity: checked.sensitivity,
     firstDifference: divergence,
     failed,
+  };
+}
+
+function baselineFields(comparison: BaselineComparison) {
+  const { gate, changedInputs, redefined } = comparison;
+  const metrics = gate?.metrics.map((judged) => ({ ...judged, metric: judged.metric.name }));
+  return {
+    ...comparisonFields(comparison),
+    changedInputs,
+    redefined,
+    gate: gate && { threshold: gate.threshold, result: gate.result, metrics },
   };
 }

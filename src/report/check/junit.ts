@@ -5,7 +5,11 @@ import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
-import { formatChange, headline, otherSettings } from "./headline.ts";
+import { type Details, detailsOf } from "./details.ts";
+import { formatChange, headline } from "./headline.ts";
+import { comparedLines } from "./text.ts";
+import type { GateResult } from "./threshold/gate.ts";
+import { gateRow } from "./threshold/text.ts";
 
 /**
  * Checked scenarios as JUnit XML, as Jenkins and GitLab read it: a suite for each scenario, a case for each expectation
@@ -104,6 +108,7 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
     return baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
   }
+  if (comparison.gate !== undefined) return gateCases(comparison.gate, detailsOf(checked, recording), recording);
   const { changes, unpaired, verdict } = comparison;
   const isHeld = recording === "none" && verdict === "changed";
   const metrics = groups.map((group): CaseOfSuite => {
@@ -118,27 +123,38 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
   const strangers = { "@message": `on one side only: ${unpaired.join(", ")}` };
   return [
     ...metrics,
-    courseCase(checked, isHeld),
+    courseCase(checked, detailsOf(checked, recording), isHeld),
     ...(unpaired.length === 0 ? [] : [{ "@name": "baseline: metrics not compared", skipped: strangers }]),
   ];
 }
 
 /** Where the runs diverge, and a summary: many readers open only the first case. */
-function courseCase(checked: CheckedScenario, isHeld: boolean): CaseOfSuite {
-  const { comparison, divergence } = checked;
+function courseCase(
+  { comparison }: CheckedScenario,
+  { notes, sources, events, advice }: Details,
+  isHeld: boolean,
+): CaseOfSuite {
   const name = { "@name": courseName };
-  if (comparison === null || comparison.divergences.length === 0) return name;
+  if (comparison === null || comparison.divergences.length + notes.length === 0) return name;
   const words = formatChange(comparison);
-  const lines = [
-    words,
-    ...(comparison.sameSettings ? [] : [otherSettings]),
-    ...(divergence === null
-      ? []
-      : [`first difference: seed ${divergence.seed}: ${divergence.words}`, ...divergence.lines]),
-  ];
+  const lines = [words, ...notes, ...sources, ...events, ...advice];
   const text = `${lines.join("\n")}\n`;
-  if (!isHeld) return { ...name, "system-out": text };
+  if (!isHeld || comparison.divergences.length === 0) return { ...name, "system-out": text };
   return { ...name, failure: { "@type": "baseline", "@message": words, "#text": text } };
+}
+
+/** A case for each metric under a threshold. An undecided one is skipped, so that it does not count as passed. */
+function gateCases({ metrics }: GateResult, details: Details, recording: Recording): CaseOfSuite[] {
+  const text = `${[...comparedLines(details), ...details.advice].join("\n")}\n`;
+  return metrics.map((judged) => {
+    const [metric, before, after, change, noise, result] = gateRow(judged);
+    const name = { "@name": `threshold: ${metric}` };
+    const message = `${result}: ${before} → ${after} (${change} ${noise})`;
+    if (judged.result === "undecided" || judged.result === "unmeasured")
+      return { ...name, skipped: { "@message": message } };
+    if (judged.result !== "worse" || recording !== "none") return { ...name, "system-out": message };
+    return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
+  });
 }
 
 const groups = ["protobuf bytes", "on the wire", "time", "overlay", "other metrics"] as const;

@@ -1,12 +1,12 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { attribute } from "../compare/attribution.ts";
 import { comparisonTable, foldedMetrics } from "../compare/comparison-markdown.ts";
-import { formatAttribution, mostSignificant } from "../compare/comparison-text.ts";
+import { mostSignificant } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
 import { type CheckedScenario, hasDetails, type Recording } from "./checked.ts";
-import { headline, otherSettings } from "./headline.ts";
+import { type Details, detailsOf } from "./details.ts";
+import { headline } from "./headline.ts";
 import {
   formatBandwidth,
   formatStates,
@@ -15,6 +15,7 @@ import {
   overviewColumns,
   overviewOf,
 } from "./overview.ts";
+import { gateAlignment, gateColumns } from "./threshold/text.ts";
 
 /** The first line, by which bots find the comment. */
 export const markdownMarker = "<!-- gossipsim-check -->";
@@ -67,7 +68,7 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
   const others = rows.filter((row) => !shown.includes(row));
   const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";
-  const sections = detailed.map((row) => section(row, detail)).join("\n\n");
+  const sections = detailed.map((row) => section(row, recording, detail)).join("\n\n");
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
   return [
     `${markdownMarker}\n### gossipsim check: ${formatStates(rows)}${withheld}`,
@@ -115,52 +116,33 @@ function cut(blocks: readonly string[], limit: number): string {
   return "";
 }
 
-function section({ checked, state }: OverviewRow, detail: Detail): string {
-  const { name, file, comparison } = checked;
-  const head = `**${plain(name)}** ${state}: ${plain(headline(checked))} (${code(file)})`;
-  const blocks = [head, ...failedRuns(checked), ...violatedExpectations(checked)];
-  if (checked.failed.length > 0 || comparison === null || comparison.verdict === "same") return blocks.join("\n\n");
-  if (!comparison.sameSettings)
-    blocks.push(`${assertDefined(otherSettings[0]).toUpperCase()}${otherSettings.slice(1)}.`);
-  const telling = mostSignificant(comparison.changes);
+function section({ checked, state }: OverviewRow, recording: Recording, detail: Detail): string {
+  const { problems, notes, gateRows, changes, sources, events, advice } = detailsOf(checked, recording);
+  const head = `**${plain(checked.name)}** ${state}: ${plain(headline(checked))} (${code(checked.file)})`;
+  const blocks = [head, ...problemBlocks(problems), ...notes.map((note) => `- ${plain(note)}`)];
+  const rows = gateRows.map(([name = "", ...cells]) => [code(name), ...cells.map(plain)]);
+  if (detail.keyMetrics && rows.length > 0) blocks.push(markdownTable(gateAlignment, gateColumns, rows));
+  const telling = mostSignificant(changes);
   if (detail.keyMetrics && telling.length > 0) blocks.push(comparisonTable(telling));
-  const origin = originLines(checked);
-  if (detail.origin && origin.length > 0) blocks.push(codeBlock(origin));
-  const others = comparison.changes.filter((change) => !telling.includes(change));
+  const lines = [...(detail.origin ? [...sources, ...events.map((line) => `  ${line}`)] : []), ...advice];
+  if (lines.length > 0) blocks.push(codeBlock(lines));
+  const others = changes.filter((change) => !telling.includes(change));
   if (detail.otherMetrics > 0 && others.length > 0) blocks.push(foldedMetrics(others, detail.otherMetrics));
   return blocks.join("\n\n");
 }
 
-function failedRuns({ failed }: CheckedScenario): string[] {
-  if (failed.length === 0) return [];
-  const lines = failed.slice(0, maxListed).map(({ seed, reason }) => `seed ${seed}: ${reason}`);
-  return [codeBlock([...lines, ...rest(failed)])];
-}
-
-function violatedExpectations({ failed, expectations }: CheckedScenario): string[] {
-  const violated = failed.length > 0 ? [] : expectations.filter(({ met }) => !met);
-  if (violated.length === 0) return [];
-  const rows = violated.slice(0, maxListed).map(({ label, words }) => [code(label), plain(words)]);
-  return [markdownTable("ll", ["violated expectation", "result"], rows), ...rest(violated)];
+function problemBlocks(problems: Details["problems"]): string[] {
+  if (problems.length === 0) return [];
+  const listed = problems.slice(0, maxListed);
+  const rest = problems.length > maxListed ? [`and ${problems.length - maxListed} more`] : [];
+  if (problems[0]?.state === "failed")
+    return [codeBlock([...listed.map(({ subject, text }) => `${subject}: ${text}`), ...rest])];
+  const rows = listed.map(({ subject, text }) => [code(subject), plain(text)]);
+  return [markdownTable("ll", ["violated expectation", "result"], rows), ...rest];
 }
 
 /** The most failed runs, and the most violated expectations, to list. */
 const maxListed = 20;
-
-function rest(listed: readonly unknown[]): string[] {
-  return listed.length > maxListed ? [`and ${listed.length - maxListed} more`] : [];
-}
-
-function originLines({ comparison, divergence }: CheckedScenario): string[] {
-  if (comparison === null) return [];
-  const from = attribute(comparison).map(formatAttribution);
-  if (divergence === null) return from;
-  return [
-    ...from,
-    `first difference: seed ${divergence.seed}: ${divergence.words}`,
-    ...divergence.lines.map((line) => `  ${line}`),
-  ];
-}
 
 function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;

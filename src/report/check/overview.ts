@@ -6,12 +6,20 @@ import { formatLoss } from "../compare/delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
-import { type CheckedScenario, outcomeOf, type Recording, type State, stateOf } from "./checked.ts";
+import {
+  type CheckedScenario,
+  isRedefined,
+  isTooNoisy,
+  outcomeOf,
+  type Recording,
+  type State,
+  stateOf,
+} from "./checked.ts";
 import { formatChange, formatViolation, headline, overallOf, savesAnything } from "./headline.ts";
 
 /** What every reporter shows of each scenario at a glance. */
 export const overviewColumns = [
-  { title: "bytes", metric: "bytes.total" },
+  { title: "payload", metric: "bytes.total" },
   { title: "membership", metric: "membership.time" },
   { title: "dissemination", metric: "dissemination.t99.p50" },
 ] as const;
@@ -40,7 +48,12 @@ export function overviewOf(all: readonly CheckedScenario[], recording: Recording
   return worstFirst(all).map((checked) => {
     const cells = overviewColumns.map(({ metric }) => cellOf(checked, metric));
     const isOlder = recording !== "done" && checked.comparison?.fingerprintsCompared === false;
-    const notes = [noteOf(checked, cells), isOlder ? "older baseline: fingerprints cannot be compared" : ""];
+    const notes = [
+      noteOf(checked, cells),
+      isOlder ? "older baseline: fingerprints cannot be compared" : "",
+      recording !== "done" && isRedefined(checked) ? "older baseline: definitions changed" : "",
+      isTooNoisy(checked) ? "too noisy for its threshold" : "",
+    ];
     return { checked, state: stateOf(checked, recording), cells, note: notes.filter(Boolean).join("; ") };
   });
 }
@@ -58,7 +71,7 @@ function ranksOf(checked: CheckedScenario): number[] {
   const size = ({ relative, difference }: Change) => (difference && relative ? Math.abs(relative) : Number.MAX_VALUE);
   const isChanged = comparison !== null && comparison.verdict !== "same";
   return [
-    ["ok", "changed", "violated", "failed"].indexOf(outcomeOf(checked)),
+    ["ok", "undecided", "changed", "violated", "failed"].indexOf(outcomeOf(checked)),
     Number(comparison?.shortfall?.isLoss === true),
     Math.max(0, ...changes.filter(({ direction }) => direction === "worse").map(size)),
     Number(isChanged && overallOf(comparison).endsWith("worse")),
@@ -149,8 +162,8 @@ export function formatBandwidth(all: readonly CheckedScenario[]): string | null 
   const onWire = wire === null || relative(wire) === "" ? [] : [`on the wire ${relative(wire)}`];
   const total =
     more + less === 0
-      ? [`unchanged at ${formatBytes(after)}`, ...onWire].join(", ")
-      : `${formatBytes(before)} → ${formatBytes(after)} (${[relative(protobuf) || "±0 %", ...onWire].join(", ")})`;
+      ? [`unchanged at ${formatBytes(after)} of payload`, ...onWire].join(", ")
+      : `${formatBytes(before)} → ${formatBytes(after)} of payload (${[relative(protobuf) || "±0 %", ...onWire].join(", ")})`;
   const moved = [...(more > 0 ? [`up in ${more}`] : []), ...(less > 0 ? [`down in ${less}`] : [])];
   const short = all.filter(hasDeliveredLess).length;
   return [

@@ -1,10 +1,12 @@
-import { comparisonLines } from "../compare/comparison-text.ts";
+import { changeLines } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { alignedTable } from "../text-table.ts";
 import { type CheckedScenario, hasDetails, type Recording, type State } from "./checked.ts";
-import { headline, otherSettings } from "./headline.ts";
+import { type ComparisonDetails, type Details, detailsOf } from "./details.ts";
+import { headline } from "./headline.ts";
 import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
+import { gateAlignment, gateColumns } from "./threshold/text.ts";
 
 /**
  * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the
@@ -18,9 +20,8 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
   const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
   const blocks = [
     table(rows),
-    ...shown.map((checked) => section(checked, detailLines(checked, isVerbose))),
-    // Why a scenario fails is never left for a second run.
-    ...others.flatMap((checked) => (reasons(checked).length === 0 ? [] : [section(checked, reasons(checked))])),
+    ...shown.map((checked) => section(checked, detailLines(checked, recording, isVerbose))),
+    ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
       `${countOf(all.length, "scenario")}: ${formatStates(rows)}${hint}`,
       ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
@@ -45,27 +46,43 @@ function table(rows: readonly OverviewRow[]): string[] {
   ]);
 }
 
-/** The states that fail the check. */
-const loudStates: readonly State[] = ["failed", "violated", "changed"];
+/** The states that need attention. */
+const loudStates: readonly State[] = ["failed", "violated", "changed", "undecided"];
 
 function section({ name, file }: CheckedScenario, lines: readonly string[]): string[] {
   return [`${name} (${file})`, ...lines.map((line) => `  ${line}`)];
 }
 
-function reasons({ failed, expectations }: CheckedScenario): string[] {
-  if (failed.length > 0) return failed.map(({ seed, reason }) => `FAILED: seed ${seed}: ${reason}`);
-  return expectations.filter(({ met }) => !met).map(({ label, words }) => `VIOLATED: ${label}: ${words}`);
+/** Why a scenario fails, and what to do about it, is never left for a second run. */
+function briefLines(checked: CheckedScenario, recording: Recording): string[] {
+  const details = detailsOf(checked, recording);
+  const result = checked.comparison?.gate?.result;
+  const advice = result === undefined && checked.sensitivity === undefined ? [] : details.advice;
+  return [...(result === undefined || result === "ok" ? [] : [headline(checked)]), ...problemLines(details), ...advice];
 }
 
-function detailLines(checked: CheckedScenario, isVerbose: boolean): string[] {
-  const { comparison, divergence, failed } = checked;
-  if (failed.length > 0 || comparison === null || comparison.verdict === "same") return reasons(checked);
+function problemLines({ problems }: Details): string[] {
+  return problems.map(({ state, subject, text }) => `${state.toUpperCase()}: ${subject}: ${text}`);
+}
+
+function detailLines(checked: CheckedScenario, recording: Recording, isVerbose: boolean): string[] {
+  const details = detailsOf(checked, recording);
+  const compared = comparedLines(details, isVerbose ? undefined : maxMetrics);
   return [
-    headline(checked),
-    ...reasons(checked),
-    ...(comparison.sameSettings ? [] : [otherSettings]),
-    ...comparisonLines(comparison, divergence, isVerbose ? undefined : maxMetrics),
+    ...(compared.length === 0 ? [] : [headline(checked)]),
+    ...problemLines(details),
+    ...compared,
+    ...details.events.map((line) => `  ${line}`),
+    ...details.advice,
   ];
+}
+
+export function comparedLines(
+  { notes, gateRows, changes, sources }: ComparisonDetails,
+  maxRows = Number.POSITIVE_INFINITY,
+): string[] {
+  const gate = gateRows.length === 0 ? [] : alignedTable(gateAlignment, [gateColumns, ...gateRows]);
+  return [...notes, ...gate, ...changeLines(changes, maxRows), ...sources];
 }
 
 const maxMetrics = 6;

@@ -21,7 +21,7 @@ export interface ShownDivergence {
 export const uncomparedFingerprints = "fingerprints cannot be compared with those of an older gossipsim, only metrics";
 
 /** Shortens a list of names, since an upgrade may add dozens. */
-function someNames(names: readonly string[]): string {
+export function someNames(names: readonly string[]): string {
   return names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more metrics`;
 }
 
@@ -35,12 +35,7 @@ export function comparisonLines(
   maxRows = Number.POSITIVE_INFINITY,
 ): string[] {
   const { changes, unpaired, divergences, seeds } = comparison;
-  const telling = mostSignificant(changes);
-  const isMain = ({ metric }: Change) => Number(mainMetrics.includes(metric.name));
-  const kept = telling.toSorted((a, b) => isMain(b) - isMain(a)).slice(0, maxRows);
-  const lines = comparisonRows(telling.filter((change) => kept.includes(change)));
-  const more = changes.length - kept.length;
-  if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
+  const lines = changeLines(changes, maxRows);
   lines.push(...attribute(comparison).map(formatAttribution));
   if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${someNames(unpaired)}`);
   if (!comparison.fingerprintsCompared) lines.push(uncomparedFingerprints);
@@ -53,6 +48,17 @@ export function comparisonLines(
       ...divergence.lines.map((line) => `  ${line}`),
     );
   }
+  return lines;
+}
+
+/** The rows of the most significant changes, and how many more there are. */
+export function changeLines(changes: readonly Change[], maxRows: number): string[] {
+  const telling = mostSignificant(changes);
+  const isMain = ({ metric }: Change) => Number(mainMetrics.includes(metric.name));
+  const kept = telling.toSorted((a, b) => isMain(b) - isMain(a)).slice(0, maxRows);
+  const lines = comparisonRows(telling.filter((change) => kept.includes(change)));
+  const more = changes.length - kept.length;
+  if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
   return lines;
 }
 

@@ -27,8 +27,11 @@ export interface Comparison {
   readonly divergences: readonly { readonly seed: number; readonly divergence: Divergence | null }[];
   /** How `after` delivered less than `before`; null if it did not. */
   readonly shortfall: DeliveryGap | null;
-  /** `tolerated`: what differs is within the tolerances that were given. */
-  readonly verdict: "same" | "tolerated" | "changed";
+  /**
+   * `tolerated`: what differs is within the tolerances that were given, or passes the threshold. `undecided`: with a
+   * threshold, the seeds are too noisy to tell.
+   */
+  readonly verdict: "same" | "tolerated" | "undecided" | "changed";
 }
 
 /** One metric that differs. */

@@ -40,7 +40,7 @@ function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object
 }
 
 /** Names, expectations, remarks, and lists of node ids that follow from the groups. */
-const decidesNothing = /^(?:name|description|seeds|expect|tolerances|faultTargets|remarks|network\.remarks)\b/;
+const decidesNothing = /^(?:name|description|seeds|expect|tolerances|gate|faultTargets|remarks|network\.remarks)\b/;
 
 /** Every single value by its path, as text; lists of plain values count as one. */
 function leavesOf(value: unknown, path = "", leaves = new Map<string, string>()): Map<string, string> {

@@ -1,5 +1,6 @@
 import type { CheckedScenario, Recording } from "../check/checked.ts";
-import { headline, otherSettings, overallOf } from "../check/headline.ts";
+import { detailsOf, suspectSeed } from "../check/details.ts";
+import { headline, overallOf } from "../check/headline.ts";
 import {
   formatBandwidth,
   formatStates,
@@ -9,6 +10,7 @@ import {
   overviewColumns,
   overviewOf,
 } from "../check/overview.ts";
+import { gateAlignment, gateColumns } from "../check/threshold/text.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
@@ -16,6 +18,7 @@ import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
+import { dataTable } from "./tables.ts";
 
 /** Shows the run of a scenario with this seed. */
 type CommandOf = (checked: CheckedScenario, seed: number) => string;
@@ -40,16 +43,16 @@ export function checkPage(
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
 <p class="note">Upper bar: the baseline; lower bar: now. Bytes are payload bytes of the whole run, or of a scenario's <code>measure</code> window; dissemination is the time in which the median version reaches 99 % of the nodes.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, commandOf))}</div>`,
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, recording, commandOf))}</div>`,
   };
 }
 
-function entry(row: OverviewRow, id: string, commandOf: CommandOf): Markup {
+function entry(row: OverviewRow, id: string, recording: Recording, commandOf: CommandOf): Markup {
   const { checked, state, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}">
 <summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${hasDeliveredLess(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
-${details(checked, id, commandOf)}
+${details(checked, id, recording, commandOf)}
 </details>\n`;
 }
 
@@ -72,27 +75,27 @@ function bars(title: string, { before, after, change, direction }: OverviewCell)
   return html`<span class="bars"><span class="title">${title} <strong class="${direction}">${change}</strong></span>${after === null ? "–" : [bar(before, "before"), bar(after, direction)]}</span>`;
 }
 
-function details(checked: CheckedScenario, id: string, commandOf: CommandOf): Markup {
+function details(checked: CheckedScenario, id: string, recording: Recording, commandOf: CommandOf): Markup {
   const { file, seeds, expectations, comparison, divergence, failed } = checked;
-  const seed = failed[0]?.seed ?? divergence?.seed ?? seeds[0] ?? 1;
+  const { problems, notes, gateRows, changes, sources, events, advice } = detailsOf(checked, recording);
+  const seed = failed[0]?.seed ?? divergence?.seed ?? (comparison && suspectSeed(comparison)) ?? seeds[0] ?? 1;
+  const finding = (look: string, state: string, text: string) =>
+    html`<li class="${look}"><strong>${state}</strong> ${withUnitsTied(text)}</li>`;
   const findings = [
-    ...failed.map(
-      ({ seed, reason }) => html`<li class="violated"><strong>failed</strong> seed ${seed}: ${reason}</li>`,
-    ),
-    ...expectations.map(({ label, met, words }) => {
-      const state = met ? "met" : "violated";
-      return html`<li class="${state}"><strong>${state}</strong> ${label}: ${withUnitsTied(words)}</li>`;
-    }),
-    ...(comparison?.sameSettings === false ? [html`<li>${otherSettings}</li>`] : []),
+    ...problems.map(({ state, subject, text }) => finding("violated", state, `${subject}: ${text}`)),
+    ...expectations.filter(({ met }) => met).map(({ label, words }) => finding("met", "met", `${label}: ${words}`)),
+    ...[...notes, ...advice].map(item),
   ];
+  const columns = gateColumns.map((name, column) => ({ name, isNumber: gateAlignment[column] === "r" }));
   return html`<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
 ${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
-${comparison === null ? null : changeTables(id, comparison.changes)}
-${
-  divergence === null
-    ? null
-    : html`<h2>First difference</h2><p>Seed ${divergence.seed}: ${divergence.words}</p>${divergence.lines.length === 0 ? null : html`<pre tabindex="0">${divergence.lines.join("\n")}</pre>`}`
-}
+${gateRows.length === 0 ? changeTables(id, changes) : dataTable({ titleId: id, columns, rows: gateRows })}
+${sources.length === 0 ? null : html`<h2>Where it comes from</h2><ul>${sources.map(item)}</ul>`}
+${events.length === 0 ? null : html`<pre tabindex="0">${events.join("\n")}</pre>`}
 <h2>Look into the run</h2>
 ${commandBlock(commandOf(checked, seed))}`;
+}
+
+function item(text: string): Markup {
+  return html`<li>${text}</li>`;
 }

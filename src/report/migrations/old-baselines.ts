@@ -12,3 +12,8 @@ export function migratedBaseline(document: unknown): unknown {
 export function baselineHasOldFingerprints(format: string): boolean {
   return format === "gossipsim-baseline/1";
 }
+
+/** Up to version 3, a baseline did not name the gossipsim that recorded it. */
+export function isBaselineBefore03(format: string): boolean {
+  return /\/[123]$/.test(format);
+}

@@ -79,8 +79,8 @@ export function settingsOf(scenario: Scenario): string {
   return settingsDigest(reportedScenario(scenario));
 }
 
-/** Names, description, expectations, invariants and tolerances do not influence a run. */
+/** Names, description, expectations, invariants, tolerances and the gate do not influence a run. */
 function settingsDigest(scenario: ReportedScenario): string {
-  const { name, description, seeds, expect, invariants, tolerances, faultTargets, ...settings } = scenario;
+  const { name, description, seeds, expect, invariants, tolerances, gate, faultTargets, ...settings } = scenario;
   return fnv1a(writeJson(settings));
 }

@@ -8,6 +8,7 @@ import { withOldReportNames } from "../../scenario/compat/old-names.ts";
 import { type Metric, type MetricUnit, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { writeJson } from "../json.ts";
+import { appVerdicts } from "./app-verdicts.ts";
 import { invariantVerdicts } from "./invariant-verdicts.ts";
 import { type ReportedScenario, reportedScenario } from "./reported-scenario.ts";
 import { type Verdict, verdictsOn } from "./verdicts.ts";
@@ -23,7 +24,7 @@ export interface Report {
   readonly runs: readonly ReportedRun[];
   /** Each metric over all seeds; empty for a single run. */
   readonly replications: readonly Replication[];
-  /** The verdicts on the scenario's expectations: first the invariants, then metrics in the order of `expect`. */
+  /** First the invariants, then the expectations in their order, then `app.errors` if the application had any. */
   readonly verdicts: readonly Verdict[];
   /** Seeds of the scenario that are missing above. Absent from a complete report. */
   readonly failed?: readonly FailedRun[];
@@ -91,7 +92,11 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
         : metricsNamed(Object.keys(assertDefined(reported[0]).metrics)).map((metric) =>
             replicationOf(reported, metric),
           ),
-    verdicts: [...invariantVerdicts(scenario.invariants, runs), ...verdictsOn(scenario.expect, runs)],
+    verdicts: [
+      ...invariantVerdicts(scenario.invariants, runs),
+      ...verdictsOn(scenario.expect, runs),
+      ...appVerdicts(scenario.expect, runs),
+    ],
     ...(failed.length === 0 ? {} : { failed: [...failed].sort((a, b) => a.seed - b.seed) }),
   };
 }

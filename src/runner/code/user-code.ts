@@ -1,3 +1,4 @@
+import { isMainThread } from "node:worker_threads";
 import type { PolicyCode } from "../../cockroach/policies.ts";
 import type { AppCode } from "../../cockroach/workload/applications.ts";
 import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts";
@@ -11,6 +12,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { ProtocolCode } from "../../simulation/code.ts";
 import { type CodeKind, loadCode } from "./loader.ts";
+import { thrownAt } from "./thrown-at.ts";
 
 /** Code that a program passes in place of the scenario's modules. It cannot be sent to another thread. */
 export interface GivenCode {
@@ -50,6 +52,9 @@ function objectWithStart(exports: unknown, kind: string, parameter: string): unk
 /** Different warnings of one run. An application that fails on one node mostly does so on all. */
 const maxWarnings = 3;
 
+/** A worker runs seed after seed, and would repeat the same warnings for each. */
+const warnedInWorker = new Set<string>();
+
 /** The scenario's application, if it has one. Its module is first evaluated when a node starts. */
 export function loadApplication(
   scenario: Scenario,
@@ -59,9 +64,13 @@ export function loadApplication(
   const item = applicationOf(scenario);
   if (item == null) return undefined;
   const code = loadCode(applications, { ...item, name: "app", given });
-  const warned = new Set<string>();
+  const warned = isMainThread ? new Set<string>() : warnedInWorker;
   return {
     ...code,
+    describe(error, at) {
+      const { message } = code.failure(error, at);
+      return given === undefined ? message : message.replace(/^app/, (name) => thrownAt(error) ?? name);
+    },
     warn(error, at) {
       if (onError !== undefined) return onError(code.failure(error, at));
       if (warned.size >= maxWarnings || warned.has(error.message)) return;

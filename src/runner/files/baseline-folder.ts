@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
-import { BaselineError, parseBaseline, serializeBaseline } from "../../report/check/baseline.ts";
+import { type Baseline, BaselineError, parseBaseline, serializeBaseline } from "../../report/check/baseline.ts";
 import {
   type BaselineTable,
   parseBaselineTable,
@@ -39,7 +39,7 @@ export class BaselineFolder {
   }
 
   /** Null when there is none. Throws `BaselineError` when it cannot be read or belongs to another scenario. */
-  read(scenario: string): Recorded | null {
+  read(scenario: string): Baseline | null {
     const row = this.#table.records.get(scenario);
     if (row !== undefined) return row.runs.length === 0 ? null : row;
     const text = this.#text(`${scenario}.yaml`);
@@ -47,6 +47,10 @@ export class BaselineFolder {
     const recorded = parseBaseline(text);
     if (recorded.scenario === scenario) return recorded;
     throw new BaselineError(`it belongs to another scenario, ${recorded.scenario}`);
+  }
+
+  isInTable(scenario: string): boolean {
+    return this.#table.records.has(scenario);
   }
 
   #readTable(): BaselineTable {
@@ -93,7 +97,7 @@ export class BaselineFolder {
    * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written.
    * Of two concurrent writers the later one wins, file by file. Throws `UserError`.
    */
-  write(baselines: readonly { readonly record: Recorded; readonly recordedBy: string }[]): void {
+  write(baselines: readonly { readonly record: Baseline; readonly recordedBy: string }[]): void {
     const records = new Map(this.#table.records);
     const texts = new Map<string, string>();
     for (const { record, recordedBy } of baselines) {

@@ -13,7 +13,7 @@ export function runKeys(scenario: Scenario): (seed: number) => string {
   const policy = scenario.customPolicy && { customPolicy: withoutFolder(scenario.customPolicy) };
   const anywhere = mapApplication({ ...scenario, protocol, ...policy }, withoutFolder);
   // These do not affect a run, but for some expectations. Nor does the folder of a module.
-  const { name, description, seeds, expect, tolerances, remarks, ...settings } = anywhere;
+  const { name, description, seeds, expect, tolerances, gate, remarks, ...settings } = anywhere;
   const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
   const measured = measuredExpectations(scenario);
   if (measured.length > 0) whole.update(writeJson(measured));

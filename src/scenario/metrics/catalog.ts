@@ -192,7 +192,9 @@ const ofViews = [
   ...distribution("detection.dead", "ns", "dead node seen dead by all"),
 ];
 
-export type ListedMetricName = (typeof list | typeof ofViews)[number]["name"];
+const ofApplications = always([metric("app.errors", "count", "unhandled errors in the application's callbacks")]);
+
+export type ListedMetricName = (typeof list | typeof ofViews | typeof ofApplications)[number]["name"];
 export type MetricName = ListedMetricName | `protocol.${string}`;
 
 /**
@@ -201,7 +203,7 @@ export type MetricName = ListedMetricName | `protocol.${string}`;
 export const metrics: readonly Metric<MetricName>[] = list;
 
 /** All metrics, including those that runs of CockroachDB's protocol lack. */
-export const listedMetrics: readonly Metric<MetricName>[] = [...list, ...ofViews];
+export const listedMetrics: readonly Metric<MetricName>[] = [...list, ...ofViews, ...ofApplications];
 
 /** A protocol's own metric is described by its name alone, so that stored results open without the protocol's code. */
 function ownMetric(name: string): Metric<MetricName> | undefined {

@@ -7,6 +7,7 @@ export interface MetricContext {
   readonly cluster: { readonly descriptors: boolean };
   /** Every protocol but CockroachDB's has its settings in `options`. */
   readonly protocol: object;
+  readonly workload?: readonly object[];
 }
 
 const listedOwn = [...cockroachMetrics, ...cockroachKinds.flatMap((kind) => [`bytes.${kind}`, `messages.${kind}`])];
@@ -18,7 +19,9 @@ const ofMembership = /^(?:membership|coldStart)\./;
 const ofViews = /^(?:settled\.|detection\.|recovery\.(?:membership|connections))/;
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
-export function whyNotApplicable(name: string, { cluster, protocol }: MetricContext): string | null {
+export function whyNotApplicable(name: string, { cluster, protocol, workload }: MetricContext): string | null {
+  if (name === "app.errors")
+    return workload?.some((item) => "module" in item) ? null : "has no meaning without an application";
   if (isCockroach(protocol)) {
     if (ofOthers.test(name)) return "has no meaning for CockroachDB's protocol";
     return cluster.descriptors || !ofMembership.test(name)

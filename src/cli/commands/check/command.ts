@@ -3,7 +3,7 @@ import { withSimulator } from "../../../runner/with-simulator.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
 import { setOption, yesOption } from "../../scenario-arguments.ts";
-import type { CheckRequest } from "./check-scenarios.ts";
+import type { CheckRequest } from "./plan.ts";
 import { parseReporters } from "./reporter-choice.ts";
 
 /** `check`: runs scenarios and checks them against their expectations and recorded baselines. */

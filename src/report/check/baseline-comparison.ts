@@ -1,0 +1,108 @@
+import { isRedefinedSince02 } from "../../scenario/metrics/redefined.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { type Comparison, compareRecords } from "../compare/comparison.ts";
+import type { Baseline } from "./baseline.ts";
+import { changedInputs } from "./inputs.ts";
+import { compareWithThreshold, type GateResult } from "./threshold/gate.ts";
+import { minSeeds } from "./threshold/sensitivity.ts";
+
+/** What a comparison with a baseline has beyond one of two reports. */
+export interface BaselineFindings {
+  /** Only under `baseline.threshold`. */
+  readonly gate?: GateResult;
+  /** What is not as it was when the baseline was recorded, as in `module app.mjs`. */
+  readonly changedInputs?: readonly string[];
+  /** Metrics that differ, and that the recording gossipsim defined differently. Identical events excuse them. */
+  readonly redefined?: readonly string[];
+}
+
+export interface BaselineComparison extends Comparison, BaselineFindings {}
+
+type Rules = Pick<Scenario, "tolerances" | "gate">;
+
+/** The one verdict behind `gossipsim check` and `compareWithBaseline`. */
+export function compareToBaseline(baseline: Baseline, current: Baseline, rules: Rules): BaselineComparison {
+  const whole = compareBy(rules, baseline, current);
+  const changed = causesOf(baseline, current, whole);
+  const redefined = redefinedMetrics(baseline, current, whole);
+  if (redefined.length === 0 || !hasSameEvents(whole)) return { ...whole, changedInputs: changed, redefined };
+  const rest = compareBy(rules, remeasured(baseline, current, redefined), current);
+  return { ...rest, shortfall: null, changedInputs: changed, redefined };
+}
+
+function compareBy({ gate, tolerances }: Rules, baseline: Baseline, current: Baseline): BaselineComparison {
+  return gate === undefined
+    ? compareRecords(baseline, current, tolerances)
+    : compareWithThreshold(baseline, current, gate);
+}
+
+export function hasSameEvents({ fingerprintsCompared, divergences }: Comparison): boolean {
+  return fingerprintsCompared && divergences.length === 0;
+}
+
+function redefinedMetrics({ inputs, isBefore03 }: Baseline, current: Baseline, comparison: Comparison): string[] {
+  const names = comparison.changes.map(({ metric }) => metric.name);
+  const isOtherVersion = isBefore03 || (inputs !== undefined && inputs.gossipsim !== current.inputs?.gossipsim);
+  if (!hasSameEvents(comparison) || !comparison.sameSettings) return isBefore03 ? names.filter(isRedefinedSince02) : [];
+  // With the same events and settings, only the measuring can differ. A table does not name its version.
+  return isOtherVersion ? names : inputs === undefined ? names.filter(isRedefinedSince02) : [];
+}
+
+/** The baseline as today's gossipsim would have measured it, which is known since the events are the same. */
+function remeasured(baseline: Baseline, current: Baseline, names: readonly string[]): Baseline {
+  const runs = baseline.runs.map((run) => {
+    const { metrics, censored = [] } = current.runs.find(({ seed }) => seed === run.seed) ?? run;
+    const values = Object.fromEntries(names.map((name) => [name, metrics[name] ?? null]));
+    return { ...run, metrics: { ...run.metrics, ...values }, censored };
+  });
+  return { ...baseline, runs };
+}
+
+function causesOf(baseline: Baseline, { inputs }: Baseline, { sameSettings, verdict }: Comparison): string[] {
+  const hasCode = Object.keys(inputs?.modules ?? baseline.inputs?.modules ?? {}).length > 0;
+  const named =
+    baseline.inputs !== undefined && inputs !== undefined
+      ? changedInputs(baseline.inputs, inputs)
+      : [
+          ...(sameSettings ? [] : [hasCode ? "settings, their defaults, or a module" : "settings or their defaults"]),
+          ...(baseline.isBefore03 ? ["gossipsim (recorded before 0.3.0)"] : []),
+        ];
+  if (named.length > 0 || verdict === "same") return named;
+  if (!hasCode) return ["gossipsim itself"];
+  return [
+    inputs?.modules === undefined && !sameSettings ? "a module" : "gossipsim itself, or something that a module loads",
+  ];
+}
+
+type Gated = Pick<Scenario, "seeds" | "gate">;
+
+/** The seeds that a check runs. */
+export function seedsToCheck({ seeds, gate }: Gated, baseline: Baseline): readonly number[] {
+  return gate === undefined || gate.hasFixedSeeds ? seeds : baseline.runs.map(({ seed }) => seed);
+}
+
+/** Why a baseline lacks the values to compare; null if it has them. */
+export function missingValues({ gate }: Pick<Gated, "gate">, { means, runs }: Baseline): string | null {
+  if (means === undefined) return null;
+  if (gate === undefined) return "recorded for a threshold, with too few metrics for a check without one";
+  const missing = gate.metrics.filter((name) => runs[0]?.metrics[name] === undefined);
+  return missing.length === 0 ? null : `recorded without ${missing.join(", ")}`;
+}
+
+/** Why a scenario cannot be checked against a baseline; null if it can. `subject` begins a clause: `a.yaml now has`. */
+export function misfitOf(scenario: Gated, baseline: Baseline, subject: string): string | null {
+  const { seeds, gate } = scenario;
+  const recorded = baseline.runs.map(({ seed }) => seed);
+  const missing = missingValues(scenario, baseline);
+  if (missing !== null) return missing;
+  if (gate?.hasFixedSeeds === false && recorded.length < minSeeds) return "recorded with too few seeds for a threshold";
+  const fits = gate?.hasFixedSeeds === false ? recorded[0] === seeds[0] : recorded.join() === seeds.join();
+  return fits ? null : `recorded with the seeds ${formatSeeds(recorded)}, but ${subject} ${formatSeeds(seeds)}`;
+}
+
+export function formatSeeds(seeds: readonly number[]): string {
+  const [first = 0] = seeds;
+  return seeds.length > 5 && seeds.every((seed, index) => seed === first + index)
+    ? `${first} to ${seeds.at(-1)}`
+    : seeds.join(", ");
+}

@@ -1,0 +1,79 @@
+import { isCensored, type MetricValues } from "../../measure/metric-values.ts";
+import { formatMetric } from "../format.ts";
+import { metricNamed, type RecordedRun } from "../run/record.ts";
+import { padCells } from "../text-table.ts";
+import type { Inputs } from "./inputs.ts";
+
+// The sections of a baseline file, as lines of YAML that are laid out for a diff.
+
+export function inputLines({ gossipsim, settings, modules = {}, packages = {} }: Inputs): string[] {
+  const entries = (digests: object) =>
+    Object.entries(digests).map(([name, digest]) => `${quoted(name)}: ${JSON.stringify(digest)}`);
+  const block = (title: string, lines: string[]) =>
+    lines.length === 0 ? [] : [`  ${title}:`, ...lines.map((line) => `    ${line}`)];
+  return [
+    "inputs:",
+    `  gossipsim: "${gossipsim}"`,
+    `  settings: { ${entries(settings).join(", ")} }`,
+    ...block("modules", entries(modules)),
+    ...block("packages", entries(packages)),
+  ];
+}
+
+/** An exact baseline has few seeds: a line for each metric, so that a changed metric is a changed line. */
+export function exactLines(runs: readonly RecordedRun[]): string[] {
+  return [
+    `seeds: [${runs.map(({ seed }) => seed).join(", ")}]`,
+    "metrics:",
+    ...namesIn(runs).map((name) => `  ${quoted(name)}: [${runs.map((run) => written(run, name)).join(", ")}]`),
+    "runs:",
+    ...runs.map(
+      ({ seed, fingerprint, course }) =>
+        `  - { seed: ${seed}, fingerprint: "${fingerprint}", events: ${course.events}, marks: "${course.marks}" }`,
+    ),
+  ];
+}
+
+/** The baseline of a threshold has many seeds: the means for the reviewer, then a line for each seed. */
+export function thresholdLines(runs: readonly RecordedRun[], means: MetricValues): string[] {
+  const names = namesIn(runs);
+  const head = ["seed", "fingerprint", "events", ...names.map(quoted)];
+  const rows = runs.map((run) => [
+    `${run.seed}`,
+    `"${run.fingerprint}"`,
+    `${run.course.events}`,
+    ...names.map((name) => written(run, name)),
+  ]);
+  const [columns, ...lines] = padCells("r".repeat(head.length), [head, ...rows]).map(
+    (cells) => `[${cells.join(", ")}]`,
+  );
+  return [
+    "means:",
+    ...Object.entries(means).map(meanLine),
+    "columns:",
+    `    ${columns}`,
+    "rows:",
+    ...lines.map((line) => `  - ${line}`),
+  ];
+}
+
+function meanLine([name, mean]: [string, number | null]): string {
+  const { unit } = metricNamed(name);
+  return `  ${quoted(name)}: ${mean}${mean && unit !== "count" ? ` # ${formatMetric(mean, unit)}` : ""}`;
+}
+
+function namesIn(runs: readonly RecordedRun[]): string[] {
+  return [...new Set(runs.flatMap(({ metrics }) => Object.keys(metrics)))];
+}
+
+/** Quotes names that YAML could read as something else; the keys of infos may contain anything. */
+function quoted(name: string): string {
+  return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
+}
+
+/** Only the keys of infos differ from seed to seed: where there were none, none were sent. */
+function written(run: RecordedRun, name: string): string {
+  const { [name]: value = 0 } = run.metrics;
+  if (value === Number.POSITIVE_INFINITY) return ".inf";
+  return JSON.stringify(value !== null && isCensored(run, name) ? `>${value}` : value);
+}

@@ -1,0 +1,118 @@
+import { exactPercent } from "../../kernel/units.ts";
+import { attribute } from "../compare/attribution.ts";
+import type { Change } from "../compare/comparison.ts";
+import { formatAttribution, someNames, uncomparedFingerprints } from "../compare/comparison-text.ts";
+import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
+import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
+import { mayBeNoise, usualThreshold } from "./threshold/gate.ts";
+import { gateRow, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
+
+/** What the reporters say about one scenario, in the order of reading. Each of them only lays it out. */
+export interface Details extends ComparisonDetails {
+  /** The failed runs, or else the violated expectations. */
+  readonly problems: readonly {
+    readonly state: "failed" | "violated";
+    readonly subject: string;
+    readonly text: string;
+  }[];
+  /** The events around the first difference, which `sources` ends with. */
+  readonly events: readonly string[];
+  /** What to do next. */
+  readonly advice: readonly string[];
+}
+
+export interface ComparisonDetails {
+  /** What changed since the recording, and what could not be compared. */
+  readonly notes: readonly string[];
+  /** Under a threshold: a row of `gateColumns` for each metric. */
+  readonly gateRows: readonly (readonly string[])[];
+  /** Without a threshold: the metrics that differ. */
+  readonly changes: readonly Change[];
+  /** The seeds, message parts and keys that a change comes from. */
+  readonly sources: readonly string[];
+}
+
+const nothing: Details = { problems: [], notes: [], gateRows: [], changes: [], sources: [], events: [], advice: [] };
+
+export function detailsOf(checked: CheckedScenario, recording: Recording): Details {
+  const { failed, expectations, comparison, divergence } = checked;
+  if (failed.length > 0)
+    return {
+      ...nothing,
+      problems: failed.map(({ seed, reason }) => ({ state: "failed", subject: `seed ${seed}`, text: reason })),
+    };
+  const compared = comparison === null ? nothing : comparisonDetails(comparison);
+  return {
+    ...compared,
+    problems: expectations
+      .filter(({ met }) => !met)
+      .map(({ label, words }) => ({ state: "violated", subject: label, text: words })),
+    sources: [...compared.sources, ...firstDifference(checked)],
+    events: divergence?.lines ?? [],
+    advice: adviceOn(checked, recording),
+  };
+}
+
+export function comparisonDetails(comparison: BaselineComparison): ComparisonDetails {
+  const { gate, verdict, changes } = comparison;
+  if (verdict === "same") return { ...nothing, notes: redefinitions(comparison) };
+  const notes = notesOn(comparison);
+  if (gate === undefined)
+    return { notes, gateRows: [], changes, sources: attribute(comparison).map(formatAttribution) };
+  const bytesMoved = gate.metrics.some(({ metric, result }) => metric.unit.startsWith("B") && result !== "ok");
+  const sources = [...gate.metrics.flatMap(outlierLines), ...(bytesMoved ? gate.sources.map(formatAttribution) : [])];
+  return { notes, gateRows: gate.metrics.map(gateRow), changes: [], sources };
+}
+
+function notesOn(comparison: BaselineComparison): string[] {
+  const { sameSettings, changedInputs = sameSettings ? [] : ["settings"], unpaired, fingerprintsCompared } = comparison;
+  return [
+    ...(changedInputs.length === 0 ? [] : [`changed since the baseline: ${changedInputs.join("; ")}`]),
+    ...redefinitions(comparison),
+    ...(unpaired.length === 0 ? [] : [`not compared, since on one side only: ${someNames(unpaired)}`]),
+    ...(fingerprintsCompared ? [] : [uncomparedFingerprints]),
+  ];
+}
+
+function redefinitions(comparison: BaselineComparison): string[] {
+  const { redefined = [] } = comparison;
+  if (redefined.length === 0) return [];
+  const effect = hasSameEvents(comparison) ? "not compared" : "may differ for that reason alone";
+  return [`definition changed since the baseline (${effect}): ${someNames(redefined)}`];
+}
+
+function firstDifference({ comparison, divergence }: CheckedScenario): string[] {
+  if (comparison === null || divergence === null) return [];
+  const { divergences, seeds } = comparison;
+  const others =
+    divergences.length > 1 ? ` (${divergences.length} of ${seeds.length} seeds differ in their events)` : "";
+  return [`first difference: seed ${divergence.seed}: ${divergence.words}${others}`];
+}
+
+function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
+  const { comparison, sensitivity, seeds, commands } = checked;
+  if (recording === "done" && sensitivity !== undefined) return sensitivityLines(sensitivity, seeds.length);
+  if (recording !== "none" || comparison === null || commands === undefined) return [];
+  const { gate, redefined = [], changedInputs = [] } = comparison;
+  const seed = suspectSeed(comparison);
+  const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
+  if (outcomeOf(checked) === "violated") return advice;
+  if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, seeds.length));
+  // With --set, recording would not give what was compared.
+  if (commands.record === null) return advice;
+  if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);
+  else if (gate?.result === "better") advice.push(`to keep the improvement, record it: ${commands.record}`);
+  else if (redefined.length > 0) advice.push(`to record with today's definitions: ${commands.record}`);
+  if (gate === undefined && !changedInputs.some((input) => input.startsWith("settings (")) && mayBeNoise(comparison))
+    advice.push(
+      `this may be only noise; to fail on regressions alone, use baseline: { threshold: ${exactPercent(usualThreshold)} }`,
+    );
+  return advice;
+}
+
+/** The seed that best shows why a check with a threshold did not pass; null for any other check. */
+export function suspectSeed({ gate }: BaselineComparison): number | null {
+  if (gate?.result !== "worse" && gate?.result !== "undecided") return null;
+  const suspects = gate.metrics.filter(({ result }) => result === gate.result);
+  return (suspects.find(({ outliers }) => outliers.length > 0) ?? suspects[0])?.worstSeed ?? null;
+}

@@ -1,0 +1,52 @@
+import { fnv1a } from "../fnv.ts";
+import { writeJson } from "../json.ts";
+import type { ReportedScenario } from "../run/reported-scenario.ts";
+
+type Digests = Readonly<Record<string, string>>;
+
+/** What a scenario's runs depend on, in enough detail to name what changed. */
+export interface Inputs {
+  /** Its version. A digest of its code would rewrite every baseline with every build. */
+  readonly gossipsim: string;
+  /** By section of the scenario, without code. */
+  readonly settings: Digests;
+  /** By file. Absent where only a report is at hand, as is `packages`. */
+  readonly modules?: Digests;
+  /** By name: the version, a space, and a digest. */
+  readonly packages?: Digests;
+}
+
+/** A digest of each section that influences a run. */
+export function sectionDigests(scenario: ReportedScenario): Digests {
+  const { name, description, seeds, expect, invariants, tolerances, gate, faultTargets, remarks, ...sections } =
+    scenario;
+  const { cluster, groupReleases, groupHosts, protocol, customPolicy, workload, ...rest } = sections;
+  const withoutCode = (owner: object | undefined) => ({ ...owner, module: undefined });
+  const asWritten = {
+    ...rest,
+    cluster: { cluster, groupReleases, groupHosts },
+    protocol: [protocol, customPolicy].map(withoutCode),
+    workload: workload.map(withoutCode),
+  };
+  return Object.fromEntries(Object.entries(asWritten).map(([section, value]) => [section, fnv1a(writeJson(value))]));
+}
+
+/** As in `settings (network)`, `module app.mjs`, `package ws (8.1.0 → 8.2.0)`, `gossipsim (0.3.0 → 0.4.0)`. */
+export function changedInputs(before: Inputs, after: Inputs): string[] {
+  const sections = changedKeys(before.settings, after.settings);
+  const versions = (name: string) => {
+    const [was, is] = [before, after].map(({ packages }) => packages?.[name]?.split(" ")[0] ?? "none");
+    return was === is ? "its files or dependencies" : `${was} → ${is}`;
+  };
+  return [
+    ...(sections.length === 0 ? [] : [`settings (${sections.join(", ")})`]),
+    ...changedKeys(before.modules, after.modules).map((file) => `module ${file}`),
+    ...changedKeys(before.packages, after.packages).map((name) => `package ${name} (${versions(name)})`),
+    ...(before.gossipsim === after.gossipsim ? [] : [`gossipsim (${before.gossipsim} → ${after.gossipsim})`]),
+  ];
+}
+
+function changedKeys(before: Digests | undefined, after: Digests | undefined): string[] {
+  if (before === undefined || after === undefined) return [];
+  return Object.keys({ ...after, ...before }).filter((key) => before[key] !== after[key]);
+}

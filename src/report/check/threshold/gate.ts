@@ -1,0 +1,120 @@
+import { meanOrNull } from "../../../kernel/sum.ts";
+import { type Gate, headlineMetrics } from "../../../scenario/expect/threshold.ts";
+import { type Attribution, attribute } from "../../compare/attribution.ts";
+import { type Change, type Comparison, compareRecords } from "../../compare/comparison.ts";
+import { isDeliveryMetric } from "../../compare/delivery-gap.ts";
+import type { Recorded, RecordedRun } from "../../run/record.ts";
+import type { Baseline } from "../baseline.ts";
+import { type JudgedMetric, judgeMetric } from "./judge.ts";
+import { maximumOf, valuesOf } from "./outliers.ts";
+
+/** The result of a comparison under a threshold. */
+export interface GateResult {
+  readonly threshold: number;
+  readonly result: "ok" | "better" | "worse" | "undecided";
+  readonly metrics: readonly JudgedMetric[];
+  /** The parts and keys in which the mean bytes changed. */
+  readonly sources: readonly Attribution[];
+}
+
+/**
+ * What the baseline of a gate holds: a few metrics for each seed, and the means that explain a change in them. All
+ * metrics of a hundred seeds could not be read in a diff.
+ */
+export function gateRecord(record: Baseline, { metrics }: Pick<Gate, "metrics">): Baseline {
+  if (record.means !== undefined) return record;
+  const shown = [...metrics, ...headlineMetrics, "membership.time"];
+  const columns = [...new Set([...shown, ...shown.map(maximumOf)])];
+  const runs = record.runs.map(({ seed, fingerprint, course, ...run }): RecordedRun => {
+    const censored = columns.filter((name) => run.censored?.includes(name));
+    return {
+      seed,
+      fingerprint,
+      course: { events: course.events, marks: "" },
+      metrics: Object.fromEntries(columns.map((name) => [name, run.metrics[name] ?? null])),
+      ...(censored.length === 0 ? {} : { censored }),
+    };
+  });
+  const names = [...new Set(record.runs.flatMap((run) => Object.keys(run.metrics)))];
+  const explaining = names.filter((name) => byteParts.test(name) || isDeliveryMetric(name)).sort();
+  const means = [...shown, ...explaining].map((name) => [name, roundedMean(record.runs, name)]);
+  return { ...record, runs, means: Object.fromEntries(means) };
+}
+
+const byteParts = /^(?:bytes\.(?:infos|stamps|identity|envelope)$|wire\.|infos\.bytes\.|protocol\.parts\.)/;
+
+function roundedMean(runs: readonly RecordedRun[], name: string): number | null {
+  // A run lacks the keys that it never sent.
+  const mean = meanOrNull(byteParts.test(name) ? runs.map((run) => run.metrics[name] ?? 0) : valuesOf(runs, name));
+  if (mean === null) return null;
+  return Math.abs(mean) >= 1000 ? Math.round(mean) : Number(mean.toPrecision(9));
+}
+
+/** Compares the seeds that both sides have. */
+export function compareWithThreshold(
+  baseline: Baseline,
+  current: Recorded,
+  gate: Gate,
+): Comparison & { gate: GateResult } {
+  const { threshold } = gate;
+  const [before, after] = [gateRecord(baseline, gate), gateRecord(current, gate)];
+  const ofSeeds = compareRecords(before, after);
+  const ofMeans = compareRecords(meanRun(before), meanRun(after));
+  const isLoss = ofMeans.shortfall?.isLoss === true;
+  const metrics = gate.metrics
+    .map((name) => judgeMetric(name, threshold, before.runs, after.runs))
+    // A cluster that loses updates sends less, which is no improvement.
+    .map((judged): JudgedMetric => (isLoss && judged.result === "better" ? { ...judged, result: "ok" } : judged));
+  const result = overallResult(metrics);
+  const passed = ofSeeds.verdict === "same" ? "same" : "tolerated";
+  const sources = attribute(ofMeans).filter(({ area }) => area === "bytes" || area === "wire");
+  return {
+    ...ofSeeds,
+    changes: ofSeeds.changes.map((change) => asJudged(change, metrics)),
+    shortfall: ofMeans.shortfall,
+    verdict: result === "worse" ? "changed" : result === "undecided" ? result : passed,
+    gate: { threshold, result, metrics, sources },
+  };
+}
+
+function meanRun({ scenario, settings, means = {} }: Baseline): Recorded {
+  return { scenario, settings, runs: [{ seed: 0, fingerprint: "", course: { events: 0, marks: "" }, metrics: means }] };
+}
+
+function overallResult(metrics: readonly JudgedMetric[]): GateResult["result"] {
+  if (metrics.some(({ result }) => result === "worse")) return "worse";
+  if (openMetrics(metrics).length > 0) return "undecided";
+  return metrics.some(({ result }) => result === "better") ? "better" : "ok";
+}
+
+/** The metrics that leave a check undecided. A default metric may lack values, since not every scenario publishes. */
+export function openMetrics(metrics: readonly JudgedMetric[]): JudgedMetric[] {
+  const isBlind = metrics.every(({ result }) => result === "unmeasured");
+  return metrics.filter(
+    ({ metric, result }) =>
+      result === "undecided" || (result === "unmeasured" && (isBlind || !headlineMetrics.includes(metric.name))),
+  );
+}
+
+function asJudged(change: Change, metrics: readonly JudgedMetric[]): Change {
+  const { result = "ok" } = metrics.find(({ metric }) => metric.name === change.metric.name) ?? {};
+  return {
+    ...change,
+    direction: result === "worse" || result === "better" ? result : "neither",
+    isTolerated: result === "ok",
+  };
+}
+
+/** Whether an exact comparison failed by no more than other random numbers could explain. */
+export function mayBeNoise({ verdict, before, after, divergences }: Comparison): boolean {
+  if (verdict !== "changed" || divergences.length === 0) return false;
+  return headlineMetrics.every((name) => {
+    const judged = judgeMetric(name, usualThreshold, before.runs, after.runs);
+    if (judged.result === "worse" || judged.result === "better") return false;
+    // Too few seeds decide nothing, so go by the size. Times vary far more than bytes.
+    const plausible = judged.metric.unit === "ns" ? 0.5 : 1.5 * usualThreshold;
+    return Math.abs((judged.after ?? 0) - (judged.before ?? 0)) <= plausible * (judged.before ?? 0);
+  });
+}
+
+export const usualThreshold = 0.05;

@@ -1,0 +1,91 @@
+import { isCensored } from "../../../measure/metric-values.ts";
+import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
+
+/** A seed far outside everything that the baseline saw. */
+export interface Outlier {
+  readonly seed: number;
+  /** Null if it never happened. */
+  readonly value: number | null;
+  readonly isCensored: boolean;
+  /** The value of the baseline's worst seed. */
+  readonly worstRecorded: number;
+}
+
+/** A regression in a few seeds hardly moves the mean, and widens its confidence interval, so it needs its own test. */
+export function outliersOf(
+  metric: RecordedMetric,
+  threshold: number,
+  before: readonly RecordedRun[],
+  after: readonly RecordedRun[],
+): Outlier[] {
+  const { name } = metric;
+  // Nothing is worse than a seed that never finished.
+  if (before.some((run) => isUnfinished(run, name))) return [];
+  const sign = signOf(metric);
+  const seen = rangeOf(valuesOf(before, name).map((value) => sign * value));
+  const limit = limitOf(metric, threshold, seen, before);
+  return after
+    .filter((run) => isUnfinished(run, name) || sign * (finiteValue(run, name) ?? 0) > limit)
+    .map((run) => ({
+      seed: run.seed,
+      value: finiteValue(run, name),
+      isCensored: isCensored(run, name),
+      worstRecorded: sign * seen.worst,
+    }));
+}
+
+/** The extremes of values that are signed so that higher is worse. */
+interface Range {
+  readonly best: number;
+  readonly worst: number;
+}
+
+function rangeOf(values: readonly number[]): Range {
+  return {
+    best: values.reduce((a, b) => Math.min(a, b), Infinity),
+    worst: values.reduce((a, b) => Math.max(a, b), -Infinity),
+  };
+}
+
+function limitOf(
+  { name, unit, worse }: RecordedMetric,
+  threshold: number,
+  seen: Range,
+  before: readonly RecordedRun[],
+): number {
+  const beyond = (worst: number, share: number) =>
+    worst + Math.max(Math.max(share, threshold) * Math.abs(worst), worst - seen.best);
+  // A delivery ratio is far off long before it has halved.
+  if (worse === "lower" && unit === "share") return beyond(seen.worst, 0);
+  // A count of rare events varies by about its square root.
+  if (unit === "count") return beyond(seen.worst, 0.5) + 5 * Math.sqrt(Math.abs(seen.worst) + 1);
+  if (unit !== "ns") return beyond(seen.worst, 0.5);
+  // Times jump by whole retry intervals, to modes that no recorded seed may have met. A median's modes do show in its
+  // single samples; other times have no safe limit.
+  const slowest = rangeOf(valuesOf(before, maximumOf(name))).worst;
+  return slowest > seen.worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
+}
+
+/** For a median, the name of the same distribution's maximum; any other name as it is. */
+export function maximumOf(name: string): string {
+  return name.replace(/\.p50$/, ".max");
+}
+
+/** The factor that makes higher values worse. */
+export function signOf({ worse }: RecordedMetric): number {
+  return worse === "lower" ? -1 : 1;
+}
+
+export function finiteValue({ metrics }: RecordedRun, name: string): number | null {
+  const value = metrics[name] ?? null;
+  return Number.isFinite(value) ? value : null;
+}
+
+export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {
+  return runs.flatMap((run) => finiteValue(run, name) ?? []);
+}
+
+/** Whether the run has no value of the metric, or only a lower bound. */
+export function isUnfinished(run: RecordedRun, name: string): boolean {
+  return finiteValue(run, name) === null || isCensored(run, name);
+}

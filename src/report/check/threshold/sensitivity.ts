@@ -1,0 +1,50 @@
+import { maxSeed } from "../../../kernel/max-seed.ts";
+import { mean } from "../../../kernel/sum.ts";
+import type { Gate } from "../../../scenario/expect/threshold.ts";
+import type { RecordedRun } from "../../run/record.ts";
+import { marginOfMean, studentT } from "./noise.ts";
+import { isUnfinished, valuesOf } from "./outliers.ts";
+
+/** With this many seeds, a bug that strikes one seed in ten shows in 88 % of the checks. */
+export const minSeeds = 20;
+
+/** The most seeds that `check --update` chooses by itself. */
+export const maxSeeds = 100;
+
+/** What a baseline can detect in one metric, after a change that also shifts all random numbers. */
+export interface Sensitivity {
+  readonly metric: string;
+  /** The relative regression that fails at least 99 % of the checks; null with fewer than two values. */
+  readonly detectable: number | null;
+  /** About how many seeds bring that down to twice the threshold. */
+  readonly seedsNeeded: number;
+  readonly isTooNoisy: boolean;
+  /** How many seeds have no value, or only a lower bound. */
+  readonly unfinished: number;
+}
+
+export function sensitivityOf(runs: readonly RecordedRun[], { metrics, threshold }: Gate): Sensitivity[] {
+  return metrics.map((metric) => {
+    const values = valuesOf(runs, metric);
+    const unfinished = runs.filter((run) => isUnfinished(run, metric)).length;
+    if (values.length < 2)
+      return { metric, detectable: null, seedsNeeded: minSeeds, isTooNoisy: values.length === 1, unfinished };
+    // The difference of two independent runs has twice the variance of one.
+    const margin = (Math.SQRT2 * marginOfMean(values)) / (Math.abs(mean(values)) || 1);
+    const excess =
+      (margin / threshold) * (studentT(Math.max(values.length, minSeeds) - 1) / studentT(values.length - 1));
+    return {
+      metric,
+      detectable: Math.max(threshold, margin) + margin,
+      seedsNeeded: Math.max(minSeeds, 10 * Math.ceil((runs.length * excess * excess) / 10)),
+      isTooNoisy: margin > threshold,
+      unfinished,
+    };
+  });
+}
+
+/** The seeds to record after `runs`, counting on from `first`; empty once there are enough, or at the limit. */
+export function nextSeeds(runs: readonly RecordedRun[], gate: Gate, first: number): number[] {
+  const needed = Math.min(maxSeeds, Math.max(...sensitivityOf(runs, gate).map(({ seedsNeeded }) => seedsNeeded)));
+  return Array.from({ length: needed - runs.length }, (_, index) => (first + runs.length + index) % (maxSeed + 1));
+}

@@ -1,0 +1,112 @@
+import { exactPercent, formatPercent } from "../../../kernel/units.ts";
+import { formatRelative, signed } from "../../compare/change-words.ts";
+import { countOf, formatMetric } from "../../format.ts";
+import { keysOf } from "../../run/record.ts";
+import { type GateResult, openMetrics } from "./gate.ts";
+import type { JudgedMetric } from "./judge.ts";
+import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
+
+/** `worse by more than 5 %: bytes.total +12 %; most in infos (load)`. */
+export function formatGate(gate: GateResult): string {
+  const { result, metrics } = gate;
+  const threshold = exactPercent(gate.threshold);
+  const list = (some: readonly JudgedMetric[]) =>
+    some.map((one) => `${one.metric.name} ${formatShift(one)}`).join(", ");
+  if (result === "ok") return `no regression beyond the threshold of ${threshold}`;
+  if (result === "undecided") return `cannot tell at a threshold of ${threshold}: ${list(openMetrics(metrics))}`;
+  const moved = metrics.filter((one) => one.result === result);
+  const source = moved.some(({ metric }) => metric.unit.startsWith("B")) ? mainSource(gate) : "";
+  if (moved.some(({ outliers }) => outliers.length === 0))
+    return `${result} by more than ${threshold}: ${list(moved)}${source}`;
+  const seeds = [...new Set(moved.flatMap(({ outliers }) => outliers.map(({ seed }) => seed)))];
+  const which =
+    seeds.length > maxOutliers ? `${seeds.length} seeds` : `seed${seeds.length > 1 ? "s" : ""} ${seeds.join(", ")}`;
+  return `worse: ${which} far outside the baseline in ${moved.map(({ metric }) => metric.name).join(", ")}${source}`;
+}
+
+const maxOutliers = 4;
+
+function mainSource({ sources }: GateResult): string {
+  const payload = sources.find(({ area }) => area === "bytes");
+  const part = payload?.parts[0]?.metric.name;
+  const overhead = sources.find(({ area }) => area === "wire")?.parts[0];
+  if (Math.abs(overhead?.difference ?? 0) > Math.abs(payload?.total?.difference ?? 0))
+    return "; most in transport overhead";
+  if (part === undefined) return "";
+  const key = part === "bytes.infos" ? keysOf(payload?.keys[0]?.metric.name ?? "") : null;
+  return `; most in ${part.replace("bytes.", "")}${key === null ? "" : ` (${key})`}`;
+}
+
+function formatShift({ metric, before, after }: JudgedMetric): string {
+  if (before === null || after === null) return "(no value)";
+  if (before === after) return "0 %";
+  return before === 0 ? signed(after, metric.unit) : formatRelative({ relative: (after - before) / Math.abs(before) });
+}
+
+export const gateColumns = ["metric", "baseline", "now", "change", "noise", "result"];
+export const gateAlignment = "lrrrrl";
+
+/** The cells of a metric, in the order of `gateColumns`. */
+export function gateRow(judged: JudgedMetric): string[] {
+  const { metric, before, after, margin, result, unfinished } = judged;
+  const value = (mean: number | null) => (mean === null ? "–" : formatMetric(mean, metric.unit));
+  const noise = margin === null ? "–" : `± ${before ? formatPercent(margin / Math.abs(before)) : value(margin)}`;
+  const stuck =
+    unfinished.before + unfinished.after === 0 ? "" : ` (unfinished seeds: ${unfinished.before} → ${unfinished.after})`;
+  const shift = before === null ? "–" : formatShift(judged);
+  return [
+    metric.name,
+    value(before),
+    value(after),
+    shift,
+    noise,
+    result === "unmeasured" ? "no value" : result + stuck,
+  ];
+}
+
+/** A line that names the metric's outliers; none if it has none. */
+export function outlierLines({ metric: { name, unit }, outliers }: JudgedMetric): string[] {
+  const [first] = outliers;
+  if (first === undefined) return [];
+  const seeds = outliers
+    .slice(0, maxOutliers)
+    .map(
+      ({ seed, value, isCensored }) =>
+        `${value === null ? "no value" : formatMetric(value, unit, isCensored)} in seed ${seed}`,
+    );
+  const more = outliers.length > maxOutliers ? ` and ${outliers.length - maxOutliers} more` : "";
+  return [
+    `${name}: ${seeds.join(", ")}${more}; the worst recorded seed had ${formatMetric(first.worstRecorded, unit)}`,
+  ];
+}
+
+/** What a baseline that was just recorded can detect, and what to do if that is too little. */
+export function sensitivityLines(all: readonly Sensitivity[], seeds: number): string[] {
+  const sizes = all.flatMap(({ metric, detectable }) =>
+    detectable === null ? [] : `${formatPercent(detectable)} in ${metric}`,
+  );
+  const lines = [
+    `recorded ${countOf(seeds, "seed")}${sizes.length === 0 ? "" : `; reliably detects ${sizes.join(", ")}`}`,
+  ];
+  for (const { metric, unfinished } of all.filter((one) => one.unfinished > 0))
+    lines.push(
+      `${metric} has no final value in ${unfinished} of ${countOf(seeds, "seed")}, and cannot be judged there`,
+    );
+  const noisy = all.filter(({ isTooNoisy }) => isTooNoisy);
+  const needed = Math.max(...noisy.map(({ seedsNeeded }) => seedsNeeded));
+  if (noisy.length > 0)
+    lines.push(`too noisy for the threshold: ${noisy.map(({ metric }) => metric).join(", ")}; checks may be undecided`);
+  if (seeds < minSeeds) lines.push(`so few seeds miss rare regressions; ${removeSeeds}`);
+  else if (noisy.length > 0) lines.push(`set seeds: ${needed} (--update chooses at most ${maxSeeds}), ${lessNoise}`);
+  return lines;
+}
+
+/** What to do about an undecided check. */
+export function undecidedAdvice({ metrics }: GateResult, seeds: number): string {
+  if (openMetrics(metrics).every(({ unfinished }) => unfinished.after > 0))
+    return "to decide, let every run reach a final value, or change baseline.metrics";
+  return `to decide, ${seeds < minSeeds ? removeSeeds : `record more seeds, ${lessNoise}`}`;
+}
+
+const removeSeeds = "remove `seeds` from the scenario, and --update records enough";
+const lessNoise = "raise the threshold, or change baseline.metrics";
