@@ -29,6 +29,8 @@ install_tools() {
   command -v chromium > /dev/null || missing+=(chromium)
   command -v firefox-esr > /dev/null || missing+=(firefox-esr)
   command -v redis-server valkey-server > /dev/null || missing+=(redis-server)
+  /usr/bin/python3 -c 'import networkx, pandas, pydot, scipy' 2> /dev/null ||
+    missing+=(python3-networkx python3-pandas python3-pydot python3-scipy)
   [ ${#missing[@]} -gt 0 ] || return 0
   export DEBIAN_FRONTEND=noninteractive
   { apt-get update && apt-get install -y --no-install-recommends "${missing[@]}"; } > "$scratch/apt.log" 2>&1 || {

@@ -12,7 +12,7 @@ const packagesOf: Record<string, readonly string[]> = {
   gossip: ["protobufjs", "crc-32", "long"],
   node: ["protobufjs", "crc-32", "snappy"],
   protocols: ["yaml"],
-  scenario: ["yaml", "zod", "fast-xml-parser", "papaparse", "graphology", "graphology-components"],
+  scenario: ["yaml", "zod", "fast-xml-parser", "@ts-graphviz/ast", "papaparse", "graphology", "graphology-components"],
   simulation: [],
   measure: [],
   report: [

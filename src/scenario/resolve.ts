@@ -1,5 +1,6 @@
 import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
+import type { ChartSettings } from "./charts.ts";
 import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
 import { resolveLocalities } from "./cluster/locality.ts";
@@ -54,6 +55,9 @@ export interface Resolved {
    * files are written.
    */
   readonly readings: readonly string[];
+  /** How the overlay's file was read, in short; null without one. */
+  readonly overlayReading: string | null;
+  readonly charts: ChartSettings;
 }
 
 /**
@@ -83,11 +87,8 @@ export function resolve(
   const localities = resolveLocalities(declared.cluster, nodes, problems);
   const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
-  const overlay = problems.attempt(
-    () => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, problems),
-    undefined,
-  );
-  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay, localities }, problems);
+  const fixed = problems.attempt(() => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, context), undefined);
+  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay: fixed?.overlay, localities }, problems);
   const choice = chooseProtocol(declared, tree, { readFileAt, context });
   const { settings: protocol, timers, ownWorkload } = choice;
   const rules = rulesOf({ protocol });
@@ -143,6 +144,8 @@ export function resolve(
     sweep,
     exploration,
     tuning,
+    overlayReading: fixed?.reading ?? null,
+    charts: declared.charts ?? {},
     readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],
   };
 }

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { chartsSchema } from "./charts.ts";
 import { clusterSchema } from "./cluster/schema.ts";
 import { defaults } from "./defaults.ts";
 import { expectationFields, toleranceSchema } from "./expect/schema.ts";
@@ -111,6 +112,7 @@ export const scenarioSchema = mapping({
   })
     .exactOptional()
     .describe("How runs are compared with the recorded baseline; by default, they must be exactly the same."),
+  charts: chartsSchema.exactOptional().describe("The title and size of the charts of `run`, `compare` and `sweep`."),
   sweep: sweepSchema
     .exactOptional()
     .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),

@@ -1,3 +1,4 @@
+import type { Resolved } from "../../scenario/resolve.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { readWithSweep, type Study } from "../../scenario/sweep/study.ts";
@@ -5,7 +6,7 @@ import type { Tuning } from "../../scenario/tune/tuning.ts";
 import { readSource } from "./load-scenario.ts";
 import type { Source } from "./piped.ts";
 
-export interface LoadedScenario {
+export interface LoadedScenario extends Pick<Resolved, "overlayReading" | "charts"> {
   /** As the user named it. */
   readonly file: string;
   readonly scenario: Scenario;

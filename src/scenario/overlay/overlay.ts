@@ -1,10 +1,10 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { NodePlace } from "../cluster/settings.ts";
+import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";
-import type { Problems } from "../problems.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
+import { readOverlayFile } from "./file/overlay-file.ts";
 import { walkOverlay } from "./graph.ts";
-import { edgesInFile } from "./overlay-file.ts";
 import { type DeclaredOverlay, shapeOf } from "./schema.ts";
 import type { FixedConnection, FixedOverlay } from "./settings.ts";
 import { generateShape } from "./shapes.ts";
@@ -16,8 +16,8 @@ export function resolveOverlay(
   declared: DeclaredOverlay,
   nodes: readonly NodePlace[],
   readFileAt: ReadFileAt,
-  problems: Problems,
-): FixedOverlay | undefined {
+  { problems, remarks }: Context,
+): { readonly overlay: FixedOverlay; readonly reading?: string } | undefined {
   if (declared === "self-organizing") return undefined;
   const fail = (field: string | null, problem: string): never => {
     problems.add(field === null ? path : [...path, field], problem);
@@ -27,11 +27,16 @@ export function resolveOverlay(
   if (nodes.some(({ cluster }) => cluster > 1)) fail(null, "needs one cluster: different ones refuse each other");
   const count = nodes.length;
   const written = typeof declared === "string" ? shapeOf(declared) : declared;
-  const { shape, edges } =
-    "file" in written
-      ? { shape: { kind: "file" } as const, edges: edgesInFile(readFileAt([...path, "file"]), count) }
-      : generateShape(written, count, fail);
-  return { shape, connections: connectionsOf(edges, count) };
+  if (!("file" in written)) {
+    const { shape, edges } = generateShape(written, count, fail);
+    return { overlay: { shape, connections: connectionsOf(edges, count) } };
+  }
+  const { ends, format = "edge-list" } = written;
+  if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list"))
+    fail("ends", "expected two different columns of an edge list");
+  const read = readOverlayFile(readFileAt([...path, "file"]), { ...written, count });
+  remarks.push(...read.remarks);
+  return { overlay: { shape: { kind: "file" }, connections: connectionsOf(read.edges, count) }, reading: read.reading };
 }
 
 /** Each pair once. Nodes dial towards node 1, so that a node without an id finds the cluster by its own dials. */

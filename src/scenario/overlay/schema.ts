@@ -1,7 +1,19 @@
 import type * as z from "zod";
 import { maxNodes } from "../cluster/node-fields.ts";
 import { defaults } from "../defaults.ts";
-import { enumOf, filePath, hasKey, isMapping, mapping, oneOf, seedNumber, share, whole } from "../fields.ts";
+import {
+  boolean,
+  enumOf,
+  filePath,
+  hasKey,
+  isMapping,
+  listOf,
+  mapping,
+  oneOf,
+  seedNumber,
+  share,
+  whole,
+} from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
 import { show } from "../written.ts";
 
@@ -55,9 +67,16 @@ export const overlaySchema = oneOf(
     plain: mapping({ kind: enumOf(...plain).describe("A shape without settings; the same as the word alone.") }),
     ...shapeSchemas,
     file: mapping({
-      file: filePath("an edge list, or a GraphML or GML file").describe(
-        "Edge list (two nodes in each row), GraphML or GML file, relative to this file. Nodes numbered from 1 are those ids, nodes numbered from 0 are shifted by one, and other names get ids in order of appearance. Directions and attributes are ignored.",
+      file: filePath("a graph file").describe(
+        "Edge list, adjacency list or matrix, Matrix Market, node-link or Maelstrom JSON, GML, GraphML or DOT, relative to this file. Nodes numbered from 1 are those ids, nodes numbered from 0 are shifted by one, and other names get ids in order of appearance. Directions and attributes are ignored.",
       ),
+      format: enumOf("edge-list", "adjacency-list", "adjacency-matrix")
+        .exactOptional()
+        .describe("How to read plain rows, if the file is ambiguous."),
+      header: boolean().exactOptional().describe("Whether the first row of a list is a header, if that is ambiguous."),
+      ends: listOf(whole(1, 1000), "a list of two column numbers", 2)
+        .exactOptional()
+        .describe("The two columns of an edge list that hold the nodes, counted from 1."),
     }),
   },
   (value) => {

@@ -13,6 +13,7 @@ export interface Study {
   /** As it stands without the sweep. */
   readonly scenario: Scenario;
   readonly sweep: Sweep;
+  readonly charts: Resolved["charts"];
   /** What a point, by its number, replaces in the scenario: assignments as `--set` takes them. */
   readonly settingsAt: (point: number) => string[];
   /**
@@ -38,16 +39,19 @@ export function readStudy(source: ScenarioSource): Study {
 }
 
 /** Reads a scenario, and its sweep if it has one. Throws `ScenarioError`. */
-export function readWithSweep(
-  source: ScenarioSource,
-): Pick<Resolved, "scenario" | "readings" | "tuning"> & { readonly study: Study | null } {
+export function readWithSweep(source: ScenarioSource): Omit<Resolved, "sweep"> & { readonly study: Study | null } {
   const read = remembering(source.read);
   const tree = readLayers({ ...source, read });
-  const { scenario, sweep, readings, tuning } = completeStudy(tree, read);
-  return { scenario, readings, tuning, study: sweep === null ? null : studyOf(scenario, sweep, tree, read) };
+  const { sweep, ...resolved } = completeStudy(tree, read);
+  return { ...resolved, study: sweep === null ? null : studyOf(resolved, sweep, tree, read) };
 }
 
-function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (path: string) => string): Study {
+function studyOf(
+  { scenario, charts }: Omit<Resolved, "sweep">,
+  sweep: Sweep,
+  tree: WrittenMapping,
+  read: (path: string) => string,
+): Study {
   const levelsAt = (point: number) =>
     sweep.axes.flatMap(({ paths, levels, written }, axis) => {
       const level = assertDefined(sweep.points[point]?.[axis]);
@@ -75,6 +79,7 @@ function studyOf(scenario: Scenario, sweep: Sweep, tree: WrittenMapping, read: (
   return {
     scenario,
     sweep,
+    charts,
     settingsAt,
     scenarioAt: pointsOf(withoutSections(tree, ["sweep", "expect", "baseline"])),
     expectingAt: pointsOf(withoutSections(tree, ["sweep", "baseline"])),

@@ -5,6 +5,7 @@ import { seriesTable } from "../../../report/run/series-table.ts";
 import { summaryMarkdown } from "../../../report/run/summary.ts";
 import { terminalSummary } from "../../../report/run/terminal.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { hanging } from "../../../report/text-layout.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { recordingFile, statusFile } from "../../../runner/files/report-parts.ts";
@@ -34,6 +35,8 @@ export interface ReportOptions {
   readonly html: boolean;
   /** Shell command that repeats the first run. */
   readonly command: string;
+  /** How the overlay's file was read; null without one. */
+  readonly overlayReading: string | null;
   /** Columns of the summary. */
   readonly width: number;
   /** Whether the summary has everything, and not only the answer. */
@@ -73,7 +76,7 @@ export async function reportScenario(
   }
   return {
     json,
-    summary: visibleText(summaryOf(report, options)),
+    summary: visibleText(withReading(summaryOf(report, options), options)),
     met: report.verdicts.every(({ met }) => met),
   };
 }
@@ -82,4 +85,11 @@ function summaryOf(report: Report, { folder, html, width, verbose }: ReportOptio
   if (verbose) return terminalSummary(report, width) + (folder === undefined ? "" : `  report            ${folder}\n`);
   const page = `${folder}/${html ? "report.html" : "summary.md"}`;
   return briefSummary(report, width, folder === undefined ? [] : [["report", page]]);
+}
+
+/** Puts it first among the summary's rows, since every result depends on it. */
+function withReading(summary: string, { overlayReading, width, verbose }: ReportOptions): string {
+  if (overlayReading === null) return summary;
+  const lines = hanging("  read".padEnd(verbose ? 20 : 18), overlayReading, width);
+  return summary.replace(/^(?= {2}\S)/m, () => `${lines.join("\n")}\n`);
 }

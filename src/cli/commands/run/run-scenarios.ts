@@ -87,13 +87,17 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
       prepare: async () => {
         if (!scenarios.some(({ scenario }) => isLong(scenario))) await prepareReports(request);
       },
-      async onDone({ loaded: { file, scenario }, index, runs, failed, recording, statuses }, { out, warn }) {
+      async onDone(
+        { loaded: { file, scenario, overlayReading }, index, runs, failed, recording, statuses },
+        { out, warn },
+      ) {
         if (runs.length === 0) return;
         const { reportScenario } = await import("./report-scenario.ts");
         const folder = folders[index];
         const command = reproduction(file, assertDefined(runs[0]).seed, request, io);
         const options = {
           folder,
+          overlayReading,
           cwd: io.cwd,
           charts: request.charts,
           parquet: request.parquet,

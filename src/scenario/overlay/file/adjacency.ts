@@ -1,0 +1,104 @@
+import { failAt } from "../../table/rows.ts";
+import { type GraphRow, isWholeNumber, nodeInCell } from "./graph-rows.ts";
+import { NamedGraph } from "./named-graph.ts";
+
+/** Each list is a node followed by its neighbours. */
+export function readAdjacencyList(lists: readonly (readonly string[])[]): NamedGraph {
+  const graph = new NamedGraph("an adjacency list");
+  for (const list of lists) {
+    const [node = 0, ...neighbours] = list.filter(Boolean).map((cell) => nodeInCell(graph, cell));
+    for (const neighbour of neighbours) graph.edges.push([node, neighbour]);
+  }
+  return graph;
+}
+
+/** The lists of a file whose syntax marks them as such, and null for any other. */
+export function markedLists(rows: readonly GraphRow[]): string[][] | null {
+  const split = ({ cells }: GraphRow) =>
+    cells
+      .join(" ")
+      .split(/:(?= |$)|[\s,;[\]']/)
+      .filter(Boolean);
+  if (/^(?:neighbou?rs|peers)$/i.test(rows[0]?.cells[1] ?? "")) return rows.slice(1).map(split);
+  if (rows.every(({ cells }) => /^[^\s:]+ ?:(?: |$)/.test(cells.join(" ")))) return rows.map(split);
+  return null;
+}
+
+/** networkx's multiline form: a node and its degree, then a line for each neighbour. Null for other rows. */
+export function multilineLists(rows: readonly GraphRow[]): string[][] | null {
+  const lists: string[][] = [];
+  for (let at = 0; at < rows.length; ) {
+    const [node = "", degree, more] = rows[at++]?.cells ?? [];
+    if (!isWholeNumber(degree) || more !== undefined) return null;
+    const neighbours = rows.slice(at, at + Number(degree));
+    if (neighbours.length < Number(degree) || neighbours.some(({ cells }) => cells.length > 1)) return null;
+    lists.push([node, ...neighbours.flatMap(({ cells }) => cells)]);
+    at += neighbours.length;
+  }
+  const nodes = new Set(lists.map(([node]) => node));
+  return lists.length < rows.length && lists.flat().every((name) => nodes.has(name)) ? lists : null;
+}
+
+/** A square table of numbers. */
+export interface SquareTable {
+  /** Null where neither rows nor columns have names. */
+  readonly names: readonly string[] | null;
+  /** In the order of the columns. */
+  readonly rows: readonly GraphRow[];
+  /** The column in which the numbers begin. */
+  readonly left: number;
+}
+
+/** Null unless the rows are a matrix, with names above it, above and beside it, or nowhere. */
+export function squareTableOf(all: readonly GraphRow[]): SquareTable | null {
+  const [top = [], body] = [all[0]?.cells, all.slice(1)];
+  const names = top.slice(-body.length);
+  const hasNames = body.length > 0 && new Set(names).size === body.length && top.length <= body.length + 1;
+  const byName = new Map(body.map((row) => [row.cells[0], row]));
+  const named = names.flatMap((name) => byName.get(name) ?? []);
+  const forms: (SquareTable | false)[] = [
+    hasNames &&
+      !(top.length > names.length && isWholeNumber(top[0])) &&
+      named.length === names.length && { names, rows: named, left: 1 },
+    { names: null, rows: all, left: 0 },
+    hasNames && top.length === names.length && { names, rows: body, left: 0 },
+    top.join() === `${body.length}` && { names: null, rows: body, left: 0 },
+  ];
+  const isSquare = ({ rows, left }: SquareTable) =>
+    rows.every(
+      ({ cells, fields }) =>
+        cells.length <= left + rows.length &&
+        fields.length >= left + rows.length &&
+        cells.slice(left).every((cell) => !Number.isNaN(weightIn(cell))),
+    );
+  return forms.filter((form) => form !== false).find(isSquare) ?? null;
+}
+
+/** Whether a square table is unlikely to be anything else: it has only 0 and 1, an empty diagonal, or symmetry. */
+export function looksLikeMatrix({ rows, left }: SquareTable): boolean {
+  const at = (a: number, b: number) => weightIn(rows[a]?.cells[left + b] ?? "");
+  const holds = (test: (a: number, b: number) => boolean) => rows.every((_, a) => rows.every((_, b) => test(a, b)));
+  return (
+    holds((a) => at(a, a) === 0) ||
+    holds((a, b) => at(a, b) <= 1) ||
+    (rows.length > 2 && holds((a, b) => at(a, b) === at(b, a)))
+  );
+}
+
+/** Throws `ScenarioError` for a negative entry, which is an edge in a Laplacian and none in a table of distances. */
+export function readAdjacencyMatrix({ names, rows, left }: SquareTable): NamedGraph {
+  const graph = new NamedGraph("an adjacency matrix");
+  for (const [a, row] of rows.entries()) {
+    graph.node(names?.[a] ?? `${a + 1}`);
+    for (const [b, weight] of row.cells.slice(left).map(weightIn).entries()) {
+      if (weight < 0) failAt(row, left + b, "expected 0 or a positive weight in an adjacency matrix");
+      if (weight > 0) graph.edges.push([a, b]);
+    }
+  }
+  return graph;
+}
+
+function weightIn(cell: string): number {
+  if (/^(?:false|nan|n\/?a|inf|[-–—])$/i.test(cell)) return 0;
+  return /^true$/i.test(cell) ? 1 : Number(cell.replace(",", "."));
+}

@@ -1,0 +1,95 @@
+import { endIn, headingWords } from "../../table/headings.ts";
+import { failAt, sampleSize } from "../../table/rows.ts";
+import { type GraphHints, type GraphRow, isWholeNumber, nodeInCell } from "./graph-rows.ts";
+import { NamedGraph } from "./named-graph.ts";
+
+/** Where the edges are in a table. */
+export interface EdgeLayout {
+  readonly body: readonly GraphRow[];
+  /** Columns, from 0. */
+  readonly ends: readonly number[];
+  /** The row just above the body: the names of the columns, a title, or the numbers of nodes and edges. */
+  readonly head: { readonly row: GraphRow; readonly kind: "header" | "title" | "counts" } | null;
+}
+
+/** Throws `ScenarioError` for a row without both ends. */
+export function readEdgeList({ body, ends, head }: EdgeLayout): NamedGraph {
+  const [from = 0, to = 1] = ends;
+  const graph = new NamedGraph(`an edge list${from + to === 1 ? "" : ` (columns ${from + 1} and ${to + 1})`}`);
+  const header = head?.kind === "header" ? head.row.cells.join() : null;
+  for (const row of body) {
+    // Files that were concatenated repeat their header.
+    if (row.cells.join() === header && !isWholeNumber(row.cells[0])) continue;
+    const end = (column: number) =>
+      nodeInCell(graph, row.cells[column] || failAt(row, column, "expected the two nodes of a connection"));
+    graph.edges.push([end(from), end(to)]);
+  }
+  if (
+    head?.kind === "counts" &&
+    head.row.cells.length === 2 &&
+    head.row.cells.every((cell) => graph.names.includes(cell))
+  ) {
+    graph.remarks.push(
+      `the first line of the overlay's file, "${head.row.cells.join(" ")}", was read as the numbers of nodes and edges; set cluster.overlay.header to false if it is an edge, or to true to confirm`,
+    );
+  }
+  return graph;
+}
+
+export function edgeLayoutOf(rows: readonly GraphRow[], { count, header, ends }: GraphHints): EdgeLayout {
+  const below = (index: number, kind: "header" | "title" | "counts"): EdgeLayout => {
+    const [row, body] = [rows[index], rows.slice(index + 1)];
+    const columns = ends?.map((column) => column - 1) ?? (row && kind === "header" ? endsBelow(row, body) : [0, 1]);
+    return { body, ends: columns, head: row === undefined ? null : { row, kind } };
+  };
+  if (header !== undefined) return below(header ? 0 : -1, "header");
+  const named = rows.slice(0, sampleSize).findIndex((_, index) => isHeader(rows, index));
+  if (named >= 0) return below(named, "header");
+  const numbers = ({ cells }: GraphRow) => cells.slice(0, 2).filter(isWholeNumber).length;
+  const start = rows.findIndex((row) => numbers(row) > 0);
+  if (start > 0 && rows.slice(start).every(({ cells }) => cells.slice(0, 2).every(isWholeNumber))) {
+    const missing = (rows[start]?.cells.length ?? 0) - (rows[start - 1]?.cells.length ?? 0);
+    return below(start - 1, missing === 0 || (missing === 1 && isRowNumbered(rows.slice(start))) ? "header" : "title");
+  }
+  const [first = [], second = []] = rows.slice(0, 2).map(({ cells }) => cells);
+  const rest = new Set(rows.slice(1).flatMap(({ cells }) => cells.slice(0, 2)));
+  const isSize = (cell: string | undefined) => cell === `${rest.size}` || cell === `${count}`;
+  if (first.length === 1 && isSize(first[0]) && rows.slice(2).every(({ cells }) => cells.length > 1))
+    return below(second.join() === `${rows.length - 2}` ? 1 : 0, "counts");
+  if (first.length > 1 && first.slice(0, -1).every(isSize) && first.at(-1) === `${rows.length - 1}`)
+    return below(0, "counts");
+  // Unknown words above named nodes are a header if the cluster has no room for them.
+  const isSpare = rest.size === count && first.every((cell) => !rest.has(cell) && !isWholeNumber(cell));
+  return below(isSpare ? 0 : -1, "header");
+}
+
+const usualHeaders = /^(node (knows|peer|neighbou?r)|node ?(a|1) node ?(b|2)|parent child|child parent)$/;
+
+function isHeader(rows: readonly GraphRow[], index: number): boolean {
+  const cells = rows[index]?.cells ?? [];
+  if (index === 0 && cells.length > 2 && cells[0] === "" && rows[1]?.cells[0] !== "") return true;
+  const words = cells.map(headingWords);
+  const ends = words.map((word) => (/\d/.test(word) ? undefined : endIn(word)));
+  if (!usualHeaders.test(words.slice(0, 2).join(" ")) && !(ends.includes("from") && ends.includes("to"))) return false;
+  // "node1 node2" and "client server" are edges if other edges have these nodes too.
+  const names = cells.filter(Boolean);
+  const below = rows.slice(index + 1).filter((row) => row.cells.join() !== cells.join());
+  return below.length > 0 && !below.some((row) => row.cells.slice(0, 2).some((cell) => names.includes(cell)));
+}
+
+function endsBelow({ cells }: GraphRow, body: readonly GraphRow[]): number[] {
+  // R's write.table has no cell above the row numbers.
+  const isShort = cells.length > 1 && body.every((row) => row.cells.length === cells.length + 1) && isRowNumbered(body);
+  const words = [...(isShort ? [""] : []), ...cells.map(headingWords)];
+  const ends = words.map(endIn);
+  if (ends.includes("from") && ends.includes("to")) return [ends.indexOf("from"), ends.indexOf("to")];
+  const isOther = (word: string) =>
+    /^(?:unnamed \d+|index|row|(?:edge|link)(?: id)?|id|weight|time(?:stamp)?)?$/.test(word);
+  const columns = words.flatMap((word, column) => (isOther(word) ? [] : column));
+  return columns.length >= 2 ? columns.slice(0, 2) : [0, 1];
+}
+
+/** Whether the first column counts the rows, from 0 or from 1. */
+export function isRowNumbered(rows: readonly GraphRow[]): boolean {
+  return [0, 1].some((first) => rows.every(({ cells }, index) => cells[0] === `${first + index}`));
+}

@@ -1,0 +1,56 @@
+import type { NamedFile } from "../../named-file.ts";
+import { plainName } from "../../spelling.ts";
+import { readRows, separatorOf, type TableRow } from "../../table/rows.ts";
+import type { NamedGraph } from "./named-graph.ts";
+
+/** What the scenario says about its graph file. */
+export interface GraphHints {
+  /** The cluster's number of nodes. */
+  readonly count: number;
+  readonly format?: "edge-list" | "adjacency-list" | "adjacency-matrix";
+  readonly header?: boolean;
+  /** The columns of an edge's two ends, from 1. */
+  readonly ends?: readonly number[];
+}
+
+export interface GraphRow extends TableRow {
+  /** The texts of the fields, with whole numbers in their plain form and without empty cells at the end. */
+  readonly cells: readonly string[];
+}
+
+/** The rows of a table of nodes, without comments and networkx's attributes. Throws `ScenarioError`. */
+export function graphRows({ file, text: original }: NamedFile): GraphRow[] {
+  // networkx names the nodes of a grid "(0, 1)", and does not quote them.
+  const hasTuples = /^\([\d, ]+\)[ \t,;]\(|^\([\d, ]+\) \d+$/m.test(original);
+  const lines = original.split("\n").map((line) => {
+    if (/^\s*%/.test(line)) return "";
+    const bare = line.slice(0, /[\s,;]"?\{['"}]/.exec(line)?.index).replace(/ (?:--|<?->) /, "\t");
+    return hasTuples ? bare.replace(/\([\d, ]+\)/g, '"$&"') : bare;
+  });
+  const text = lines.join("\n");
+  // KONECT mixes spaces and tabs, and a weight may have a decimal comma.
+  const isSplit = (cells: readonly string[]) => cells.length > 1 && !/^\d+\s+\d/.test(cells[0] ?? "");
+  // In "1, 2" or a title, a space is no separator: it has to split clearly more rows than any other.
+  const separator = separatorOf(text, (rows, by) => rows.filter(isSplit).length * (/^ /.test(by) ? 0.5 : 1));
+  return [...readRows({ file, text }, separator)].flatMap((row) => {
+    const fields = separator === "|" && /^\s*[|│┃║]/.test(lines[row.line - 1] ?? "") ? row.fields.slice(1) : row.fields;
+    const cells = fields.map(({ text }) => plainNumber(text));
+    if (cells.every((cell) => /^[-–—]?$/.test(cell))) return [];
+    return { ...row, fields, cells: cells.slice(0, cells.findLastIndex(Boolean) + 1) };
+  });
+}
+
+/** NumPy writes 4 as 4.000000000000000000e+00, and pandas as 4.0. */
+function plainNumber(text: string): string {
+  const isNumber = /^\d+(?:\.0*|(?:\.\d+)?e\+\d+)?$/i.test(text);
+  return isNumber && Number.isSafeInteger(Number(text)) ? `${Number(text)}` : text;
+}
+
+export function isWholeNumber(cell: string | undefined): boolean {
+  return /^\d+$/.test(cell ?? "");
+}
+
+/** Tables are often typed by hand, so names that differ only by case or spacing are one node. */
+export function nodeInCell(graph: NamedGraph, cell: string): number {
+  return graph.node(cell, /^-?\d+$/.test(cell) ? cell : plainName(cell));
+}

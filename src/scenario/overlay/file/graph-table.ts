@@ -1,0 +1,121 @@
+import type { NamedFile } from "../../named-file.ts";
+import {
+  looksLikeMatrix,
+  markedLists,
+  multilineLists,
+  readAdjacencyList,
+  readAdjacencyMatrix,
+  squareTableOf,
+} from "./adjacency.ts";
+import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
+import { type GraphHints, type GraphRow, graphRows, isWholeNumber } from "./graph-rows.ts";
+import { distinctEdges, type NamedGraph, refuseGraph } from "./named-graph.ts";
+import { numberedIndices } from "./node-ids.ts";
+
+/** One way to read a table, and the setting that asks for it. */
+interface Reading {
+  readonly graph: NamedGraph;
+  readonly setting: string;
+}
+
+/**
+ * Reads an edge list, an adjacency list or an adjacency matrix. Plain rows do not say which they are, so every
+ * plausible reading is tried, and exactly one must have the cluster's size. Throws `ScenarioError`.
+ */
+export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph {
+  const { file, text } = source;
+  const rows = graphRows(source);
+  if (/^% ?bip\b/.test(text))
+    refuseGraph(file, "this is a bipartite KONECT file, whose two sides share their numbers", 1);
+  const format = hints.format ?? (hints.ends === undefined ? formatOf(source) : "edge-list");
+  if (hints.format === undefined && isMetis(rows))
+    refuseGraph(
+      file,
+      "this is a METIS file; convert it to an edge list, or set cluster.overlay.format if it is not",
+      1,
+    );
+  const layout = edgeLayoutOf(rows, hints);
+  if (format === "edge-list") return readEdgeList(layout);
+  if (format === "adjacency-matrix")
+    return readAdjacencyMatrix(
+      squareTableOf(rows) ?? refuseGraph(file, "expected an adjacency matrix: a square table of numbers"),
+    );
+  const lists = markedLists(rows) ?? multilineLists(rows);
+  if (lists !== null || format === "adjacency-list")
+    return readAdjacencyList(lists ?? rows.slice(hints.header ? 1 : 0).map(({ cells }) => cells));
+  const readings = plausibleReadings(rows, layout, hints);
+  const fitting = readings.filter(({ graph }) => graph.names.length === hints.count);
+  if (fitting.length > 1) {
+    const choices = fitting.map(
+      ({ graph, setting }) => `${graph.format} of ${distinctEdges(graph.edges).size} edges (${setting})`,
+    );
+    refuseGraph(file, `this could be ${choices.join(" or ")}; add one of these settings to cluster.overlay`);
+  }
+  const reading = fitting[0] ?? readings[0];
+  if (reading !== undefined) return reading.graph;
+  // A row without two nodes is the likeliest mistake, and this throws with its place.
+  readEdgeList(layout);
+  return refuseGraph(file, "the rows differ in length; set cluster.overlay.format to edge-list or adjacency-list");
+}
+
+/** By the extension, or by what networkx writes: a time stamp above adjacency lists. */
+function formatOf({ file, text }: NamedFile): GraphHints["format"] {
+  if (/\.adjlist$/i.test(file) || /^#.*\n# GMT /.test(text)) return "adjacency-list";
+  return /\.(?:edgelist|ncol)$/i.test(file) ? "edge-list" : undefined;
+}
+
+/** The numbers of nodes and edges, then the neighbours of node i alone in row i, so that each edge is there twice. */
+function isMetis([head, ...rows]: readonly GraphRow[]): boolean {
+  const [nodes, edges = 0] = head?.cells.map(Number) ?? [];
+  const listed = rows.reduce((sum, { cells }) => sum + cells.length, 0);
+  if (nodes !== rows.length || listed !== 2 * edges) return false;
+  return isMutual(rows.map(({ cells }, index) => [`${index + 1}`, ...cells]));
+}
+
+/** Whether every neighbour in these adjacency lists names the node in return. */
+function isMutual(lists: readonly (readonly string[])[]): boolean {
+  const neighbours = new Map(lists.map(([node, ...others]) => [node, new Set(others)]));
+  return lists.every(([node = "", ...others]) =>
+    others.every((other) => other !== node && neighbours.get(other)?.has(node)),
+  );
+}
+
+/** The likeliest first. */
+function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { count }: GraphHints): Reading[] {
+  const square = squareTableOf(rows) ?? squareTableOf(layout.body);
+  const isMatrix = square !== null && (looksLikeMatrix(square) || square.left > 0);
+  const matrix = isMatrix ? [{ graph: readAdjacencyMatrix(square), setting: "format: adjacency-matrix" }] : [];
+  const lists = layout.body.map(({ cells }) => cells);
+  const hasLoop = lists.some(([a, b]) => a === b);
+  if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
+  const edgeList = () => ({ graph: readEdgeList(layout), setting: "format: edge-list" });
+  const widths = new Set(lists.map(({ length }) => length));
+  const isUniform = widths.size === 1;
+  if (layout.head?.kind === "header" || (isUniform && widths.has(2))) return [edgeList(), ...matrix];
+  const adjacency = { graph: readAdjacencyList(lists), setting: "format: adjacency-list" };
+  const { names } = adjacency.graph;
+  const hasRowEach = new Set(lists.map(([node]) => node)).size === lists.length;
+  if (hasRowEach && isMutual(lists)) return [adjacency];
+  // Further columns that hold anything but nodes are attributes, which some rows may lack.
+  const hasAttributes = names.some(isWholeNumber) && !names.every(isWholeNumber);
+  const mayBeEdges = !widths.has(1) && (hasAttributes || widths.size <= 2);
+  const hasRepeats = lists.some((list) => new Set(list).size < list.length);
+  const mayBeLists =
+    hasRowEach && !(mayBeEdges && (hasRepeats || hasAttributes)) && [count, lists.length].includes(names.length);
+  return [
+    ...(mayBeEdges ? [edgeList()] : []),
+    ...(mayBeLists || (hasRowEach && widths.size > 2 && !hasAttributes) ? [adjacency] : []),
+    ...(isUniform && !widths.has(1) ? afterRowNumbers(layout, count) : []),
+    ...matrix,
+  ];
+}
+
+/** pandas writes row numbers even without a header. */
+function afterRowNumbers(layout: EdgeLayout, count: number): Reading[] {
+  const { body } = layout;
+  if (!isRowNumbered(body) || body.some(({ cells: [, a, b] }) => !a || !b || a === b)) return [];
+  const graph = readEdgeList({ ...layout, ends: [1, 2] });
+  const isWeight = new Set(body.map(({ cells }) => cells[2])).size === 1;
+  const areNodes = numberedIndices(graph.names, count) !== null || !graph.names.some(isWholeNumber);
+  return areNodes && !isWeight ? [{ graph, setting: "ends: [2, 3]" }] : [];
+}
