@@ -6,7 +6,7 @@ import type { GossipNode } from "../node/app/interface.ts";
 import { buildReport, type Report } from "../report/run/report.ts";
 import type { GivenCode } from "../runner/code/user-code.ts";
 import { RequestQueue } from "../runner/stepping/request-queue.ts";
-import type { FinishedRun, Stepper } from "../runner/stepping/requests.ts";
+import type { StoppedRun, Stepper } from "../runner/stepping/requests.ts";
 import { SteppedRun } from "../runner/stepping/stepped-run.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -216,7 +216,7 @@ export class Simulation<Node = GossipNode> {
 
   #stopOnce(): Promise<Stopped> {
     this.#stopped ??= this.#queue
-      .ask<FinishedRun>({ kind: "finish" })
+      .ask<StoppedRun>({ kind: "finish" })
       .then(({ run, recording, faults }) => ({
         report: buildReport({ ...this.#scenario, duration: this.now, faults }, [run]),
         recording,

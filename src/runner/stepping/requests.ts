@@ -31,7 +31,7 @@ export interface StepResult {
 }
 
 /** The answer to `finish`. */
-export interface FinishedRun extends SimulationResult {
+export interface StoppedRun extends SimulationResult {
   readonly faults: readonly Fault[];
 }
 

@@ -9,7 +9,7 @@ import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
 import type { SimulationJob, SimulationResult } from "../simulator.ts";
 import { callNode } from "./node-calls.ts";
-import type { CallRequest, FinishedRun, StepOutcome, Stepper, StepRequest, StepResult } from "./requests.ts";
+import type { CallRequest, StoppedRun, StepOutcome, Stepper, StepRequest, StepResult } from "./requests.ts";
 
 /** A request that takes virtual time. */
 interface Waiting {
@@ -147,7 +147,7 @@ export class SteppedRun implements Stepper {
     this.#faults[index] = endedAt(assertDefined(this.#faults[index]), this.#run.scheduler.now, wasActive);
   }
 
-  #finish(): FinishedRun {
+  #finish(): StoppedRun {
     return { ...this.#result(this.#run.finish().events), faults: this.#faults };
   }
 }
