@@ -4,6 +4,9 @@ inputs:
   scenarios:
     description: Files and folders to check, separated by blanks; everything under scenarios/ by default
     default: ""
+  allow-code:
+    description: Whether to run the modules that scenarios name, with all the rights of the job
+    default: "false"
   comment:
     description: Whether to write the result as a comment on the pull request, which needs the permission pull-requests write
     default: "false"
@@ -29,12 +32,15 @@ runs:
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
+        ALLOW_CODE: ${{ inputs.allow-code }}
       # The package comes built; a checkout of the repository does not.
       run: |
         gossipsim="$GITHUB_ACTION_PATH/dist/bundle/gossipsim.js"
         [ -f "$gossipsim" ] || (cd "$GITHUB_ACTION_PATH" && npm ci --no-audit --no-fund)
         report="$RUNNER_TEMP/gossipsim"
-        node "$gossipsim" check $SCENARIOS --reporter github --reporter "markdown=$report/check.md" \
+        code=
+        [ "$ALLOW_CODE" != true ] || code=--allow-code
+        node "$gossipsim" check $SCENARIOS $code --reporter github --reporter "markdown=$report/check.md" \
           --reporter "json=$report/check.json" --reporter "junit=$report/check.xml" \
           --reporter "html=$report/check.html"
     - name: Keep the report

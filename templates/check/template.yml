@@ -4,6 +4,10 @@ spec:
     scenarios:
       description: Files and folders to check, separated by blanks
       default: scenarios
+    allow-code:
+      description: Whether to run the modules that scenarios name, with all the rights of the job
+      type: boolean
+      default: false
     stage:
       default: test
     image:
@@ -18,7 +22,8 @@ gossipsim:
     paths: [.npm/]
   script:
     - npm ci --cache .npm --prefer-offline
-    - npx gossipsim check $[[ inputs.scenarios ]] --reporter junit=out/check.xml --reporter markdown=out/check.md
+    - if [ "$[[ inputs.allow-code ]]" = true ]; then code=--allow-code; else code=; fi
+    - npx gossipsim check $[[ inputs.scenarios ]] $code --reporter junit=out/check.xml --reporter markdown=out/check.md
   artifacts:
     when: always
     paths: [out/]

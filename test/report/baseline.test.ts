@@ -29,7 +29,7 @@ describe("a baseline", () => {
     expect(text).toMatchInlineSnapshot(`
       "# The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
       # Recorded by: npx gossipsim check made.yaml --update
-      format: gossipsim-baseline/3
+      format: gossipsim-baseline/4
       scenario: made
       settings: "12345678"
       seeds: [1, 9]
@@ -40,7 +40,7 @@ describe("a baseline", () => {
       runs:
         - { seed: 1, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
         - { seed: 9, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
-      digest: "a56b3c34"
+      digest: "51d21d01"
       "
     `);
   });

@@ -20,6 +20,7 @@ bytes.infos    600,000 B  →    601,000 B  +1,000 B  +0.167 %  tolerated
     <testcase classname="tolerated" name="baseline: other metrics"/>
     <testcase classname="tolerated" name="baseline: course">
       <system-out>within tolerance: worse: payload bytes +0.1 %, mainly infos
+payload bytes: infos +1,000 B
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </system-out>
     </testcase>
@@ -38,6 +39,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="beyond-tolerance" name="baseline: other metrics"/>
     <testcase classname="beyond-tolerance" name="baseline: course">
       <failure type="baseline" message="worse: hops.max +25 %">worse: hops.max +25 %
+overlay: hops.max +1 (+25 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -57,6 +59,7 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
       <failure type="baseline" message="better: payload bytes -20 %, mainly stamps">better: payload bytes -20 %, mainly stamps
+payload bytes: stamps -195 KiB
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -76,6 +79,8 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     <testcase classname="worse" name="baseline: other metrics"/>
     <testcase classname="worse" name="baseline: course">
       <failure type="baseline" message="worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached">worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached
+payload bytes: infos +1 B
+time: membership.time gone
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -139,7 +144,8 @@ settled.time      4.1 s  →   4.1 s   new for 1 seed  better
     <testcase classname="several-seeds" name="baseline: other metrics"/>
     <testcase classname="several-seeds" name="baseline: course">
       <failure type="baseline" message="worse: membership.time no longer reached for 1 of 3 seeds">worse: membership.time no longer reached for 1 of 3 seeds
-first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
+time: membership.time gone for 1 seed, settled.time new for 1 seed
+first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs (3 of 3 seeds differ in their events)
 </failure>
     </testcase>
   </testsuite>
@@ -151,7 +157,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="other-settings" name="baseline: other metrics"/>
     <testcase classname="other-settings" name="baseline: course">
       <failure type="baseline" message="other events, with the same metrics">other events, with the same metrics
-its settings, defaults included, are not those that were recorded
+changed since the baseline: settings
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -196,6 +202,8 @@ dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  
     <testcase classname="split" name="baseline: other metrics"/>
     <testcase classname="split" name="baseline: course">
       <failure type="baseline" message="worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
+payload bytes: infos -439 KiB
+time: dissemination.t99.max &gt; +54.6 s (&gt; +13650 %), dissemination.t99.p50 &gt; +24.7 s (&gt; +7965 %), dissemination.t50.p50 -1 ms (-50 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>

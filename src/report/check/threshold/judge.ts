@@ -1,7 +1,7 @@
 import { mean, meanOrNull } from "../../../kernel/sum.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
-import { marginOfMean } from "./noise.ts";
+import { looseMarginOfMean, marginOfMean } from "./noise.ts";
 import { finiteValue, isUnfinished, type Outlier, outliersOf, signOf } from "./outliers.ts";
 
 /**
@@ -77,7 +77,7 @@ function resultOf(regressions: readonly number[], allowed: number): MetricResult
   if (regressions.every((regression) => regression === 0)) return "ok";
   const [shift, margin] = [mean(regressions), marginOfMean(regressions)];
   if (Math.abs(shift) > Math.max(allowed, margin)) return shift > 0 ? "worse" : "better";
-  return shift <= allowed && shift + margin <= 2 * allowed ? "ok" : "undecided";
+  return shift <= allowed && shift + looseMarginOfMean(regressions) <= 2 * allowed ? "ok" : "undecided";
 }
 
 /** The mean flatters a side in which more seeds never finished, and lower bounds prove nothing. */

@@ -1,0 +1,8 @@
+# The bandwidth gate of the registry. A threshold needs at least 20 runs, so the cluster is small.
+extends: scenario.yaml
+name: registry-gate
+cluster:
+  nodes: 12
+faults:
+  - { at: 10 s, crash: [12], restart: 2 s }
+baseline: { threshold: 5 % }
