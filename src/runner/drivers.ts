@@ -20,10 +20,11 @@ export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Ou
         app: loadApplication(scenario, given.app, given.onAppError),
         outside,
       })
-    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));
+    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, { ...settings.options }));
   return createDriver(scenario, code);
 }
 
+/** A protocol may keep the state of a run under its `options`, so each driver has a copy. */
 function shippedCode(scenario: Scenario, options: ProtocolCode["options"]): ProtocolCode {
   const { protocol } = assertDefined(shippedIn(scenario));
   if (!("start" in protocol)) throw new Error(`the registry has no code for ${protocol.name}`);

@@ -1,10 +1,12 @@
 import type { Time } from "../../kernel/time.ts";
 import type { CounterSpec, Host } from "../protocol.ts";
 import { MemberList } from "./member-list.ts";
-import type { MemberlistOptions } from "./options.ts";
-import { MemberlistCodec } from "./wire/codec.ts";
-import { Envelopes } from "./wire/envelopes.ts";
-import type { MemberlistMessage } from "./wire/messages.ts";
+import { isDskit, type MemberlistOptions } from "./options.ts";
+import { SharedByNodes } from "./shared.ts";
+import { TransmitQueue } from "./transmit-queue.ts";
+import type { MemberlistCodec } from "./wire/codec.ts";
+import type { Envelopes } from "./wire/envelopes.ts";
+import type { MemberlistMessage, PacketPart } from "./wire/messages.ts";
 
 export const memberlistCounters = {
   indirectProbes: { label: "probes without a direct ack in time" },
@@ -16,13 +18,11 @@ export const memberlistCounters = {
   droppedPackets: { label: "packets dropped while waiting for a TCP writer" },
 } as const satisfies Record<string, CounterSpec>;
 
-/** Encodings and scratch space, by the options of a run. They hold nothing that a node could learn from. */
-const wires = new WeakMap<MemberlistOptions, { codec: MemberlistCodec; envelopes: Envelopes }>();
-
 /** What all parts of one node share. */
 export class MemberContext {
   readonly host: Host<MemberlistMessage>;
   readonly options: MemberlistOptions;
+  readonly shared: SharedByNodes;
   readonly codec: MemberlistCodec;
   readonly envelopes: Envelopes;
   readonly members: MemberList;
@@ -31,13 +31,22 @@ export class MemberContext {
   score = 0;
 
   constructor(host: Host<MemberlistMessage>, options: MemberlistOptions) {
-    const wire = wires.get(options) ?? wireOf(options);
+    this.shared = SharedByNodes.of(host, options);
     this.host = host;
     this.options = options;
-    this.codec = wire.codec;
-    this.envelopes = wire.envelopes;
+    this.codec = this.shared.codec;
+    this.envelopes = this.shared.envelopes;
     this.members = new MemberList(host, options);
     this.createdAt = host.now();
+  }
+
+  /** Peers for gossip or push/pull. Probes ignore zones, and pick from `members` directly. */
+  route(count: number, isEligible: (id: number) => boolean): number[] {
+    return this.shared.zones?.pick(this.host, this.members, count, isEligible) ?? this.members.pick(count, isEligible);
+  }
+
+  newQueue<Message extends PacketPart>(slots: number): TransmitQueue<Message> {
+    return new TransmitQueue(slots, isDskit(this.options) ? null : () => this.count("evictions"));
   }
 
   addToScore(change: number): void {
@@ -47,11 +56,4 @@ export class MemberContext {
   count(counter: keyof typeof memberlistCounters): void {
     this.host.count(counter);
   }
-}
-
-function wireOf(options: MemberlistOptions): { codec: MemberlistCodec; envelopes: Envelopes } {
-  const codec = new MemberlistCodec(options);
-  const wire = { codec, envelopes: new Envelopes(codec, options) };
-  wires.set(options, wire);
-  return wire;
 }

@@ -1,9 +1,11 @@
+import type { Time } from "../../kernel/time.ts";
+import { afterSend, type Blocked, inTurn } from "./blocked.ts";
 import type { MemberContext } from "./context.ts";
 import type { Delegate } from "./delegates/delegate.ts";
 import { retransmitLimit, tickAfter } from "./scaling.ts";
 import { TcpPackets } from "./tcp-packets.ts";
-import { TransmitQueue } from "./transmit-queue.ts";
-import { compound } from "./wire/envelopes.ts";
+import type { TransmitQueue } from "./transmit-queue.ts";
+import { compound, fitsCompound } from "./wire/envelopes.ts";
 import type { MemberNews, PacketPart, ProbeMessage } from "./wire/messages.ts";
 
 /** Sends a node's packets, and spreads what it has queued: in gossip rounds, and piggybacked on probe messages. */
@@ -13,14 +15,16 @@ export class Disseminator {
   readonly #context: MemberContext;
   readonly #delegate: Delegate;
   readonly #tcp: TcpPackets | null;
+  /** Stays true while a round is blocked. */
   #isRoundDue = false;
+  #roundBegan: Time = 0;
   #awaited: { readonly slot: number; readonly done: () => void } | null = null;
 
   constructor(context: MemberContext, delegate: Delegate) {
     this.#context = context;
     this.#delegate = delegate;
     this.#tcp = context.options.packetTransport === "tcp" ? new TcpPackets(context) : null;
-    this.news = new TransmitQueue(context.host.nodes + 1, () => context.count("evictions"));
+    this.news = context.newQueue(context.host.nodes + 1);
   }
 
   queue(news: MemberNews, slot = news.subject): void {
@@ -35,42 +39,62 @@ export class Disseminator {
 
   /** Something was queued. An idle node would send nothing, so its ticks are left out; they keep their phase. */
   wake(): void {
-    if (this.#isRoundDue) return;
+    if (!this.#isRoundDue) this.#awaitTick(this.#context.host.now());
+  }
+
+  #awaitTick(since: Time): void {
     const { host, options, createdAt } = this.#context;
     if (options.gossipInterval === 0 || options.gossipNodes === 0) return;
     this.#isRoundDue = true;
-    this.#context.host.after(tickAfter(host.now(), createdAt, options.gossipInterval) - host.now(), this.#round);
+    host.after(Math.max(0, tickAfter(since, createdAt, options.gossipInterval) - host.now()), this.#round);
   }
 
   /** Sends a probe message with all that fits beside it. */
-  sendProbe(to: number, message: ProbeMessage): void {
+  sendProbe(to: number, message: ProbeMessage): Blocked | null {
     const parts: PacketPart[] = [message];
     this.#fill(parts, this.#context.envelopes.room - message.bytes.length);
-    this.send(to, parts, false);
+    return this.send(to, parts, false);
   }
 
-  send(to: number, parts: readonly PacketPart[], hasChecksum: boolean): void {
-    if (parts.length > compound.maxMessages) {
-      for (let at = 0; at < parts.length; at += compound.maxMessages)
-        this.send(to, parts.slice(at, at + compound.maxMessages), hasChecksum);
-      return;
-    }
+  send(to: number, parts: readonly PacketPart[], hasChecksum: boolean): Blocked | null {
+    // A datagram has no room for a message that is too long for a compound.
+    const isOnePacket = parts.length <= compound.maxMessages && (this.#tcp === null || parts.every(fitsCompound));
+    return isOnePacket ? this.#sendPacket(to, parts, hasChecksum) : this.#sendSplit(to, parts, hasChecksum);
+  }
+
+  #sendSplit(to: number, parts: readonly PacketPart[], hasChecksum: boolean): Blocked | null {
+    const packets = parts.filter((part) => !fitsCompound(part)).map((part) => [part]);
+    const short = parts.filter(fitsCompound);
+    while (short.length > 0) packets.push(short.splice(0, compound.maxMessages));
+    return inTurn(packets, (packet) => this.#sendPacket(to, packet, hasChecksum));
+  }
+
+  #sendPacket(to: number, parts: readonly PacketPart[], hasChecksum: boolean): Blocked | null {
     const size = this.#context.envelopes.packet(parts, hasChecksum);
-    (this.#tcp ?? this.#context.host).send(to, { type: "packet", parts }, size);
+    const packet = { type: "packet", parts } as const;
+    if (this.#tcp !== null) return this.#tcp.send(to, packet, size);
+    this.#context.host.send(to, packet, size);
+    return null;
   }
 
   readonly #getsGossip = (id: number) => this.#context.members.getsGossip(id);
 
-  readonly #round = () => {
-    const { members, options, envelopes } = this.#context;
+  readonly #round = (): void => {
+    const context = this.#context;
+    this.#roundBegan = context.host.now();
+    afterSend(inTurn(context.route(context.options.gossipNodes, this.#getsGossip), this.#gossipTo), this.#endRound);
+  };
+
+  readonly #gossipTo = (to: number): Blocked | null => {
+    const parts: PacketPart[] = [];
+    this.#fill(parts, this.#context.envelopes.room);
+    return parts.length === 0 ? null : this.send(to, parts, true);
+  };
+
+  /** Of the ticks that fell into a blocked round, one is remembered and runs right after it. */
+  readonly #endRound = (): void => {
     this.#isRoundDue = false;
-    for (const to of members.pick(options.gossipNodes, this.#getsGossip)) {
-      const parts: PacketPart[] = [];
-      this.#fill(parts, envelopes.room);
-      if (parts.length === 0) break;
-      this.send(to, parts, true);
-    }
-    if (this.news.size > 0 || !this.#delegate.isIdle) this.wake();
+    if (this.news.size > 0 || !this.#delegate.isIdle) this.#awaitTick(this.#roundBegan);
   };
 
   /** The application gets only the room that news about members leaves. */

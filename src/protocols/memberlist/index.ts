@@ -6,7 +6,7 @@ import { consulBlock, dskitBlock } from "./import/recognise.ts";
 import { writeMemberlistConfiguration } from "./import/write.ts";
 import { memberlistInvariants } from "./invariants.ts";
 import { MemberlistNode } from "./node.ts";
-import { type MemberlistOptions, memberlistOptions } from "./options.ts";
+import { type MemberlistOptions, memberlistOptions, routingDefaults } from "./options.ts";
 import { memberlistPresets } from "./presets.ts";
 import { memberlistKinds, memberlistParts } from "./wire/envelopes.ts";
 import type { MemberlistMessage } from "./wire/messages.ts";
@@ -68,6 +68,7 @@ export const memberlist: ShippedProtocol<MemberlistOptions> = {
     write: writeMemberlistConfiguration,
   },
   tunable: memberlistTunable,
+  defaults: routingDefaults,
   problems: ({ packetTransport, udpBufferSize }) =>
     packetTransport === "udp" && udpBufferSize > maxUdpRoom
       ? [{ option: "udpBufferSize", message: `a UDP packet has room for at most ${maxUdpRoom} B` }]

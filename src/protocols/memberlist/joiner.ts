@@ -1,7 +1,12 @@
+import { type Duration, minute } from "../../kernel/time.ts";
 import type { MemberContext } from "./context.ts";
 import type { Delegate } from "./delegates/delegate.ts";
+import { isDskit, isSerf } from "./options.ts";
 import type { PushPull } from "./push-pull.ts";
+import { retransmitLimit } from "./scaling.ts";
 import type { MemberView } from "./view.ts";
+
+const dskitBackoff = { joinAttempts: 10, maxJoinBackoff: minute };
 
 /**
  * When the program around the library joins. Nothing else contacts a purged member, so only this heals a long
@@ -10,40 +15,72 @@ import type { MemberView } from "./view.ts";
 export class Joiner {
   readonly #context: MemberContext;
   readonly #pushPull: PushPull;
+  readonly #delegate: Delegate;
   readonly #seeds: readonly number[];
 
   constructor(context: MemberContext, parts: { pushPull: PushPull; view: MemberView; delegate: Delegate }) {
     const { host, options } = context;
     this.#context = context;
     this.#pushPull = parts.pushPull;
+    this.#delegate = parts.delegate;
     this.#seeds = host.seeds.filter((id) => id !== host.id);
     if (options.reconnectInterval > 0) this.#reconnectLater(parts.view.failed);
+    if (isSerf(options)) this.#joinFromSnapshot();
     if (this.#seeds.length === 0) return;
     const delay = Math.max(0, options.joinAt - host.now()) + host.random() * options.joinWithin;
-    context.host.after(delay, () => this.#joinFirst(parts.delegate));
+    host.after(delay, () => (isDskit(options) ? this.#joinFast() : this.#attempt(1, options.joinRetryInterval)));
   }
 
-  #joinFirst(delegate: Delegate): void {
-    const { joinRetryInterval } = this.#context.options;
-    this.#join(0, false, (isJoined) => {
-      if (isJoined) delegate.announce?.("join");
+  #joinFromSnapshot(): void {
+    const { host, members, shared } = this.#context;
+    this.#join(members.shuffled(shared.snapshots.open(host, members)), 1, () => {});
+  }
+
+  /** dskit fetches the state from a few random seeds before it joins them all. */
+  #joinFast(): void {
+    const { options, members } = this.#context;
+    const enough = retransmitLimit(options.retransmitMult, this.#seeds.length);
+    this.#join(members.shuffled(this.#seeds), enough, () => this.#attempt(1, options.joinRetryInterval));
+  }
+
+  #attempt(attempt: number, wait: Duration): void {
+    const { host, options } = this.#context;
+    const { joinAttempts = 0, maxJoinBackoff = 0 } = { ...(isDskit(options) && dskitBackoff), ...options };
+    this.#join(this.#seeds, this.#seeds.length, (isJoined) => {
+      if (isJoined) this.#delegate.joined?.();
       else this.#context.count("failedJoins");
-      if (isJoined || joinRetryInterval === 0) this.#rejoinLater();
-      else this.#context.host.after(joinRetryInterval, () => this.#joinFirst(delegate));
+      if (isJoined || wait === 0 || attempt === joinAttempts) {
+        this.#startRejoining();
+        return;
+      }
+      const longest = Math.max(wait, Math.min(2 * wait, maxJoinBackoff));
+      const jitter = longest > wait ? host.random() * (longest - wait) : 0;
+      host.after(wait + jitter, () => this.#attempt(attempt + 1, longest < maxJoinBackoff ? longest : wait));
     });
   }
 
-  /** One exchange with each seed in turn, also after one has answered. */
-  #join(index: number, isJoined: boolean, done: (isJoined: boolean) => void): void {
-    const seed = this.#seeds[index];
-    if (seed === undefined) done(isJoined);
-    else this.#pushPull.exchange(seed, true, (isAnswered) => this.#join(index + 1, isJoined || isAnswered, done));
+  /** One exchange with each peer in turn, until `enough` have answered. */
+  #join(peers: readonly number[], enough: number, done: (isJoined: boolean) => void): void {
+    const next = (index: number, answers: number): void => {
+      const peer = peers[index];
+      if (peer === undefined || answers === enough) done(answers > 0);
+      else this.#pushPull.exchange(peer, true, (isAnswered) => next(index + 1, answers + Number(isAnswered)));
+    };
+    next(0, 0);
   }
 
-  #rejoinLater(): void {
-    const { rejoinInterval } = this.#context.options;
-    if (rejoinInterval > 0)
-      this.#context.host.after(rejoinInterval, () => this.#join(0, false, () => this.#rejoinLater()));
+  /** dskit uses a ticker with a random phase; other programs sleep between joins. */
+  #startRejoining(): void {
+    const { host, options } = this.#context;
+    const { rejoinInterval } = options;
+    if (rejoinInterval === 0) return;
+    const rejoin = () => {
+      const tick = host.now() + rejoinInterval;
+      this.#join(this.#seeds, this.#seeds.length, () =>
+        host.after(isDskit(options) ? Math.max(0, tick - host.now()) : rejoinInterval, rejoin),
+      );
+    };
+    host.after(isDskit(options) ? host.random() * rejoinInterval : rejoinInterval, rejoin);
   }
 
   /**

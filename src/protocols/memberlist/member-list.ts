@@ -2,7 +2,7 @@
 
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Host } from "../protocol.ts";
-import type { MemberlistOptions } from "./options.ts";
+import { isDskit, type MemberlistOptions } from "./options.ts";
 import { type MemberTable, standing } from "./wire/messages.ts";
 
 type ListHost = Pick<Host, "id" | "nodes" | "now" | "random">;
@@ -16,18 +16,23 @@ export class MemberList {
   length = 0;
   /** How many are alive or suspect. */
   living = 0;
+  /** How many it has ever listed. Serf remembers those that failed or left for at least a day. */
+  everListed = 0;
   readonly #host: ListHost;
   readonly #isRecent: boolean;
+  readonly #shufflesShortLists: boolean;
   readonly #keepsDead: Duration;
   readonly #order: Uint32Array;
   // By id:
   readonly #standings: Uint8Array;
   readonly #incarnations: Uint32Array;
   readonly #goneSince = new Map<number, Time>();
+  readonly #purged = new Set<number>();
 
   constructor(host: ListHost, options: MemberlistOptions) {
     this.#host = host;
     this.#isRecent = options.release === "v0.6.0";
+    this.#shufflesShortLists = this.#isRecent && !isDskit(options);
     this.#keepsDead = options.gossipToTheDeadTime;
     this.#order = new Uint32Array(host.nodes);
     this.#standings = new Uint8Array(host.nodes + 1);
@@ -52,6 +57,20 @@ export class MemberList {
     return state === standing.alive || state === standing.suspect;
   }
 
+  wasListed(id: number): boolean {
+    return this.#standings[id] !== standing.unknown || this.#purged.has(id);
+  }
+
+  livingPeers(): number[] {
+    return [...this.#order.subarray(0, this.length)].filter((id) => id !== this.#host.id && this.isLiving(id));
+  }
+
+  shuffled(ids: readonly number[]): number[] {
+    const copy = Uint32Array.from(ids);
+    this.#shuffle(copy);
+    return [...copy];
+  }
+
   /** The dead still get gossip for a while, so that they can refute. */
   getsGossip(id: number): boolean {
     return this.isLiving(id) || (this.#standings[id] === standing.dead && !this.#isLongGone(id));
@@ -74,7 +93,7 @@ export class MemberList {
    */
   pick(count: number, isEligible: (id: number) => boolean): number[] {
     const self = this.#host.id;
-    if (this.#isRecent && this.length < 3 * count) {
+    if (this.#shufflesShortLists && this.length < 3 * count) {
       const all = this.#order.slice(0, this.length);
       this.#shuffle(all);
       return [...all].filter((id) => id !== self && isEligible(id)).slice(0, count);
@@ -111,6 +130,7 @@ export class MemberList {
 
   /** A newcomer takes a random place, so that not all nodes probe it at the same time. */
   #insert(id: number): void {
+    if (this.everListed === this.length || !this.#purged.delete(id)) this.everListed++;
     const place = this.#below(this.length);
     this.#order[this.length++] = this.#order[place]!;
     this.#order[place] = id;
@@ -127,6 +147,7 @@ export class MemberList {
   }
 
   #forget(id: number): void {
+    this.#purged.add(id);
     this.#standings[id] = standing.unknown;
     this.#incarnations[id] = 0;
     this.#goneSince.delete(id);

@@ -1,7 +1,9 @@
 import type { Host, Item, Node, Stream, StreamListener } from "../protocol.ts";
+import type { Blocked } from "./blocked.ts";
 import { MemberContext } from "./context.ts";
 import { BroadcastDelegate } from "./delegates/broadcasts.ts";
 import type { Delegate } from "./delegates/delegate.ts";
+import { RingStore } from "./delegates/ring-store.ts";
 import { SerfDelegate } from "./delegates/serf.ts";
 import { Disseminator } from "./disseminator.ts";
 import { Joiner } from "./joiner.ts";
@@ -10,6 +12,8 @@ import { Prober } from "./prober.ts";
 import { PushPull } from "./push-pull.ts";
 import { MemberView } from "./view.ts";
 import type { MemberlistMessage, PacketPart } from "./wire/messages.ts";
+
+const delegates = { broadcasts: BroadcastDelegate, serf: SerfDelegate, consul: SerfDelegate, dskit: RingStore };
 
 /**
  * One node of HashiCorp's memberlist: SWIM (Das, Gupta and Motivala 2002) with Lifeguard (Dadgar, Phillips and Currey
@@ -26,12 +30,14 @@ export class MemberlistNode implements Node<MemberlistMessage> {
   readonly #delegate: Delegate;
   readonly #prober: Prober;
   readonly #pushPull: PushPull;
+  /** Packets that arrived while an answer blocked the loop that reads them; null while it runs. */
+  #unread: (readonly [from: number, message: MemberlistMessage])[] | null = null;
+  #isLeaving = false;
 
   constructor(host: Host<MemberlistMessage>, options: MemberlistOptions) {
     const context = new MemberContext(host, options);
     const wake = () => this.disseminator.wake();
-    const delegate =
-      options.delegate === "serf" ? new SerfDelegate(context, wake) : new BroadcastDelegate(context, wake);
+    const delegate: Delegate = new delegates[options.delegate](context, wake);
     this.context = context;
     this.#delegate = delegate;
     this.disseminator = new Disseminator(context, delegate);
@@ -51,8 +57,27 @@ export class MemberlistNode implements Node<MemberlistMessage> {
    */
   receive(from: number, message: MemberlistMessage): void {
     if (message.type !== "packet") return;
+    if (this.#unread !== null) {
+      this.#unread.push([from, message]);
+      return;
+    }
     const { parts } = message;
-    for (const part of parts) this.#answer(from, part);
+    const blocked = this.#answer(from, parts[0]);
+    if (blocked === null) this.#takeNews(from, parts);
+    else this.#readLater(blocked, from, parts);
+  }
+
+  #readLater(blocked: Blocked, from: number, parts: readonly PacketPart[]): void {
+    this.#unread = [];
+    blocked.resume = () => {
+      const unread = this.#unread ?? [];
+      this.#unread = null;
+      this.#takeNews(from, parts);
+      for (const packet of unread) this.receive(...packet);
+    };
+  }
+
+  #takeNews(from: number, parts: readonly PacketPart[]): void {
     for (let at = parts.length - 1; at >= 0; at--) {
       const part = parts[at];
       if (part?.type === "alive") this.view.alive(part);
@@ -75,23 +100,30 @@ export class MemberlistNode implements Node<MemberlistMessage> {
     };
   }
 
-  /** Gossips its own death, and shuts down once that has left its queue, or at once if nobody could hear it. */
   leave(): void {
+    if (this.#isLeaving) return;
+    this.#isLeaving = true;
+    if (this.#delegate.leave === undefined) this.#leaveList();
+    else this.#delegate.leave(() => this.#leaveList());
+  }
+
+  /** Gossips its own death, and shuts down once that has left its queue, or at once if nobody could hear it. */
+  #leaveList(): void {
     const { context } = this;
-    if (!context.members.isLiving(context.host.id)) return;
-    this.#delegate.announce?.("leave");
     this.view.leave();
     const shutDown = () => context.host.after(context.options.leavePropagateDelay, () => context.host.exit());
     if (context.members.living === 0) shutDown();
     else this.disseminator.whenSent(context.host.id, shutDown);
   }
 
-  #answer(from: number, part: PacketPart): void {
-    if (part.type === "ping")
-      this.disseminator.sendProbe(from, this.context.codec.ack(part.sequence, this.#delegate.ackPayload));
-    else if (part.type === "ack") this.#prober.ack(part);
-    else if (part.type === "indirectPing") this.#prober.help(from, part);
-    else if (part.type === "nack") this.#prober.nack(part);
+  /** A packet has at most one probe message, which comes first. */
+  #answer(from: number, part: PacketPart | undefined): Blocked | null {
+    if (part?.type === "ping")
+      return this.disseminator.sendProbe(from, this.context.codec.ack(part.sequence, this.#delegate.ackPayload));
+    if (part?.type === "ack") return this.#prober.ack(part);
+    if (part?.type === "indirectPing") return this.#prober.help(from, part);
+    if (part?.type === "nack") this.#prober.nack(part);
+    return null;
   }
 
   #serve(stream: Stream<MemberlistMessage>, message: MemberlistMessage): void {

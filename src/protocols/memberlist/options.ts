@@ -27,7 +27,7 @@ export type MemberlistOptions = {
   readonly metaSize: number;
   readonly release: "v0.2.2" | "v0.6.0";
 
-  readonly delegate: "broadcasts" | "serf" | "dskit";
+  readonly delegate: "broadcasts" | "serf" | "consul" | "dskit";
   readonly joinAt: Duration;
   readonly joinWithin: Duration;
   readonly joinRetryInterval: Duration;
@@ -39,7 +39,24 @@ export type MemberlistOptions = {
   readonly maxConcurrentWrites: number;
   readonly acquireWriterTimeout: Duration;
   readonly packetDialTimeout: Duration;
+
+  // No preset holds these, since baselines have a digest of the options.
+  readonly joinAttempts?: number;
+  readonly maxJoinBackoff?: Duration;
+  readonly zoneAwareRouting?: boolean;
+  readonly bridgesPerZone?: number;
 };
+
+export const routingDefaults = { zoneAwareRouting: false, bridgesPerZone: 2 } as const;
+
+/** dskit also brings Grafana's fork of the library, which queues, picks and compresses a little differently. */
+export function isDskit({ delegate }: Pick<MemberlistOptions, "delegate">): boolean {
+  return delegate === "dskit";
+}
+
+export function isSerf({ delegate }: Pick<MemberlistOptions, "delegate">): boolean {
+  return delegate === "serf" || delegate === "consul";
+}
 
 const span = (description: string, min = 0): OptionSpec => ({ type: "duration", min, description });
 const count = (description: string, min: number): OptionSpec => ({ type: "integer", min, max: 1000, description });
@@ -69,9 +86,10 @@ export const memberlistOptions: OptionSpecs<MemberlistOptions> = {
   metaSize: size("Length of a node's metadata.", 0, 512),
   release: choice("The library's release; the later one also purges members that left.", "v0.2.2", "v0.6.0"),
   delegate: choice(
-    "What carries the workload: broadcasts alone, Serf's events, or dskit's store. Push/pull repairs the last two.",
+    "What carries the workload: broadcasts alone, Serf's events, those in Consul's envelope, or dskit's store. Push/pull repairs all but the first.",
     "broadcasts",
     "serf",
+    "consul",
     "dskit",
   ),
   joinAt: span("No node joins before this time of the run."),
@@ -82,7 +100,21 @@ export const memberlistOptions: OptionSpecs<MemberlistOptions> = {
   reconnectTimeout: span("How long a failed member is tried."),
   leavePropagateDelay: span("How long a node runs on once its leave is sent."),
   packetTransport: choice("`tcp` opens a connection for each packet, as dskit does.", "udp", "tcp"),
-  maxConcurrentWrites: count("Packets that may be connecting at once, over TCP.", 1),
+  maxConcurrentWrites: count(
+    "Packets that may be connecting at once, over TCP. With 0, each sender connects by itself and waits, as in Cortex.",
+    0,
+  ),
   acquireWriterTimeout: span("A packet that waits longer for its turn is dropped."),
   packetDialTimeout: span("Timeout for connecting to send a packet.", millisecond),
+  joinAttempts: count("Joins to try before giving up; 0 for no limit. By default 10 with dskit, otherwise 0.", 0),
+  maxJoinBackoff: span(
+    "The wait between joins doubles up to this. By default 1 min with dskit; otherwise it does not grow.",
+  ),
+  zoneAwareRouting: flag(
+    "dskit's routing: gossip and push/pull stay within a site, and only bridges cross. Off by default.",
+  ),
+  bridgesPerZone: count(
+    "Bridges are the groups with `bridge` in their name, or else this many of each site's last nodes; 2 by default.",
+    0,
+  ),
 };

@@ -38,25 +38,32 @@ const lan: MemberlistOptions = {
   packetDialTimeout: 2 * second,
 };
 
-const notRecorded = (program: string) =>
-  `not recorded: ${program} is modelled from a description, and was not compared with a real cluster`;
+const wan: MemberlistOptions = {
+  ...lan,
+  probeInterval: 5 * second,
+  probeTimeout: 3 * second,
+  suspicionMult: 6,
+  gossipInterval: 500 * millisecond,
+  gossipNodes: 4,
+  gossipToTheDeadTime: 60 * second,
+  pushPullInterval: 60 * second,
+  tcpTimeout: 30 * second,
+};
+
+const consul = {
+  release: "v0.6.0",
+  delegate: "consul",
+  // The tags of a client of Consul 1.7.
+  metaSize: 115,
+  joinRetryInterval: 30 * second,
+  reconnectInterval: 30 * second,
+  reconnectTimeout: 72 * hour,
+  leavePropagateDelay: 3 * second,
+} as const;
 
 export const memberlistPresets = {
   "memberlist-lan": { description: "HashiCorp's memberlist with `DefaultLANConfig`.", options: lan },
-  "memberlist-wan": {
-    description: "memberlist with `DefaultWANConfig`.",
-    options: {
-      ...lan,
-      probeInterval: 5 * second,
-      probeTimeout: 3 * second,
-      suspicionMult: 6,
-      gossipInterval: 500 * millisecond,
-      gossipNodes: 4,
-      gossipToTheDeadTime: 60 * second,
-      pushPullInterval: 60 * second,
-      tcpTimeout: 30 * second,
-    },
-  },
+  "memberlist-wan": { description: "memberlist with `DefaultWANConfig`.", options: wan },
   "memberlist-local": {
     description: "memberlist with `DefaultLocalConfig`.",
     options: {
@@ -73,21 +80,15 @@ export const memberlistPresets = {
   },
   "consul-lan": {
     description: "Serf over memberlist, as Consul runs it inside a data centre.",
-    remark: notRecorded("Consul's use of memberlist"),
-    options: {
-      ...lan,
-      release: "v0.6.0",
-      delegate: "serf",
-      // An assumption: Consul's tags depend on its version and on the node's role.
-      metaSize: 128,
-      reconnectInterval: 30 * second,
-      reconnectTimeout: 72 * hour,
-      leavePropagateDelay: 3 * second,
-    },
+    options: { ...lan, ...consul },
+  },
+  "consul-wan": {
+    description: "Consul's pool of servers across data centres.",
+    remark: "not recorded: Consul's WAN pool is modelled from its source, and was not compared with a real cluster",
+    options: { ...wan, ...consul, gossipNodes: 3 },
   },
   dskit: {
     description: "memberlist over TCP, as Grafana's dskit runs it in Mimir, Loki and Tempo.",
-    remark: notRecorded("dskit's use of memberlist"),
     options: {
       ...lan,
       release: "v0.6.0",

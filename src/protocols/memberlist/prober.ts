@@ -1,5 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
 import type { Cancellable } from "../protocol.ts";
+import { type Blocked, inTurn } from "./blocked.ts";
 import type { MemberContext } from "./context.ts";
 import type { Disseminator } from "./disseminator.ts";
 import { tickAfter } from "./scaling.ts";
@@ -15,6 +16,9 @@ interface RunningProbe {
   helpers: number;
   nacks: number;
   hasTcpAck: boolean;
+  /** While a send blocks the probe, an ack waits to be read. */
+  isBlocked: boolean;
+  hasAck: boolean;
 }
 
 /** A ping on behalf of another node, which waits under its own sequence number. */
@@ -44,17 +48,19 @@ export class Prober {
   }
 
   /** Any ack before the deadline ends the probe, also one that a helper passed on. */
-  ack({ sequence }: ProbeMessage): void {
-    if (this.#probe?.ping.sequence === sequence) {
-      this.#probe.timer.cancel();
-      this.#finish(-1);
-      return;
+  ack({ sequence }: ProbeMessage): Blocked | null {
+    const probe = this.#probe;
+    if (probe?.ping.sequence === sequence) {
+      probe.timer.cancel();
+      if (probe.isBlocked) probe.hasAck ||= this.#context.host.now() <= probe.deadline;
+      else this.#finish(-1);
+      return null;
     }
     const relay = this.#relays.get(sequence);
-    if (relay === undefined) return;
+    if (relay === undefined) return null;
     this.#relays.delete(sequence);
     relay.timer.cancel();
-    this.#disseminator.sendProbe(relay.requester, this.#context.codec.ack(relay.sequence, null));
+    return this.#disseminator.sendProbe(relay.requester, this.#context.codec.ack(relay.sequence, null));
   }
 
   nack({ sequence }: ProbeMessage): void {
@@ -62,7 +68,7 @@ export class Prober {
   }
 
   /** Pings for another node. The nack tells that node that its own network works. */
-  help(requester: number, { target, sequence }: ProbeMessage): void {
+  help(requester: number, { target, sequence }: ProbeMessage): Blocked | null {
     const { codec, host, options } = this.#context;
     const own = ++this.#sequence;
     const timer = this.#context.host.after(options.probeTimeout, () => {
@@ -70,7 +76,7 @@ export class Prober {
       this.#disseminator.sendProbe(requester, codec.nack(sequence));
     });
     this.#relays.set(own, { requester, sequence, timer });
-    this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
+    return this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
   }
 
   /** Waits for the next tick. If ticks fell during a probe, one of them runs right after it. */
@@ -107,12 +113,39 @@ export class Prober {
     const ping = codec.ping(host.id, target, ++this.#sequence);
     const incarnation = members.incarnationOf(target);
     const timer = this.#context.host.after(Math.min(options.probeTimeout, allowed), () => this.#askOthers(probe));
-    const probe = { ping, incarnation, deadline: host.now() + allowed, timer, helpers: 0, nacks: 0, hasTcpAck: false };
+    const probe = {
+      ping,
+      incarnation,
+      deadline: host.now() + allowed,
+      timer,
+      helpers: 0,
+      nacks: 0,
+      hasTcpAck: false,
+      isBlocked: false,
+      hasAck: false,
+    };
     this.#probe = probe;
     // A suspect is told so, which lets it refute at once.
-    if (members.standingOf(target) === standing.suspect)
-      this.#disseminator.send(target, [ping, codec.accusation("suspect", target, incarnation, host.id)], true);
-    else this.#disseminator.sendProbe(target, ping);
+    const blocked =
+      members.standingOf(target) === standing.suspect
+        ? this.#disseminator.send(target, [ping, codec.accusation("suspect", target, incarnation, host.id)], true)
+        : this.#disseminator.sendProbe(target, ping);
+    if (blocked === null) return;
+    // The wait for the ack starts when the send returns, but the deadline stands.
+    this.#suspend(probe, blocked, () => {
+      const left = Math.max(0, probe.deadline - host.now());
+      probe.timer = host.after(Math.min(options.probeTimeout, left), () => this.#askOthers(probe));
+    });
+  }
+
+  #suspend(probe: RunningProbe, blocked: Blocked, next: () => void): void {
+    probe.timer.cancel();
+    probe.isBlocked = true;
+    blocked.resume = () => {
+      probe.isBlocked = false;
+      if (probe.hasAck) this.#finish(-1);
+      else next();
+    };
   }
 
   #askOthers(probe: RunningProbe): void {
@@ -123,9 +156,15 @@ export class Prober {
       (id) => id !== target && members.standingOf(id) === standing.alive,
     );
     const request = codec.indirectPing(host.id, target, sequence);
-    for (const helper of helpers) this.#disseminator.sendProbe(helper, request);
+    const blocked = inTurn(helpers, (helper) => this.#disseminator.sendProbe(helper, request));
     probe.helpers = helpers.length;
     this.#context.count("indirectProbes");
+    if (blocked === null) this.#awaitDeadline(probe);
+    else this.#suspend(probe, blocked, () => this.#awaitDeadline(probe));
+  }
+
+  #awaitDeadline(probe: RunningProbe): void {
+    const { host, options } = this.#context;
     const left = Math.max(0, probe.deadline - host.now());
     if (!options.disableTcpPings && left > 0) this.#pingOverTcp(probe, left);
     probe.timer = this.#context.host.after(left, () => this.#conclude(probe));

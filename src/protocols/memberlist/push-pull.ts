@@ -50,12 +50,16 @@ export class PushPull {
   }
 
   #wait(): void {
-    const { members, options } = this.#context;
-    this.#context.host.after(pushPullPeriod(options.pushPullInterval, members.length), () => {
-      const [peer] = members.pick(1, (id) => members.standingOf(id) === standing.alive);
-      if (peer === undefined) this.#wait();
-      else this.exchange(peer, false, () => this.#wait());
+    const { host, members, options, shared } = this.#context;
+    host.after(pushPullPeriod(options.pushPullInterval, members.length), () => {
+      const count = shared.zones?.isBridge(host.id) ? 2 : 1;
+      this.#exchangeInTurn(this.#context.route(count, (id) => members.standingOf(id) === standing.alive));
     });
+  }
+
+  #exchangeInTurn([peer, ...others]: readonly number[]): void {
+    if (peer === undefined) this.#wait();
+    else this.exchange(peer, false, () => this.#exchangeInTurn(others));
   }
 
   #send(stream: Stream<MemberlistMessage>, isJoin: boolean, isRequest: boolean): void {

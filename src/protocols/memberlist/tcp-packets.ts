@@ -1,53 +1,100 @@
-import type { Cancellable, Size } from "../protocol.ts";
+import type { Cancellable, Size, Stream, StreamListener } from "../protocol.ts";
+import type { Blocked } from "./blocked.ts";
 import type { MemberContext } from "./context.ts";
-import type { MemberlistPacket } from "./wire/messages.ts";
+import type { PacketSize } from "./wire/envelopes.ts";
+import type { MemberlistMessage, MemberlistPacket } from "./wire/messages.ts";
 
 /** A type byte, the length of the sender's address, and an MD5 digest. */
 const packetFraming = 18;
+/** The header and the digest. */
+const smallWrites = 2;
 
-/** dskit's transport: each packet has a TCP connection of its own, and only a few may be connecting at once. */
+/**
+ * dskit's transport: each packet has a TCP connection of its own, and only a few may be connecting at once. A send
+ * blocks until a writer takes the packet, or until the packet is dropped for lack of one.
+ */
 export class TcpPackets {
   readonly #context: MemberContext;
   readonly #framing: number;
   #writers = 0;
-  readonly #waiting: { readonly write: () => void; readonly timer: Cancellable }[] = [];
+  readonly #waiting: { readonly write: PacketWrite; readonly timer: Cancellable }[] = [];
 
   constructor(context: MemberContext) {
     this.#context = context;
     this.#framing = packetFraming + context.codec.addressOf(context.host.id).length;
   }
 
-  send(to: number, packet: MemberlistPacket, size: Size & { readonly compressed: number }): void {
-    const { maxConcurrentWrites, acquireWriterTimeout } = this.#context.options;
-    const framed = { ...size, bytes: size.bytes + this.#framing, compressed: size.compressed + this.#framing };
-    const write = () => this.#write(to, packet, framed);
-    if (this.#writers < maxConcurrentWrites) write();
-    else this.#waiting.push({ write, timer: this.#context.host.after(acquireWriterTimeout, () => this.#dropOldest()) });
+  send(to: number, packet: MemberlistPacket, { kind, bytes, compressed, items, parts }: PacketSize): Blocked | null {
+    const { host, options } = this.#context;
+    const framing = this.#framing;
+    const size = { kind, bytes: bytes + framing, compressed: compressed + framing, items, parts, smallWrites };
+    const write = new PacketWrite(to, packet, size);
+    if (this.#writers < options.maxConcurrentWrites) {
+      this.#writers++;
+      write.start(this.#context, this.#takeNext);
+      return null;
+    }
+    if (options.maxConcurrentWrites === 0) write.start(this.#context, resumeSender);
+    else this.#waiting.push({ write, timer: host.after(options.acquireWriterTimeout, this.#dropOldest) });
+    return write;
   }
+
+  readonly #takeNext = (): void => {
+    const next = this.#waiting.shift();
+    if (next === undefined) {
+      this.#writers--;
+      return;
+    }
+    next.timer.cancel();
+    next.write.start(this.#context, this.#takeNext);
+    next.write.resume?.();
+  };
 
   /** All wait equally long, so it is the oldest whose time is up. */
-  #dropOldest(): void {
-    this.#waiting.shift();
+  readonly #dropOldest = (): void => {
     this.#context.count("droppedPackets");
+    this.#waiting.shift()?.write.resume?.();
+  };
+}
+
+function resumeSender(write: Blocked): void {
+  write.resume?.();
+}
+
+/** Dials, writes one packet, and closes. */
+class PacketWrite implements Blocked, StreamListener<MemberlistMessage> {
+  resume: (() => void) | null = null;
+  readonly #to: number;
+  readonly #packet: MemberlistPacket;
+  readonly #size: Size;
+  // Null until it starts:
+  #stream: Stream<MemberlistMessage> | null = null;
+  #timer: Cancellable | null = null;
+  #done: ((write: Blocked) => void) | null = null;
+
+  constructor(to: number, packet: MemberlistPacket, size: Size) {
+    this.#to = to;
+    this.#packet = packet;
+    this.#size = size;
   }
 
-  #write(to: number, packet: MemberlistPacket, size: Size): void {
-    const { host, options } = this.#context;
-    this.#writers++;
-    const finish = () => {
-      timer.cancel();
-      stream.abort();
-      this.#writers--;
-      const next = this.#waiting.shift();
-      next?.timer.cancel();
-      next?.write();
-    };
-    const opened = () => {
-      stream.send(packet, size);
-      stream.close();
-      finish();
-    };
-    const timer = host.after(options.packetDialTimeout, finish);
-    const stream = host.connect(to, { opened, receive: () => {}, closed: finish });
+  start({ host, options }: MemberContext, done: (write: Blocked) => void): void {
+    this.#done = done;
+    this.#timer = host.after(options.packetDialTimeout, () => this.closed());
+    this.#stream = host.connect(this.#to, this);
+  }
+
+  opened(): void {
+    this.#stream?.send(this.#packet, this.#size);
+    this.#stream?.close();
+    this.closed();
+  }
+
+  receive(): void {}
+
+  closed(): void {
+    this.#timer?.cancel();
+    this.#stream?.abort();
+    this.#done?.(this);
   }
 }

@@ -50,7 +50,7 @@ const noNumbers = new Int32Array(0);
  */
 export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   size = 0;
-  readonly #onEviction: () => void;
+  readonly #onEviction: (() => void) | null;
   /** By slot. */
   #entries: Int32Array;
   #records: Int32Array = noNumbers;
@@ -61,8 +61,8 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   readonly #tiers: Tier[] = [];
   #serial = 0;
 
-  /** It grows beyond `slots` as needed. */
-  constructor(slots: number, onEviction: () => void) {
+  /** It grows beyond `slots` as needed. Without `onEviction` it lacks the defect, as in Grafana's fork. */
+  constructor(slots: number, onEviction: (() => void) | null) {
     this.#onEviction = onEviction;
     this.#entries = slots === 0 ? noNumbers : new Int32Array(slots);
   }
@@ -71,11 +71,15 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     return slot < this.#entries.length && this.#entries[slot] !== none;
   }
 
+  delete(slot: number): void {
+    if (this.has(slot)) this.#remove(this.#entries[slot]!);
+  }
+
   /** Replaces what is in the slot. */
   put(slot: number, message: Message): void {
     if (slot >= this.#entries.length) this.#entries = grown(this.#entries, slot + 1);
     const serial = ++this.#serial;
-    if (this.has(slot)) this.#remove(this.#entries[slot]!);
+    this.delete(slot);
     const entry = this.#newEntry();
     this.#entries[slot] = entry;
     this.#messages[entry] = message;
@@ -142,7 +146,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
       older = this.#olderThan(evicted);
       this.#release(evicted);
       this.size--;
-      this.#onEviction();
+      this.#onEviction?.();
     }
     this.#link(tier, newer, entry);
     this.#link(tier, entry, older);
@@ -172,7 +176,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   #unlink(entry: number, tier: Tier): void {
     this.#link(tier, this.#records[entry * stride + newerAt]!, this.#olderThan(entry));
     if (tier.recent === entry) tier.recent = none;
-    if (--this.size === 0) this.#serial = 0;
+    if (--this.size === 0 && this.#onEviction !== null) this.#serial = 0;
   }
 
   #link(tier: Tier, newer: number, older: number): void {

@@ -147,10 +147,11 @@ test("dskit splits a packet at 255 messages, and sends its own updates first", (
 
 test("Consul puts a coordinate into direct acks only, and lingers for 3 s after its leave is sent", () => {
   const { node, codec, hear, until, sent, seen } = scripted(5, memberlistPresets["consul-lan"].options);
-  hear(2, codec.ping(2, 1, 7), codec.indirectPing(2, 3, 8));
+  hear(2, codec.ping(2, 1, 7));
+  hear(2, codec.indirectPing(2, 3, 8));
   hear(3, codec.ack(1, null));
   expect(sent.filter(({ to }) => to === 2).map(({ parts }) => parts[0]!.bytes.length)).toEqual([150, 18]);
   node.leave();
-  until(3500);
-  expect(seen).toContain("3400: exit");
+  until(4000);
+  expect(seen).toContain("3600: exit");
 });

@@ -1,27 +1,23 @@
 import type { Item } from "../../protocol.ts";
 import type { MemberContext } from "../context.ts";
 import { typeByte } from "../wire/codec.ts";
-import { compound } from "../wire/envelopes.ts";
+import { fitsCompound } from "../wire/envelopes.ts";
 import { fillerBytes } from "../wire/filler.ts";
-import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
-import { MessagePackWriter } from "../wire/msgpack.ts";
+import type { PacketPart, UserMessage } from "../wire/messages.ts";
 import { type Delegate, DelegateQueues } from "./delegate.ts";
 
 /**
  * Each item is one broadcast, which a node queues when it first receives it, in place of an older version of its key.
- * Nothing repairs a miss, except in dskit: there push/pull carries all items, and a node's own go out before those that
- * it forwards.
+ * Nothing repairs a miss.
  */
 export class BroadcastDelegate implements Delegate {
   readonly ackPayload = null;
   readonly #context: MemberContext;
-  readonly #isDskit: boolean;
   readonly #queues: DelegateQueues;
-  readonly #held = new Map<string, { readonly slot: number; readonly item: Item; readonly message: UserMessage }>();
+  readonly #held = new Map<string, { readonly slot: number; readonly version: number }>();
 
   constructor(context: MemberContext, wake: () => void) {
     this.#context = context;
-    this.#isDskit = context.options.delegate === "dskit";
     this.#queues = new DelegateQueues(context, wake);
   }
 
@@ -34,43 +30,33 @@ export class BroadcastDelegate implements Delegate {
     bytes[0] = typeByte.user;
     const message = { type: "user", item, origin: item.origin, clock: 0, bytes } as const;
     if (!this.#fits(message)) this.#context.count("oversized");
-    this.#keep(item, message, "first");
+    this.#keep(item, message);
   }
 
   receive(message: UserMessage, from: number): void {
     const { item } = message;
-    if (item === null) return;
+    if (item === null || item.version <= (this.#held.get(item.key)?.version ?? 0)) return;
     this.#context.host.deliver(item, from);
-    const held = this.#held.get(item.key);
-    if (held === undefined || held.item.version < item.version)
-      this.#keep(item, message, this.#isDskit ? "second" : "first");
+    this.#keep(item, message);
   }
 
   fill(parts: PacketPart[], room: number): void {
     this.#queues.fill(parts, room);
   }
 
-  localState(): UserState | null {
-    if (!this.#isDskit) return null;
-    const now = this.#context.host.now();
-    const messages = [...this.#held.values()].filter(({ item }) => item.expires > now).map(({ message }) => message);
-    const writer = new MessagePackWriter();
-    for (const { bytes } of messages) writer.append(bytes.subarray(1));
-    return { messages, clock: 0, bytes: writer.take() };
+  localState(): null {
+    return null;
   }
 
-  merge({ messages }: UserState, from: number): void {
-    for (const message of messages) this.receive(message, from);
+  merge(): void {}
+
+  #keep({ key, version }: Item, message: UserMessage): void {
+    const slot = this.#held.get(key)?.slot ?? this.#held.size;
+    this.#held.set(key, { slot, version });
+    if (this.#fits(message)) this.#queues.put("first", slot, message);
   }
 
-  #keep(item: Item, message: UserMessage, queue: "first" | "second"): void {
-    const slot = this.#held.get(item.key)?.slot ?? this.#held.size;
-    this.#held.set(item.key, { slot, item, message });
-    if (this.#fits(message)) this.#queues.put(queue, slot, message);
-  }
-
-  /** A compound states the length of a message in 16 bits. */
-  #fits({ bytes }: UserMessage): boolean {
-    return bytes.length + compound.perMessage <= this.#context.envelopes.room && bytes.length <= 65_535;
+  #fits(message: UserMessage): boolean {
+    return this.#context.envelopes.hasRoomFor(message) && fitsCompound(message);
   }
 }

@@ -1,7 +1,8 @@
 import type { Item } from "../../protocol.ts";
 import type { MemberContext } from "../context.ts";
+import { isSerf } from "../options.ts";
 import { retransmitLimit } from "../scaling.ts";
-import { TransmitQueue } from "../transmit-queue.ts";
+import type { TransmitQueue } from "../transmit-queue.ts";
 import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
 
 /** The application on top of the library, which neither forwards nor deduplicates its messages. */
@@ -17,39 +18,40 @@ export interface Delegate {
   /** Its part of a push/pull; null for none. */
   localState(): UserState | null;
   merge(state: UserState, from: number): void;
-  /** The node has joined, or begins to leave. */
-  announce?(intent: "join" | "leave"): void;
+  joined?(): void;
+  /** The node begins to leave; the library's own leave waits for `done`. */
+  leave?(done: () => void): void;
 }
 
 /** The application's own queues. Each gets the room that those before it leave. */
 export class DelegateQueues {
   readonly #context: MemberContext;
   readonly #wake: () => void;
-  readonly #first: TransmitQueue<UserMessage>;
-  readonly #second: TransmitQueue<UserMessage>;
+  readonly first: TransmitQueue<UserMessage>;
+  readonly second: TransmitQueue<UserMessage>;
 
   /** `wake` is called whenever something is queued. */
   constructor(context: MemberContext, wake: () => void) {
-    const onEviction = () => context.count("evictions");
     this.#context = context;
     this.#wake = wake;
-    this.#first = new TransmitQueue(0, onEviction);
-    this.#second = new TransmitQueue(0, onEviction);
+    this.first = context.newQueue(0);
+    this.second = context.newQueue(0);
   }
 
   get isIdle(): boolean {
-    return this.#first.size + this.#second.size === 0;
+    return this.first.size + this.second.size === 0;
   }
 
   put(queue: "first" | "second", slot: number, message: UserMessage): void {
-    (queue === "first" ? this.#first : this.#second).put(slot, message);
+    (queue === "first" ? this.first : this.second).put(slot, message);
     this.#wake();
   }
 
-  /** An application learns only of living members, so its limit can be lower than the library's. */
+  /** The limit can differ from the library's: Serf counts failed and left members too, others only the living. */
   fill(parts: PacketPart[], room: number): void {
     if (this.isIdle) return;
-    const limit = retransmitLimit(this.#context.options.retransmitMult, this.#context.members.living);
-    this.#second.fill(parts, this.#first.fill(parts, room, limit), limit);
+    const { options, members } = this.#context;
+    const limit = retransmitLimit(options.retransmitMult, isSerf(options) ? members.everListed : members.living);
+    this.second.fill(parts, this.first.fill(parts, room, limit), limit);
   }
 }

@@ -1,12 +1,15 @@
+import { second } from "../../../kernel/time.ts";
 import type { Item } from "../../protocol.ts";
 import type { MemberContext } from "../context.ts";
 import { typeByte } from "../wire/codec.ts";
-import { fillerBytes } from "../wire/filler.ts";
+import { fillerBytes, fillerUuid } from "../wire/filler.ts";
 import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
 import { MessagePackWriter } from "../wire/msgpack.ts";
 import { type Delegate, DelegateQueues } from "./delegate.ts";
 
 const maxEventBytes = 512;
+/** How long a leaving node waits for its intent to be sent. */
+const broadcastTimeout = 5 * second;
 const queueDepth = 4096;
 /** Events of so many Lamport times are remembered, and sent in each push/pull. */
 const recentTimes = 512;
@@ -31,6 +34,7 @@ export class SerfDelegate implements Delegate {
   #intentClock = 0;
   #eventClock = 0;
   #queued = 0;
+  #onLeaveSent: (() => void) | null = null;
 
   constructor(context: MemberContext, wake: () => void) {
     this.#context = context;
@@ -45,18 +49,44 @@ export class SerfDelegate implements Delegate {
 
   publish(item: Item): void {
     const clock = this.#eventClock + 1;
+    const { name, payload } = this.#eventOf(item);
     const writer = this.#writer.byte(typeByte.user).byte(serfType.event).map(4).text("CC").boolean(false);
-    writer.text("LTime").unsigned(clock).text("Name").text(item.key);
-    const bytes = writer
-      .text("Payload")
-      .raw(fillerBytes(`value ${item.version}`, item.bytes))
-      .take();
+    writer.text("LTime").unsigned(clock).text("Name").text(name);
+    const bytes = writer.text("Payload").raw(payload).take();
     const event = { type: "user", item, origin: item.origin, clock, bytes } as const;
     if (bytes.length - 1 > maxEventBytes) this.#context.count("oversized");
     else if (this.#witness(event)) this.#queueEvent(event);
   }
 
-  announce(intent: "join" | "leave"): void {
+  /** Consul wraps the payload in an envelope of its own, and prefixes the name. */
+  #eventOf({ key, version, bytes }: Item): { name: string; payload: Uint8Array } {
+    const payload = fillerBytes(`value ${version}`, bytes);
+    if (this.#context.options.delegate !== "consul") return { name: key, payload };
+    const writer = this.#writer.map(4).text("ID");
+    writer.text(fillerUuid(`event ${version}`));
+    writer.text("Name").text(key).text("p").raw(payload).text("v").unsigned(1);
+    return { name: `consul:event:${key}`, payload: writer.take() };
+  }
+
+  joined(): void {
+    this.#announce("join");
+  }
+
+  leave(done: () => void): void {
+    const { host, members, shared } = this.#context;
+    shared.snapshots.clear(host.id);
+    this.#announce("leave");
+    this.#onLeaveSent = done;
+    host.after(members.living > 1 ? broadcastTimeout : 0, () => this.#leaveSent());
+  }
+
+  #leaveSent(): void {
+    const done = this.#onLeaveSent;
+    this.#onLeaveSent = null;
+    done?.();
+  }
+
+  #announce(intent: "join" | "leave"): void {
     const { host, codec } = this.#context;
     const clock = this.#intentClock + 1;
     const writer = this.#writer.byte(typeByte.user).byte(serfType[intent]).map(2).text("LTime").unsigned(clock);
@@ -75,16 +105,18 @@ export class SerfDelegate implements Delegate {
 
   fill(parts: PacketPart[], room: number): void {
     this.#queues.fill(parts, room);
+    if (this.#onLeaveSent !== null && !this.#queues.first.has(this.#context.host.id)) this.#leaveSent();
   }
 
   localState(): UserState {
     const { members, codec } = this.#context;
     const messages = [...this.#recent.values()].flat();
-    const writer = this.#writer.byte(serfType.pushPull).map(4).text("EventLTime").unsigned(this.#eventClock);
+    const writer = this.#writer.byte(serfType.pushPull).map(6).text("EventLTime").unsigned(this.#eventClock);
     writer.text("Events").array(recentTimes);
     for (let unused = this.#recent.size; unused < recentTimes; unused++) writer.raw(null);
     for (const { bytes } of messages) writer.append(bytes.subarray(2));
-    writer.text("LTime").unsigned(this.#intentClock).text("StatusLTimes").map(members.length);
+    writer.text("LTime").unsigned(this.#intentClock).text("LeftMembers").array(0);
+    writer.text("QueryLTime").unsigned(1).text("StatusLTimes").map(members.length);
     for (let place = 0; place < members.length; place++) {
       const id = members.at(place);
       writer.text(codec.nameOf(id)).unsigned(this.#intents[id] ?? 0);

@@ -23,7 +23,7 @@ export function writeMemberlistConfiguration({
     const name = names.get(option);
     return name === undefined
       ? []
-      : [{ name, value: options[option], isDuration: memberlistOptions[option].type === "duration" }];
+      : [{ name, value: options[option] ?? "", isDuration: memberlistOptions[option].type === "duration" }];
   });
   const lacking = wanted.filter((option) => !names.has(option));
   const lines =

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import type { MemberlistOptions } from "../options.ts";
 import { fillerText } from "./filler.ts";
 import type { MemberNews, ProbeMessage, PushPullMessage } from "./messages.ts";
+import { type IdentityOptions, metadataOf } from "./metadata.ts";
 import { MessagePackWriter } from "./msgpack.ts";
 
 /** The byte that each message begins with. */
@@ -39,11 +39,11 @@ interface MemberIdentity {
  */
 export class MemberlistCodec {
   readonly #writer = new MessagePackWriter();
-  readonly #sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">;
+  readonly #sizes: IdentityOptions;
   /** By id - 1. */
   readonly #identities: MemberIdentity[] = [];
 
-  constructor(sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">) {
+  constructor(sizes: IdentityOptions) {
     this.#sizes = sizes;
   }
 
@@ -145,14 +145,14 @@ export class MemberlistCodec {
  * Node 1 is `node-000` at 127.0.0.1:24500, as in the recordings. A longer name ends in random digits, as those of pods
  * do.
  */
-function identityOf(id: number, sizes: Pick<MemberlistOptions, "nameSize" | "metaSize">): MemberIdentity {
+function identityOf(id: number, sizes: IdentityOptions): MemberIdentity {
   const index = id - 1;
   const name = `node-${String(index).padStart(3, "0")}`;
   return {
     name: name + fillerText(`name ${id}`, Math.max(0, sizes.nameSize - name.length)),
     address: Uint8Array.of(127, 0, 0, 1 + Math.floor(index / portsPerAddress)),
     port: firstPort + (index % portsPerAddress),
-    meta: fillerText(`meta ${id}`, sizes.metaSize),
+    meta: metadataOf(id, sizes),
     alive: null,
     entry: null,
   };

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: a member table has three numbers for each member.
 
 import type { Item, Size } from "../../protocol.ts";
-import type { MemberlistOptions } from "../options.ts";
+import { isDskit, type MemberlistOptions } from "../options.ts";
 import { type MemberlistCodec, typeByte } from "./codec.ts";
 import { LzwLength } from "./lzw.ts";
 import type { PacketPart, ProbeMessage, PushPullMessage } from "./messages.ts";
@@ -12,6 +12,14 @@ export const memberlistParts = ["probes", "membership", "delegate"];
 
 /** A compound has a type byte and a count, and then two bytes for the length of each message. */
 export const compound = { header: 2, perMessage: 2, maxMessages: 255 } as const;
+
+/** A compound states the length of a message in 16 bits. */
+export function fitsCompound({ bytes }: PacketPart): boolean {
+  return bytes.length <= 65_535;
+}
+
+export type PacketSize = Required<Omit<Size, "smallWrites">>;
+
 const checksum = 5;
 /** Version, nonce and tag of AES-GCM; a stream adds a type byte and a length. */
 const encryptedPacket = 29;
@@ -31,6 +39,8 @@ export class Envelopes {
   readonly #codec: MemberlistCodec;
   /** Null without compression. */
   readonly #lzw: LzwLength | null;
+  /** The library compresses a stream even if that makes it longer; Grafana's fork does not. */
+  readonly #mayInflate: boolean;
   readonly #label: number;
   readonly #aroundPacket: number;
   readonly #aroundStream: number;
@@ -39,24 +49,34 @@ export class Envelopes {
   constructor(codec: MemberlistCodec, options: MemberlistOptions) {
     this.#codec = codec;
     this.#lzw = options.compression ? new LzwLength() : null;
+    this.#mayInflate = !isDskit(options);
     this.#label = options.labelSize === 0 ? 0 : 2 + options.labelSize;
     this.#aroundPacket = this.#label + (options.encryption ? encryptedPacket : 0);
     this.#aroundStream = options.encryption ? encryptedStream : 0;
     this.room = options.udpBufferSize - compound.header - this.#aroundPacket;
   }
 
+  hasRoomFor({ bytes }: PacketPart): boolean {
+    return bytes.length + compound.perMessage <= this.room;
+  }
+
   /**
    * A packet is of the kind of its probe message, and otherwise gossip. It is compressed only if that makes it shorter.
    */
-  packet(messages: readonly PacketPart[], hasChecksum: boolean): Size & { readonly compressed: number } {
+  packet(messages: readonly PacketPart[], hasChecksum: boolean): PacketSize {
     const parts = { probes: 0, membership: 0, delegate: 0 };
     const items: Item[] = [];
+    let saved = 0;
     let kind = "gossip";
     let plain = messages.length > 1 ? compound.header + compound.perMessage * messages.length : 0;
     for (const message of messages) {
       const { length } = message.bytes;
       plain += length;
-      if (message.type === "user") {
+      if (message.type === "user" && message.batch !== undefined) {
+        for (const { item } of message.batch.entries) items.push(item);
+        saved += message.batch.saved;
+        parts.delegate++;
+      } else if (message.type === "user") {
         if (message.item !== null) items.push(message.item);
         parts.delegate += length - (message.item?.bytes ?? 0);
       } else if ("subject" in message) {
@@ -69,7 +89,7 @@ export class Envelopes {
     const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
     const packed =
       this.#lzw === null || plain <= longestBareAck ? plain : Math.min(plain, this.#compress(this.#lzw, messages));
-    return { kind, bytes: plain + around, compressed: packed + around, items, parts };
+    return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts };
   }
 
   tcpProbe({ type, bytes }: ProbeMessage): Size {
@@ -90,16 +110,18 @@ export class Envelopes {
     }
     if (user !== null) this.#lzw?.write(user.bytes);
     const userBytes = user?.bytes.length ?? 0;
+    const saved = user?.saved ?? 0;
     const items = user?.messages.flatMap(({ item }) => item ?? []) ?? [];
-    const parts = { membership, delegate: items.reduce((rest, item) => rest - item.bytes, userBytes) };
-    return { kind: "pushPull", items, parts, ...this.#stream(header.length + membership + userBytes, isRequest) };
+    const parts = { membership, delegate: items.reduce((rest, item) => rest - item.bytes, userBytes + saved) };
+    const { bytes, compressed } = this.#stream(header.length + membership + userBytes, isRequest);
+    return { kind: "pushPull", items, parts, bytes: bytes + saved, compressed };
   }
 
-  /** A stream is compressed even if that makes it longer. Only the side that dialled sends the label. */
+  /** Only the side that dialled sends the label. */
   #stream(plain: number, isRequest: boolean): { bytes: number; compressed: number } {
     const around = this.#aroundStream + (isRequest ? this.#label : 0);
     const packed = this.#lzw === null ? plain : compressedHeader + rawLength(this.#lzw.finish());
-    return { bytes: plain + around, compressed: packed + around };
+    return { bytes: plain + around, compressed: (this.#mayInflate ? packed : Math.min(plain, packed)) + around };
   }
 
   #compress(lzw: LzwLength, messages: readonly PacketPart[]): number {

@@ -27,11 +27,21 @@ export interface MemberNews extends Encoded {
 /** A message of the application, which the library only carries. */
 export interface UserMessage extends Encoded {
   readonly type: "user";
-  /** Null in Serf's intents to join and leave. */
+  /** Null in Serf's intents to join and leave, and in a batch. */
   readonly item: Item | null;
   readonly origin: number;
-  /** Serf's Lamport time; 0 without Serf. */
+  /** Serf's Lamport time, or the version of a ring's entry; otherwise 0. */
   readonly clock: number;
+  /** Several entries of one ring, which together are `saved` bytes shorter than apart. */
+  readonly batch?: { readonly entries: readonly RingEntry[]; readonly saved: number };
+}
+
+/** One instance's entry in a ring of dskit, and the message that carries it alone. */
+export interface RingEntry extends UserMessage {
+  readonly item: Item;
+  readonly ring: string;
+  /** The number of its key. */
+  readonly slot: number;
 }
 
 export type PacketPart = ProbeMessage | MemberNews | UserMessage;
@@ -54,6 +64,8 @@ export type MemberTable = Uint32Array;
 /** The application's part of a push/pull. */
 export interface UserState extends Encoded {
   readonly messages: readonly UserMessage[];
+  /** How much shorter its items are together than apart. Like a batch's, this counts as compression. */
+  readonly saved?: number;
   /** Serf's Lamport time for intents; 0 without Serf. */
   readonly clock: number;
 }

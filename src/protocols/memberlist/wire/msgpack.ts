@@ -38,7 +38,7 @@ export class MessagePackWriter {
     return elements < 16 ? this.byte(0x90 + elements) : this.#wide(0xdc, elements);
   }
 
-  /** `text` is ASCII. */
+  /** Each character is one byte. */
   text(text: string): this {
     this.#rawHeader(text.length).#reserve(text.length);
     for (let at = 0; at < text.length; at++) this.#buffer[this.#length++] = text.charCodeAt(at);

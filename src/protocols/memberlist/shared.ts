@@ -1,0 +1,37 @@
+import type { Host } from "../protocol.ts";
+import { type MemberlistOptions, routingDefaults } from "./options.ts";
+import { SerfSnapshots } from "./serf-snapshots.ts";
+import { MemberlistCodec } from "./wire/codec.ts";
+import { Envelopes } from "./wire/envelopes.ts";
+import { ZoneRouting } from "./zones.ts";
+
+const byOptions = new WeakMap<MemberlistOptions, SharedByNodes>();
+
+/** What a run has only once: encodings, scratch space, and the nodes' disks. No node learns of another through it. */
+export class SharedByNodes {
+  readonly codec: MemberlistCodec;
+  readonly envelopes: Envelopes;
+  readonly zones: ZoneRouting | null;
+  readonly snapshots = new SerfSnapshots();
+  readonly #slots = new Map<string, number>();
+
+  private constructor(host: Pick<Host, "nodes" | "placeOf">, options: MemberlistOptions) {
+    const { zoneAwareRouting, bridgesPerZone } = { ...routingDefaults, ...options };
+    this.codec = new MemberlistCodec(options);
+    this.envelopes = new Envelopes(this.codec, options);
+    this.zones = zoneAwareRouting ? new ZoneRouting(host, bridgesPerZone) : null;
+  }
+
+  static of(host: Pick<Host, "nodes" | "placeOf">, options: MemberlistOptions): SharedByNodes {
+    const shared = byOptions.get(options) ?? new SharedByNodes(host, options);
+    byOptions.set(options, shared);
+    return shared;
+  }
+
+  /** Numbers keys, so that a store is an array. Seeds may share the numbers: nothing may depend on their order. */
+  slotOf(key: string): number {
+    const slot = this.#slots.get(key) ?? this.#slots.size;
+    this.#slots.set(key, slot);
+    return slot;
+  }
+}
