@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
 import { packData } from "./page.ts";
@@ -17,6 +18,7 @@ export interface RunData {
   readonly bin: Duration;
   /** What the bytes by node cover, in words. */
   readonly measuredSpan: string;
+  readonly overlay: FixedOverlay | null;
 }
 
 /** Columns: payload bytes of each component by bin, all bytes on the wire by bin, bytes sent and received by node. */
@@ -39,6 +41,7 @@ export function packRunData(
     settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
     measuredSpan: formatMeasuredSpan(scenario),
+    overlay: scenario.cluster.overlay ?? null,
   };
   const columns: Record<RunDataColumn, readonly number[]> = {
     infos,

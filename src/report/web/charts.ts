@@ -15,7 +15,7 @@ import { clockText, tickText } from "./clock-text.ts";
 import { make, setText } from "./dom.ts";
 import { drawFaults, type FaultSpan } from "./fault-spans.ts";
 import { type Points, valueAt } from "./reported-series.ts";
-import { onThemeChange, theme } from "./theme.ts";
+import { theme } from "./theme.ts";
 import { binaryTicks } from "./ticks.ts";
 import type { View } from "./view.ts";
 
@@ -84,7 +84,11 @@ export class PanelChart {
       ),
       make("div", { class: "plot" }, this.#canvas, this.#cursor),
     );
-    onThemeChange(() => this.#colour());
+  }
+
+  destroy(): void {
+    this.#drawn?.chart.destroy();
+    this.#drawn = null;
   }
 
   get isInView(): boolean {
@@ -94,7 +98,7 @@ export class PanelChart {
 
   /** The element has to be on the page. */
   draw(): void {
-    if (this.#drawn !== null) return;
+    if (this.#drawn !== null || !this.element.isConnected) return;
     const points = this.#panel.series.map((series) => series.points());
     this.#drawn = { points, chart: this.#makeChart(points) };
     this.showValues();
@@ -218,7 +222,7 @@ export class PanelChart {
     return make("li", {}, toggle);
   }
 
-  #colour(): void {
+  applyTheme(): void {
     if (this.#drawn === null) return;
     const { chart } = this.#drawn;
     const { muted, line } = theme();

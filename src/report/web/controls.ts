@@ -87,7 +87,7 @@ function colourChoice(store: ViewStore, run: RunModel): Shown {
   return choice(
     "colour nodes by",
     colours.map((name) => [name, `colours: ${colourNames[name]}`] as const),
-    (value) => store.update({ colour: value as NodeColour }),
+    (value) => store.update({ colour: value as NodeColour, key: null }),
   );
 }
 

@@ -1,7 +1,8 @@
 import { Chart, type ChartDataset } from "chart.js";
+import { logTicks } from "../charts/axis.ts";
+import { drawIntervals } from "../charts/panel.ts";
 import { formatMetric } from "../format.ts";
 import type { CurvesData } from "../html/convergence-block.ts";
-import { decadeTicks } from "./decade-ticks.ts";
 import { make } from "./dom.ts";
 import { onThemeChange, theme } from "./theme.ts";
 import { binaryTicks } from "./ticks.ts";
@@ -9,12 +10,18 @@ import { binaryTicks } from "./ticks.ts";
 type Panel = CurvesData["panels"][number];
 
 /**
- * Draws the panels of the convergence picture side by side or, on a narrow screen, one below the other. A click in the
+ * Draws the panels of a picture of curves side by side or, on a narrow screen, one below the other. A click in the
  * legend hides a series.
  */
-export function startConvergence(root: HTMLElement, { panels, legendTitle }: CurvesData): void {
+export function startConvergence(
+  root: HTMLElement,
+  { panels, legendTitle }: CurvesData,
+  signal = new AbortController().signal,
+): void {
   const hidden = new Set<string>();
-  const canvases = panels.map(({ y }) => make("canvas", { role: "img", "aria-label": `${y.title} over time` }));
+  const canvases = panels.map(({ x, y }) =>
+    make("canvas", { role: "img", "aria-label": `${y.title} against ${x.title}` }),
+  );
   const series = new Map(
     panels.flatMap(({ curves }) => curves).flatMap(({ label, look }) => (label ? [[look.colour, label]] : [])),
   );
@@ -36,7 +43,12 @@ export function startConvergence(root: HTMLElement, { panels, legendTitle }: Cur
     make("figure", {}, make("figcaption", {}, title), make("div", { class: "plot" }, canvases[index] ?? null)),
   );
   root.replaceChildren(
-    make("ul", { class: "legend" }, legendTitle === undefined ? null : make("li", {}, `${legendTitle}:`), ...entries),
+    make(
+      "ul",
+      { class: "legend curve-legend" },
+      legendTitle === undefined ? null : make("li", {}, `${legendTitle}:`),
+      ...entries,
+    ),
     make("div", { class: "curves" }, ...figures),
   );
   let charts: Chart<"line">[] = [];
@@ -47,7 +59,10 @@ export function startConvergence(root: HTMLElement, { panels, legendTitle }: Cur
       return chartOf(canvases[index] as HTMLCanvasElement, { ...panel, curves });
     });
   };
-  onThemeChange(draw);
+  onThemeChange(draw, { signal });
+  signal.addEventListener("abort", () => {
+    for (const chart of charts) chart.destroy();
+  });
   draw();
 }
 
@@ -66,7 +81,7 @@ function chartOf(canvas: HTMLCanvasElement, { x, y, curves, bands = [] }: Panel)
           min: x.from ?? 0,
           max: x.to ?? Math.max(1, ...curves.map(({ points }) => points.at(-1)?.x ?? 0)),
         },
-        y: { ...scaleOf(y), min: 0, ...(y.quantity === "share" ? { max: 1 } : binaryTicks) },
+        y: { ...scaleOf(y), ...rangeOf(y) },
       },
       plugins: {
         legend: { display: false },
@@ -83,6 +98,14 @@ function chartOf(canvas: HTMLCanvasElement, { x, y, curves, bands = [] }: Panel)
       },
     },
     plugins: [
+      {
+        id: "error bars",
+        beforeDatasetsDraw({ ctx, scales, chartArea: area }) {
+          const at = (axis: "x" | "y") => (value: number) => scales[axis]?.getPixelForValue(value) ?? 0;
+          for (const curve of curves)
+            if (curve.shaded === undefined) drawIntervals(ctx, { area, x: at("x"), y: at("y") }, curve);
+        },
+      },
       {
         id: "faults",
         beforeDatasetsDraw({ ctx, scales, chartArea: { top, height, right } }) {
@@ -124,18 +147,50 @@ function datasetsOf({
     backgroundColor: look.colour,
     borderWidth: 2,
     borderDash: [...(look.dash ?? [])],
-    ...(kind === "dots" ? { pointRadius: radius - 1, pointStyle: "triangle", rotation: 180, pointBorderWidth: 0 } : {}),
+    showLine: kind !== "dots",
+    ...(radius > 0
+      ? {
+          pointRadius: radius - 1,
+          pointStyle: look.shape?.style ?? "circle",
+          rotation: look.shape?.turn ?? 0,
+          pointBorderWidth: 0,
+        }
+      : {}),
   };
   return shaded === undefined ? [line] : [edge(0), edge(1), line];
 }
 
-function scaleOf({ title, quantity, logarithmic }: Panel["x"]) {
+function rangeOf({ quantity, logarithmic, from = 0, to = 1 }: Panel["y"]) {
+  if (logarithmic) return { min: from, max: to };
+  if (quantity === "share") return { min: 0, max: 1 };
+  return { min: 0, suggestedMax: to, ...(quantity.startsWith("B") ? binaryTicks : {}) };
+}
+
+function scaleOf({ title, quantity, logarithmic, ticks, from = 1, to = 1 }: Panel["x"]) {
   const { muted, line } = theme();
-  const callback = (value: number | string) => formatMetric(Number(value), quantity as "ns");
+  const callback = (value: number | string) =>
+    [ticks?.find((tick) => tick.value === value)?.label ?? formatMetric(Number(value), quantity as "ns")].flat();
+  const values = ticks?.map(({ value }) => value) ?? (logarithmic ? roundValues(quantity, from, to) : null);
   return {
-    ...(logarithmic ? { type: "logarithmic" as const, ...decadeTicks } : { type: "linear" as const }),
-    title: { display: true, text: title, color: muted },
-    ticks: { color: muted, maxTicksLimit: 6, maxRotation: 0, includeBounds: false, callback },
+    type: logarithmic ? ("logarithmic" as const) : ("linear" as const),
+    afterBuildTicks(scale: { ticks: { value: number }[] }) {
+      if (values !== null) scale.ticks = values.map((value) => ({ value }));
+    },
+    title: { display: true, text: logarithmic ? `${title} (log scale)` : title, color: muted },
+    ticks: {
+      color: muted,
+      ...(values === null ? { maxTicksLimit: 6 } : {}),
+      maxRotation: 0,
+      includeBounds: false,
+      callback,
+    },
     grid: { color: line },
   };
+}
+
+/** Ticks of a logarithmic axis, each round in its own unit: 1 MiB, not 1,000 KiB. */
+function roundValues(quantity: Panel["x"]["quantity"], from: number, to: number): number[] {
+  const inBinary = (value: number) => value * 1.024 ** Math.floor(Math.log10(value) / 3);
+  const values = logTicks(from, to).filter((value) => to < 200 * from || value.toExponential().startsWith("1e"));
+  return quantity.startsWith("B") ? values.map(inBinary).filter((value) => value <= to) : values;
 }

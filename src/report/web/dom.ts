@@ -33,21 +33,22 @@ export function setText(element: Element, text: string): void {
  * frame.
  */
 const sizes = new WeakMap<Element, { readonly width: number; readonly height: number }>();
-const resizeListeners: (() => void)[] = [];
+const resizes = new EventTarget();
 const observer = new ResizeObserver((entries) => {
   let hasChanged = false;
   for (const { target } of entries) {
+    if (!target.isConnected) observer.unobserve(target);
     const { clientWidth: width, clientHeight: height } = target;
     const before = sizes.get(target);
     hasChanged ||= before?.width !== width || before.height !== height;
     sizes.set(target, { width, height });
   }
-  if (hasChanged) for (const listener of resizeListeners) listener();
+  if (hasChanged) resizes.dispatchEvent(new Event("resize"));
 });
 
 /** Calls `listener` when a canvas that has been drawn is shown larger or smaller. */
-export function onCanvasResize(listener: () => void): void {
-  resizeListeners.push(listener);
+export function onCanvasResize(listener: () => void, until: AddEventListenerOptions): void {
+  resizes.addEventListener("resize", listener, until);
 }
 
 export function shownSize(canvas: HTMLCanvasElement) {

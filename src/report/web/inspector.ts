@@ -5,6 +5,7 @@ import type { RunDataColumn } from "../html/run-data.ts";
 import { clockText } from "./clock-text.ts";
 import { make } from "./dom.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
+import { slowMotionOf } from "./opening.ts";
 import { membershipSeries, type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
 import type { RecordedArrival, RecordedConnection, Version } from "./run-model.ts";
 import { rates, sampled, sparkline } from "./sparkline.ts";
@@ -265,6 +266,8 @@ export class Inspector {
       made.addEventListener("click", () => to !== undefined && this.#store.update({ time: to.time, isPlaying: false }));
       return made;
     };
+    const replay = make("button", { type: "button", "data-goto": "slow motion" }, "▶ slow motion");
+    replay.addEventListener("click", () => this.#store.update(slowMotionOf(run, version)));
     const place = versions.indexOf(version);
     const stop = make("button", { type: "button", class: "close", "aria-label": "stop following the key" }, "×");
     stop.addEventListener("click", () => this.#store.update({ key: null }));
@@ -279,6 +282,7 @@ export class Inspector {
       make(
         "p",
         { class: "buttons" },
+        replay,
         jump("previous version", versions[place - 1]),
         jump("publication", version),
         jump("next version", versions[place + 1]),

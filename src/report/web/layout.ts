@@ -1,4 +1,5 @@
 import { sumBy } from "../../kernel/sum.ts";
+import type { NodePoint } from "./shape-layout.ts";
 
 /** Where nodes are drawn, in pixels, with a circle around those of each site. */
 export interface Layout {
@@ -140,4 +141,19 @@ function spread(circles: Circle[], width: number, height: number): boolean {
     if (!moved) return true;
   }
   return false;
+}
+
+/** Stretches places of any scale over the canvas. */
+export function fitPlaces(places: readonly NodePoint[], width: number, height: number): Layout {
+  const along = (axis: "x" | "y", length: number) => {
+    const values = places.map((place) => place[axis]);
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    const room = Math.min(length, 2.2 * height) - 48;
+    return Float64Array.from(
+      [min, ...values],
+      (value) => length / 2 + (max - min < 1e-6 ? 0 : ((value - min) / (max - min) - 0.5) * room),
+    );
+  };
+  const nodeRadius = Math.max(1.5, Math.min(10, (0.12 * Math.sqrt(width * height)) / Math.sqrt(places.length)));
+  return { x: along("x", width), y: along("y", height), nodeRadius, sites: [] };
 }

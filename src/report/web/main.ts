@@ -21,13 +21,13 @@ function start(): void {
   const difference = exact ? Number(exact) : a && b ? firstDifferenceTime(a.run, b.run) : null;
   const marks =
     difference === null ? [] : [{ time: difference, label: "first difference", kind: "difference" as const }];
-  startViewer(viewer, models, marks);
+  startViewer(viewer, models, { marks });
 }
 
 function readModel(suffix: string): ReportedModel | null {
   const [recording, data] = [readRecordingBlocks(`recording${suffix}`), readRunData(`run${suffix}`)];
   if (recording === null || data === null) return null;
-  return { name: data.header.name, run: new RunModel(recording), data };
+  return { name: data.header.name, run: new RunModel(recording, data.header.overlay), data };
 }
 
 try {

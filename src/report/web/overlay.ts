@@ -1,8 +1,9 @@
 import { fitCanvas, make, setText } from "./dom.ts";
-import { type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
+import { fitPlaces, type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
 import { colourNodes, type NodeLook } from "./node-colours.ts";
 import type { RecordedConnection, RunModel } from "./run-model.ts";
+import { type NodePoint, shapePlaces } from "./shape-layout.ts";
 import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
 import { afterglow, type View } from "./view.ts";
@@ -13,6 +14,8 @@ export class Overlay {
   readonly #run: RunModel;
   readonly #store: ViewStore;
   #layout: Layout | null = null;
+  /** Null where nodes are drawn by site. */
+  readonly #places: readonly NodePoint[] | null;
   #size = "";
   #links: readonly RecordedConnection[] = [];
   readonly #openLinks = new OpenLinks();
@@ -25,6 +28,8 @@ export class Overlay {
     this.#run = run;
     this.#store = store;
     this.#other = other;
+    const { fixedOverlay, header } = run;
+    this.#places = fixedOverlay === null || header.sites.length > 1 ? null : shapePlaces(fixedOverlay, header.nodes);
     canvas.addEventListener("click", ({ offsetX, offsetY }) => this.#select(offsetX, offsetY));
     canvas.addEventListener("pointermove", ({ offsetX, offsetY }) => {
       const words = this.#wordsAt(offsetX, offsetY);
@@ -51,6 +56,7 @@ export class Overlay {
     const layout = this.#layoutFor(width, height);
     const look = colourNodes(this.#run, view, this.#other);
     drawSites(context, layout);
+    if (!this.#run.hasOverlay) drawWithoutConnections(context, layout, this.#run, view);
     this.#openLinks.draw(context, layout, links.get("open") ?? [], look.tree !== null);
     drawLinks(context, layout, links, view, look.tree !== null);
     if (this.#other !== null) drawDifferentLinks(context, layout, links, linksAt(this.#other, view.time, 0));
@@ -109,6 +115,9 @@ export class Overlay {
 
   #select(x: number, y: number): void {
     const node = this.#nodeAt(x, y);
+    // The playground takes this click to crash the node.
+    const click = new CustomEvent("nodeclick", { detail: node, bubbles: true, cancelable: true });
+    if (node !== null && !this.canvas.dispatchEvent(click)) return;
     this.#store.update(node === null ? { node: null, link: this.#linkAt(x, y) } : { node, link: null });
   }
 
@@ -116,14 +125,16 @@ export class Overlay {
     const size = `${width}x${height}`;
     if (this.#layout === null || this.#size !== size) {
       this.#size = size;
-      this.#layout = layoutNodes({
-        width,
-        height,
-        siteNames: this.#run.header.sites,
-        siteX: this.#run.column("siteX"),
-        siteY: this.#run.column("siteY"),
-        nodeSite: this.#run.column("nodeSite"),
-      });
+      this.#layout = this.#places
+        ? fitPlaces(this.#places, width, height)
+        : layoutNodes({
+            width,
+            height,
+            siteNames: this.#run.header.sites,
+            siteX: this.#run.column("siteX"),
+            siteY: this.#run.column("siteY"),
+            nodeSite: this.#run.column("nodeSite"),
+          });
     }
     return this.#layout;
   }
@@ -147,7 +158,7 @@ class OpenLinks {
   ): void {
     const { width, height } = context.canvas;
     const colour = colourOfPhase("open");
-    const alpha = (isDimmed ? 0.35 : 1) * (links.length > 500 ? 0.3 : 0.5);
+    const alpha = (isDimmed && links.length > 200 ? 0.35 : 1) * (links.length > 500 ? 0.3 : 0.5);
     const look = `${width} ${height} ${colour} ${alpha}`;
     const isSame =
       look === this.#look &&
@@ -240,7 +251,7 @@ function drawLinks(
 ): void {
   for (const { phase, dash, width, alpha } of phases) {
     const shown = byPhase.get(phase) ?? [];
-    context.globalAlpha = alpha * (isDimmed ? 0.35 : 1);
+    context.globalAlpha = alpha * (isDimmed && phase !== "cut" ? 0.35 : 1);
     context.setLineDash(shown.length <= maxDashed ? [...dash] : []);
     strokeLinks(context, layout, shown, { colour: colourOfPhase(phase), width: shown.length <= maxWide ? width : 1 });
     context.setLineDash([]);
@@ -256,6 +267,46 @@ function drawLinks(
     fillArrows(context, layout, selected, 1.5);
   }
   context.globalAlpha = 1;
+}
+
+/** More lines of messages than this only darken the picture. */
+const maxMessageLines = 1500;
+
+/** For a protocol without lasting connections: its fixed overlay, and who is sending to whom. */
+function drawWithoutConnections(context: CanvasRenderingContext2D, layout: Layout, run: RunModel, view: View): void {
+  const isBlocked = run.cutsAt(view.time);
+  const isCut = ({ client, server }: Line) =>
+    isBlocked(client, server) || [client, server].some((node) => run.stateOf(node, view.time) !== "up");
+  const draw = (lines: readonly Line[], colour: string) => {
+    context.globalAlpha = lines.length > 300 ? 0.25 : 0.6;
+    strokeLinks(
+      context,
+      layout,
+      lines.filter((line) => !isCut(line)),
+      { colour, width: 1 },
+    );
+    context.setLineDash([2, 4]);
+    strokeLinks(context, layout, lines.filter(isCut), { colour: theme().cut, width: 1 });
+    context.setLineDash([]);
+  };
+  draw(run.fixedOverlay?.connections.map(([client, server]) => ({ client, server })) ?? [], theme().open);
+  if (showsMessages(run, view)) {
+    const pairs = run
+      .pairsAt(view.time)
+      .filter(({ client, server }) => view.node === null || client === view.node || server === view.node);
+    draw(
+      pairs.filter((_, index) => index % Math.ceil(pairs.length / maxMessageLines) === 0),
+      theme().culled,
+    );
+  }
+  context.globalAlpha = 1;
+}
+
+/** Messages give way to the paths of a followed key, if its protocol reports them. */
+export function showsMessages(run: RunModel, { key, time }: View): boolean {
+  if (run.hasOverlay) return false;
+  const version = key === null ? null : run.versionAt(key, time);
+  return version === null || !run.arrivalsOf(version).some(({ from, node }) => from > 0 && from !== node);
 }
 
 /** Open connections that the other run does not have at that moment. */
@@ -322,7 +373,8 @@ function drawTree(
   tree: NonNullable<NodeLook["tree"]>,
   view: View,
 ): void {
-  const glow = afterglow(view);
+  // A spread is often over within one afterglow, and would be bold as a whole.
+  const glow = Math.min(afterglow(view), (view.time - (tree[0]?.time ?? 0)) / 5 + 1);
   const { accent, refused } = theme();
   const [fresh, settled] = [
     tree.filter(({ time }) => time + glow > view.time),

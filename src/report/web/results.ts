@@ -14,6 +14,10 @@ export function startResults(): void {
   const [curves, sweep] = [readBlock<CurvesData>("curves"), readBlock<SweepData>("sweep")];
   if (scenarios) filterScenarios(scenarios);
   if (convergence && curves !== null) startConvergence(convergence, curves.header);
+  for (const place of document.querySelectorAll<HTMLElement>("[data-chart]")) {
+    const picture = readBlock<CurvesData>(place.dataset.chart ?? "");
+    if (picture !== null) startConvergence(place, picture.header);
+  }
   if (plane && sweep !== null) startPlane(plane, sweep.header);
 }
 

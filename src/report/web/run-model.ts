@@ -8,6 +8,7 @@ import {
   nodeStates,
   type RecordingHeader,
 } from "../../measure/recording/recording.ts";
+import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import { lastAtOrBefore, NodeSteps } from "./steps.ts";
 
 export type NodeState = (typeof nodeStates)[number];
@@ -49,6 +50,7 @@ export interface RecordedArrival {
  */
 export class RunModel {
   readonly header: RecordingHeader;
+  readonly fixedOverlay: FixedOverlay | null;
   readonly links: readonly RecordedConnection[];
   readonly versions: readonly Version[];
   /** Payload bytes that all nodes sent, by frame. */
@@ -66,7 +68,8 @@ export class RunModel {
   }[];
   #pairs: ReadonlyMap<string, number> | null = null;
 
-  constructor({ header, columns }: PackedColumns<RecordingHeader>) {
+  constructor({ header, columns }: PackedColumns<RecordingHeader>, fixedOverlay: FixedOverlay | null = null) {
+    this.fixedOverlay = fixedOverlay;
     this.header = header;
     this.#columns = columns;
     const { nodes } = header;
@@ -212,6 +215,14 @@ export class RunModel {
       sum += bytes[i] ?? 0;
     }
     return { bytes: sum, messages: this.column("pairMessages")[pair] ?? 0, byFrame };
+  }
+
+  /** Who sent to whom in the frame around a time. */
+  pairsAt(time: Time): { readonly client: number; readonly server: number }[] {
+    const frame = Math.floor(Math.min(time, this.header.endTime - 1) / this.header.pairFrame);
+    const [frames, from, to] = [this.column("loadFrame"), this.column("pairFrom"), this.column("pairTo")];
+    const pairs = this.column("loadPair").filter((_, row) => frames[row] === frame);
+    return Array.from(pairs, (pair) => ({ client: from[pair] ?? 0, server: to[pair] ?? 0 }));
   }
 
   keyIndex(key: string): number {

@@ -2,7 +2,7 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import { make, setText } from "./dom.ts";
 import type { LinkPhase } from "./link-phases.ts";
 import { categoriesOf, scaleEnd } from "./node-colours.ts";
-import { Overlay } from "./overlay.ts";
+import { Overlay, showsMessages } from "./overlay.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import type { ViewStore } from "./store.ts";
@@ -41,19 +41,35 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
       ),
     ),
   );
+  const line = (phase: LinkPhase, text: string) =>
+    make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), text);
+  const messages = make(
+    "li",
+    { class: "messages" },
+    make("span", { class: "swatch" }),
+    `messages within ${formatDuration(run.header.pairFrame)}`,
+  );
+  const ofLines = make(
+    "ul",
+    { class: "phases" },
+    run.fixedOverlay && line("open", "fixed overlay"),
+    messages,
+    run.header.faults.length === 0 ? null : line("cut", "cut"),
+  );
   const ofNodes = nodeLegend(run, other);
   const element = make(
     "div",
     { class: "stage" },
     other === null ? null : make("h3", {}, name),
     make("div", { class: "picture" }, canvas, hint),
-    make("div", { class: "legends" }, run.hasOverlay ? ofLinks : null, ofNodes.element),
+    make("div", { class: "legends" }, run.hasOverlay ? ofLinks : ofLines, ofNodes.element),
   );
   let links: ReadonlyMap<LinkPhase, readonly unknown[]> = new Map();
   return {
     element,
     show(view) {
       links = overlay.draw(view);
+      messages.hidden = !showsMessages(run, view);
       ofNodes.show(view);
     },
     showCounts() {
@@ -85,7 +101,7 @@ function keyLegend(): Node[] {
   return [
     entry("has-newest", "has the newest version"),
     entry("has-older", "an older one"),
-    entry("way", "the way it took"),
+    entry("way", "its path"),
     entry("way latest", "just now"),
   ];
 }

@@ -30,11 +30,15 @@ export function theme(): Theme {
   return current;
 }
 
-export function onThemeChange(listener: () => void): void {
-  dark.addEventListener("change", () => {
-    current = null;
-    listener();
-  });
+export function onThemeChange(listener: () => void, until: AddEventListenerOptions = {}): void {
+  dark.addEventListener(
+    "change",
+    () => {
+      current = null;
+      listener();
+    },
+    until,
+  );
 }
 
 function readTheme(): Theme {

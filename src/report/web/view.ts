@@ -17,6 +17,8 @@ export interface View {
   readonly isPlaying: boolean;
   /** Virtual nanoseconds that pass in a second; null: as many as take the visible part through in 20 s. */
   readonly speed: number | null;
+  /** Overrides the speed while the spread of one version is replayed. */
+  readonly slowMotion?: { readonly until: Time; readonly speed: number } | null;
 }
 
 /** Virtual nanoseconds that pass in a second. */

@@ -1,3 +1,4 @@
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { addressOfView, viewOfAddress } from "./address.ts";
 import { drawInTurn, PanelChart } from "./charts.ts";
@@ -7,18 +8,30 @@ import { Inspector } from "./inspector.ts";
 import { marksOf, type TimelineMark } from "./marks.ts";
 import type { Movement } from "./movement.ts";
 import { makeMovement } from "./movement.ts";
+import { spreadingUpdate } from "./opening.ts";
 import { panelsOf } from "./panels.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import { makeStage } from "./stage.ts";
 import { atLeisure, ViewStore } from "./store.ts";
+import { onThemeChange } from "./theme.ts";
 import { Timeline } from "./timeline.ts";
 import { speedOf, type View } from "./view.ts";
+
+export interface ViewerOptions {
+  readonly marks?: readonly TimelineMark[];
+  /** For a page that shows one run after another, and has its own use for the address. */
+  readonly embedded?: {
+    /** Aborted to release the viewer's listeners and charts. */
+    readonly signal: AbortSignal;
+    readonly opening: Partial<View>;
+  };
+}
 
 /** Shows one run, or two side by side on one clock, in `root`. */
 export function startViewer(
   root: HTMLElement,
   models: readonly ReportedModel[],
-  moreMarks: readonly TimelineMark[] = [],
+  { marks: moreMarks = [], embedded }: ViewerOptions = {},
 ): ViewStore {
   const [first] = models;
   if (first === undefined) throw new RangeError("nothing to show");
@@ -43,11 +56,12 @@ export function startViewer(
     isPlaying: false,
     speed: null,
   });
-  store.update(within(viewOfAddress(location.hash), first, end));
+  store.update(embedded?.opening ?? openingOf(models, moreMarks.length + faults.length > 0, end));
+  const { signal } = embedded ?? new AbortController();
 
   const timeline = new Timeline(models, marks, store);
   const movement = makeMovement(store, timeline, marks, end);
-  listenToKeys(store, movement);
+  listenToKeys(store, movement, signal);
   const controls = makeControls(store, first.run, movement, end);
   const stages = models.map((model) => makeStage(model, store, models.find((other) => other !== model)?.run ?? null));
   const inspectors = models.map((model) => new Inspector(model, store, models.length > 1));
@@ -80,16 +94,24 @@ export function startViewer(
     showTextSoon();
   });
   showText();
-  keepAddress(store, end);
-  // By the time that the event comes, `keepAddress` may have written the old view over the new address.
-  window.addEventListener("hashchange", ({ newURL }) =>
-    store.update(within(viewOfAddress(new URL(newURL).hash), first, end)),
-  );
-  onCanvasResize(() => store.update({}));
-  window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => store.update({}));
-  play(store, end);
+  if (embedded === undefined) keepAddress(store, first, end);
+  onCanvasResize(() => store.update({}), { signal });
+  onThemeChange(() => store.update({}), { signal });
+  for (const chart of charts) {
+    onThemeChange(() => chart.applyTheme(), { signal });
+    signal.addEventListener("abort", () => chart.destroy());
+  }
+  play(store, end, signal);
   drawInTurn(charts);
   return store;
+}
+
+/** What the address names, or else a spreading update. With connections to look at, a fault or difference wins. */
+function openingOf(models: readonly ReportedModel[], hasEvent: boolean, end: Time): Partial<View> {
+  const model = models.find(({ run }) => !run.hasOverlay) ?? assertDefined(models[0]);
+  const named = within(viewOfAddress(location.hash), assertDefined(models[0]), end);
+  if (Object.keys(named).length > 0 || (hasEvent && model.run.hasOverlay)) return named;
+  return spreadingUpdate(model) ?? {};
 }
 
 /** Leaves out what an address names and the run does not have. */
@@ -110,15 +132,17 @@ function within(view: Partial<View>, { run }: ReportedModel, end: Time): Partial
 }
 
 /** Moves the time on while the view says so. */
-function play(store: ViewStore, end: Time): void {
+function play(store: ViewStore, end: Time, signal: AbortSignal): void {
   let last: number | null = null;
   const frame = (now: number) => {
-    const { isPlaying, time, to } = store.view;
+    if (signal.aborted) return;
+    const { isPlaying, time, to, slowMotion } = store.view;
+    if (slowMotion && !isPlaying) store.update({ slowMotion: null });
     if (isPlaying && last !== null) {
       // After the browser was suspended, the run continues where it was.
       const passed = Math.min(100, now - last);
-      const stop = Math.min(to, end);
-      const next = Math.min(stop, time + (speedOf(store.view) * passed) / 1000);
+      const stop = slowMotion?.until ?? Math.min(to, end);
+      const next = Math.min(stop, time + ((slowMotion?.speed ?? speedOf(store.view)) * passed) / 1000);
       store.update({ time: next, isPlaying: next < stop });
     }
     last = isPlaying ? now : null;
@@ -128,7 +152,11 @@ function play(store: ViewStore, end: Time): void {
 }
 
 /** The address names what is shown, once it no longer changes. */
-function keepAddress(store: ViewStore, end: Time): void {
+function keepAddress(store: ViewStore, model: ReportedModel, end: Time): void {
+  // By the time that the event comes, the old view may have been written over the new address.
+  window.addEventListener("hashchange", ({ newURL }) =>
+    store.update(within(viewOfAddress(new URL(newURL).hash), model, end)),
+  );
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isFirst = true;
   store.listen((view) => {
@@ -143,7 +171,7 @@ function keepAddress(store: ViewStore, end: Time): void {
 }
 
 /** Keyboard shortcuts for the buttons, unless the focused element handles keys itself. */
-function listenToKeys(store: ViewStore, movement: Movement): void {
+function listenToKeys(store: ViewStore, movement: Movement, signal: AbortSignal): void {
   const actions: Readonly<Record<string, () => void>> = {
     " ": movement.toggle,
     "[": () => movement.jump(-1),
@@ -159,20 +187,24 @@ function listenToKeys(store: ViewStore, movement: Movement): void {
     "0": movement.whole,
     Escape: () => store.update({ node: null, link: null, key: null }),
   };
-  window.addEventListener("keydown", (event) => {
-    const { target, key } = event;
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const isSlider = target instanceof HTMLInputElement && target.type === "range";
-    const takesKeys =
-      target instanceof HTMLElement && !isSlider && target.matches("input, select, textarea, button, summary, a");
-    // A button takes only those that press it.
-    const isForButton = target instanceof HTMLButtonElement && key !== " " && key !== "Enter";
-    if (takesKeys && !isForButton) return;
-    // Elsewhere these scroll the page.
-    if (!isSlider && /^(Home|End|Page)/.test(key)) return;
-    const action = actions[key];
-    if (action === undefined) return;
-    event.preventDefault();
-    action();
-  });
+  window.addEventListener(
+    "keydown",
+    (event) => {
+      const { target, key } = event;
+      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      const isSlider = target instanceof HTMLInputElement && target.type === "range";
+      const takesKeys =
+        target instanceof HTMLElement && !isSlider && target.matches("input, select, textarea, button, summary, a");
+      // A button takes only those that press it.
+      const isForButton = target instanceof HTMLButtonElement && key !== " " && key !== "Enter";
+      if (takesKeys && !isForButton) return;
+      // Elsewhere these scroll the page.
+      if (!isSlider && /^(Home|End|Page)/.test(key)) return;
+      const action = actions[key];
+      if (action === undefined) return;
+      event.preventDefault();
+      action();
+    },
+    { signal },
+  );
 }

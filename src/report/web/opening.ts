@@ -1,0 +1,41 @@
+import type { Time } from "../../kernel/time.ts";
+import type { ReportedModel } from "./reported-series.ts";
+import type { RunModel, Version } from "./run-model.ts";
+import type { View } from "./view.ts";
+
+/**
+ * A moment at which an update has reached most nodes but not all: of the first update from `after` on, or else of one
+ * that spread widely once the cluster had formed. Null if no update ever left its origin.
+ */
+export function spreadingUpdate({ run, data }: ReportedModel, after?: Time): Pick<View, "key" | "time"> | null {
+  const reachOf = ({ firstArrival, endArrival }: Version) => endArrival - firstArrival;
+  const widest = run.versions.reduce((most, version) => Math.max(most, reachOf(version)), 0);
+  const wishes: ((version: Version) => boolean)[] = [
+    ({ time }) => time >= (after ?? 0),
+    ({ key }) => run.header.keys[key] !== "sentinel",
+    (version) => after !== undefined || reachOf(version) >= 0.9 * Math.min(widest, run.header.nodes),
+    ({ time }) => after !== undefined || time >= (data.header.membershipTime ?? 0),
+  ];
+  const [version] = wishes.reduce(
+    (versions, wish) => (versions.some(wish) ? versions.filter(wish) : versions),
+    run.versions.filter((version) => reachOf(version) > 1),
+  );
+  if (version === undefined) return null;
+  const times = spreadTimes(run, version);
+  const time = times[Math.min(times.length - 1, Math.floor(0.75 * run.header.nodes))] ?? version.time;
+  return { key: run.header.keys[version.key] ?? null, time };
+}
+
+/** When a version arrived at each node, up to the next version or the end of a fault that held it back. */
+export function spreadTimes(run: RunModel, version: Version): Time[] {
+  const next = run.versionsOf(run.header.keys[version.key] ?? "").find(({ time }) => time > version.time);
+  const healed = run.header.faults.find(({ from, to }) => from <= version.time && version.time < (to ?? 0))?.to;
+  const end = Math.min(next?.time ?? Number.POSITIVE_INFINITY, healed ?? Number.POSITIVE_INFINITY);
+  return run.arrivalsOf(version).flatMap(({ time }) => (time < end ? time : []));
+}
+
+/** Plays the spread of a version in four seconds, however long it took. */
+export function slowMotionOf(run: RunModel, version: Version): Partial<View> {
+  const until = Math.max(version.time + 1000, spreadTimes(run, version).at(-1) ?? 0);
+  return { time: version.time, isPlaying: true, slowMotion: { until, speed: (until - version.time) / 4 } };
+}
