@@ -5,7 +5,7 @@ import type { ChartFormat } from "./commands/draw-charts.ts";
 /** The options that say which pictures a report gets. */
 export const chartOptions = {
   "no-charts": { type: "boolean", describe: "Draw no pictures" },
-  format: { type: "string", describe: 'Pictures as "png" (the default), or as "svg" beside the PNG' },
+  format: { type: "string", describe: 'Pictures as "png" (the default), or as "svg" or "pdf" beside the PNG' },
 } as const satisfies Command["options"];
 
 /** The options that choose a report's charts and tables. */
@@ -13,22 +13,22 @@ export const reportOptions = {
   ...chartOptions,
   format: {
     type: "string",
-    describe: 'Also write pictures as "svg", tables as "parquet", or both (svg,parquet)',
+    describe: 'Also write pictures as "svg" or "pdf", and tables as "parquet"; several as in pdf,parquet',
   },
 } as const satisfies Command["options"];
 
 export function readCharts(given: Arguments): ChartFormat {
-  return chartsIn(given, readFormats(given, ["png", "svg"]));
+  return chartsIn(given, readFormats(given, ["png", "svg", "pdf"]));
 }
 
 export function readReportFormats(given: Arguments): { readonly charts: ChartFormat; readonly parquet: boolean } {
-  const formats = readFormats(given, ["png", "svg", "parquet"]);
+  const formats = readFormats(given, ["png", "svg", "pdf", "parquet"]);
   return { charts: chartsIn(given, formats), parquet: formats.includes("parquet") };
 }
 
 function chartsIn(given: Arguments, formats: readonly string[]): ChartFormat {
-  if (given.flag("no-charts")) return "none";
-  return formats.includes("svg") ? "svg" : "png";
+  if (given.flag("no-charts")) return [];
+  return ["png", ...formats.filter((format) => format === "svg" || format === "pdf")];
 }
 
 function readFormats(given: Arguments, known: readonly string[]): readonly string[] {

@@ -1,5 +1,8 @@
 import type { Options } from "yargs";
 import { UserError } from "../kernel/user-error.ts";
+import { wrap } from "../report/text-layout.ts";
+import type { Io } from "../runner/io.ts";
+import { defaultScenarioFile, defaultsNotice } from "../scenario/default-scenario.ts";
 import type { Arguments } from "./command.ts";
 
 /** What the commands that read scenarios have in common. */
@@ -15,7 +18,21 @@ export const yesOption: Options = {
 };
 
 export function requireFiles(given: Arguments, command: string): readonly string[] {
-  const files = given.list("files");
+  const files = command === "run" || command === "validate" ? filesOrDefault(given) : given.list("files");
   if (files.length > 0) return files;
   throw new UserError(`${command}: expected at least one scenario file; "gossipsim list" shows the built-in ones`);
+}
+
+/** The files that were named; the default scenario if there are only values to set or to vary. */
+export function filesOrDefault(given: Arguments): readonly string[] {
+  const files = given.list("files");
+  const hasValues = given.list("set").length + given.list("vary").length > 0;
+  return files.length === 0 && hasValues ? [defaultScenarioFile] : files;
+}
+
+export function announceDefaults(
+  { files, quiet }: { readonly files: readonly string[]; readonly quiet: boolean },
+  io: Io,
+): void {
+  if (files.includes(defaultScenarioFile) && !quiet) io.err(`${wrap(defaultsNotice, io.textWidth()).join("\n")}\n`);
 }

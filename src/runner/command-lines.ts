@@ -1,3 +1,4 @@
+import { defaultScenarioFile } from "../scenario/default-scenario.ts";
 import type { Io } from "./io.ts";
 import { shellCommand } from "./shell-command.ts";
 
@@ -35,11 +36,16 @@ function scenarioCommand(
   ...more: string[]
 ) {
   const sets = overrides.flatMap((override) => ["--set", override]);
-  return shellCommand(["npx", "gossipsim", command, file, ...seedOptions(seeds), ...sets, ...more]);
+  return shellCommand(["npx", "gossipsim", command, ...fileArguments([file]), ...seedOptions(seeds), ...sets, ...more]);
 }
 
 /** A single number after --seeds would be a count. */
 function seedOptions(seeds: readonly number[] | null): string[] {
   if (seeds === null) return [];
   return seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")];
+}
+
+/** The default scenario is run by naming no file. */
+export function fileArguments(files: readonly string[]): string[] {
+  return files.filter((file) => file !== defaultScenarioFile);
 }

@@ -7,6 +7,8 @@ export interface Io {
   readonly cwd: string;
   /** What was read from standard input and pipes for this command. */
   readonly piped?: Piped;
+  /** Called before a scenario, or a file that it names, is read. */
+  readonly onRead?: (path: string) => void;
   /** Whether the modules of scenarios may run: only with `--allow-code`. */
   readonly code?: "allowed" | "refused";
   /** Environment variables. */

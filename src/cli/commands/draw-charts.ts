@@ -1,11 +1,13 @@
 import { setImmediate } from "node:timers/promises";
 import type { Picture } from "../../report/charts/picture.ts";
+import type { ChartSettings } from "../../scenario/charts.ts";
 
-/** Which pictures a report gets: none, PNG, or each as SVG beside its PNG. */
-export type ChartFormat = "none" | "png" | "svg";
+/** The files to write for each picture: none, or PNG and any others. */
+export type ChartFormat = readonly ("png" | "svg" | "pdf")[];
 
 export interface DrawingOptions {
   readonly charts: ChartFormat;
+  readonly chartSettings?: ChartSettings;
   readonly interrupted: AbortSignal;
   readonly warn: (warning: string) => void;
 }
@@ -20,25 +22,30 @@ export async function prepareCharts(): Promise<void> {
 export async function drawCharts(
   makePictures: () => Promise<readonly Picture[]>,
   files: Map<string, string | Uint8Array | Iterable<string | Uint8Array>>,
-  { charts, interrupted, warn }: DrawingOptions,
+  { charts, chartSettings = {}, interrupted, warn }: DrawingOptions,
 ): Promise<{ file: string; title: string }[]> {
-  if (charts === "none") return [];
-  const { ChartsUnavailable, renderPng, renderSvg } = await import("../../report/charts/render.ts");
+  if (charts.length === 0) return [];
+  const { ChartsUnavailable, renderPdf, renderPng, renderSvg } = await import("../../report/charts/render.ts");
   let turn = Promise.resolve();
   const draw = async (picture: Picture) => {
     // Drawing blocks the thread: let an interrupt in between. One picture is encoded while the next is drawn.
     turn = turn.then(() => setImmediate());
     await turn;
     interrupted.throwIfAborted();
-    const hasSvg = charts === "svg" || picture.hasSvg;
-    const [png, svg] = await Promise.all([renderPng(picture), hasSvg ? renderSvg(picture) : null]);
-    return { ...picture, png, svg };
+    const hasSvg = charts.includes("svg") || picture.hasSvg;
+    const [png, svg, pdf] = await Promise.all([
+      renderPng(picture),
+      hasSvg ? renderSvg(picture) : null,
+      charts.includes("pdf") ? renderPdf(picture) : null,
+    ]);
+    return { ...picture, png, svg, pdf };
   };
   try {
-    const drawn = await Promise.all((await makePictures()).map(draw));
-    for (const { file, png, svg } of drawn) {
+    const drawn = await Promise.all((await makePictures()).map((picture) => draw(styled(picture, chartSettings))));
+    for (const { file, png, svg, pdf } of drawn) {
       files.set(`${file}.png`, png);
       if (svg !== null) files.set(`${file}.svg`, svg);
+      if (pdf !== null) files.set(`${file}.pdf`, pdf);
     }
     return drawn.map(({ file, title }) => ({ file: `${file}.png`, title }));
   } catch (error) {
@@ -46,6 +53,10 @@ export async function drawCharts(
     warnOnce(error.message, warn);
     return [];
   }
+}
+
+function styled(picture: Picture, { title, ...size }: ChartSettings): Picture {
+  return { ...picture, size, heading: title ?? picture.heading, notes: title === "" ? [] : picture.notes };
 }
 
 const warned = new Set<string>();

@@ -1,4 +1,5 @@
 import { hour, minute } from "../../kernel/time.ts";
+import { wrap } from "../text-layout.ts";
 import type { AxisQuantity, ChartAxis } from "./picture.ts";
 import { colours, fontFamily } from "./style.ts";
 
@@ -65,15 +66,21 @@ export function scaleOf(
   isUpright: boolean,
 ) {
   const { name, size } = extent.unit;
-  const text = name === "" ? title : `${title} (${name})`;
+  const notes = [name, logarithmic ? "log scale" : ""].filter((note) => note !== "").join(", ");
+  const text = notes === "" ? title : `${title} (${notes})`;
   const [min, max] = [extent.min / size, extent.max / size];
-  const digits = max > 3000 * min ? "1" : "125";
   return {
     type: logarithmic ? "logarithmic" : "linear",
     ...(logarithmic || !isUpright || ticks !== undefined
       ? { min, max }
       : { suggestedMin: (from ?? 0) / size, suggestedMax: (to ?? 0) / size }),
-    title: { display: text !== "", text, color: colours.ink, font: { family: fontFamily, size: 15 }, padding: 6 },
+    title: {
+      display: text !== "",
+      text: fittedTitle(text, isUpright),
+      color: colours.ink,
+      font: { family: fontFamily, size: 15 },
+      padding: 6,
+    },
     ticks: {
       includeBounds: false,
       autoSkipPadding: 6,
@@ -81,14 +88,14 @@ export function scaleOf(
       color: colours.ink,
       font: { family: fontFamily, size: 14 },
       padding: 5,
+      ...(logarithmic
+        ? { callback: (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 3 }) }
+        : {}),
       ...(ticks === undefined ? {} : { callback: (_: unknown, index: number) => ticks[index]?.label }),
     },
     afterBuildTicks(scale: { ticks: { value: number }[] }) {
       if (ticks !== undefined) scale.ticks = ticks.map(({ value }) => ({ value }));
-      else if (logarithmic)
-        scale.ticks = scale.ticks.filter(
-          ({ value }) => value === Number(value.toPrecision(1)) && digits.includes(value.toExponential().charAt(0)),
-        );
+      else if (logarithmic) scale.ticks = logTicks(min, max).map((value) => ({ value }));
     },
     // Bars would move the ends of the axis.
     offset: false,
@@ -101,4 +108,20 @@ export function scaleOf(
 export function isWide(values: readonly number[]): boolean {
   const min = Math.min(...values);
   return min > 0 && Math.max(...values) > 31.6 * min;
+}
+
+/** Round values between the ends of a logarithmic axis: the fewer decades it spans, the more in each. */
+export function logTicks(min: number, max: number): number[] {
+  const digits = max > 3000 * min ? [1] : max > 10 * min ? [1, 2, 5] : [1, 1.5, 2, 3, 4, 5, 7];
+  const first = Math.floor(Math.log10(min));
+  const decades = min > 0 ? Math.floor(Math.log10(max)) - first + 1 : 0;
+  return Array.from({ length: decades }, (_, index) => digits.map((digit) => Number(`${digit}e${first + index}`)))
+    .flat()
+    .filter((value) => value >= min && value <= max);
+}
+
+/** Breaks a title that is longer than its axis; a letter is about 8 pixels wide. */
+function fittedTitle(text: string, isUpright: boolean) {
+  return ({ chart }: { readonly chart: { readonly width: number; readonly height: number } }) =>
+    wrap(text, Math.max(20, Math.floor(((isUpright ? chart.height : chart.width) - 60) / 8)));
 }

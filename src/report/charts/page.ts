@@ -1,12 +1,14 @@
 import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
 import { sumBy } from "../../kernel/sum.ts";
+import { wrap } from "../text-layout.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
-import { colours, fontFamily } from "./style.ts";
+import { colours, font, fontFamily, pictureSize } from "./style.ts";
 
 /** A picture for Chart.js: an empty chart with heading and legend, in whose area each panel is a chart of its own. */
 export function pageConfig(picture: Picture): ChartConfiguration {
   const entries = legendOf(picture);
+  const [headingSize, noteSize] = (picture.size?.width ?? pictureSize.width) < 900 ? [18, 12] : [22, 15];
   const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontFamily, size, weight });
   return {
     type: "line",
@@ -17,17 +19,17 @@ export function pageConfig(picture: Picture): ChartConfiguration {
       layout: { padding: { left: 12, right: 12, top: 10, bottom: 10 } },
       plugins: {
         title: {
-          display: true,
-          text: picture.heading.split("\n"),
+          display: picture.heading !== "",
+          text: fitted(picture.heading.split("\n"), font(headingSize, "bold")),
           color: colours.ink,
-          font: text(22, "bold"),
+          font: text(headingSize, "bold"),
           padding: 6,
         },
         subtitle: {
-          display: true,
-          text: [...picture.notes],
+          display: picture.notes.length > 0,
+          text: fitted(picture.notes, font(noteSize)),
           color: colours.guide,
-          font: text(15),
+          font: text(noteSize),
           padding: { top: 0, bottom: 10 },
         },
         legend: {
@@ -68,6 +70,18 @@ export function pageConfig(picture: Picture): ChartConfiguration {
   };
 }
 
+/** Breaks lines to the width of the chart. Chart.js takes a function for a title's text, though its types do not. */
+function fitted(lines: readonly string[], style: string): string[] {
+  const broken = ({ chart: { ctx, width } }: { readonly chart: Chart }) => {
+    ctx.save();
+    ctx.font = style;
+    const rooms = lines.map((line) => Math.floor((line.length * (width - 40)) / (ctx.measureText(line).width || 1)));
+    ctx.restore();
+    return lines.flatMap((line, index) => ((rooms[index] ?? 0) >= line.length ? line : wrap(line, rooms[index] ?? 0)));
+  };
+  return broken as unknown as string[];
+}
+
 /** The first curve of each label. */
 function legendOf({ panels }: Picture): Curve[] {
   const named = panels.flatMap(({ curves }) => curves).filter(({ label }) => label !== "");
@@ -89,8 +103,10 @@ function legendItem({ label, look, kind, width = 2, radius = 0, area }: Curve): 
 }
 
 /** In rows, each with the width of the picture and an equal share of the height, after the labels above its panels. */
-function drawPanels(chart: Chart, { panels, columns = 1 }: Picture): void {
+function drawPanels(chart: Chart, { panels, columns: wanted = 1 }: Picture): void {
   const { ctx, chartArea } = chart;
+  // In a narrow, tall picture the panels stand below each other.
+  const columns = chartArea.width / wanted < Math.min(260, (1.4 * chartArea.height) / panels.length) ? 1 : wanted;
   const Panels = chart.constructor as typeof Chart;
   const width = Math.floor(chartArea.width / columns);
   const laidOut = panels.map((panel) => layOut(ctx, panel, width));
@@ -105,7 +121,7 @@ function drawPanels(chart: Chart, { panels, columns = 1 }: Picture): void {
     for (const [column, panel] of inRow.entries()) {
       ctx.save();
       ctx.translate(chartArea.left + column * width, top);
-      new Panels(partOf(ctx, width, height) as never, panelConfig(panel, above)).destroy();
+      new Panels(canvasPart(ctx, width, height) as never, panelConfig(panel, above)).destroy();
       ctx.restore();
     }
     top += height;
@@ -113,7 +129,7 @@ function drawPanels(chart: Chart, { panels, columns = 1 }: Picture): void {
 }
 
 /** A part of a canvas, from its current origin on, that Chart.js takes for a whole one. */
-function partOf(ctx: Chart["ctx"], width: number, height: number) {
+export function canvasPart(ctx: Chart["ctx"], width: number, height: number) {
   const nothing = () => {};
   const canvas = { width, height, style: {}, getContext: () => part };
   const own: Record<string | symbol, unknown> = {

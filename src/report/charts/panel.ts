@@ -124,7 +124,7 @@ function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: 
 }
 
 /** A line over each interval, with an arrow where it leaves the panel, or one shaded area. */
-function drawIntervals(
+export function drawIntervals(
   ctx: Chart["ctx"],
   { x, y, area }: PanelScales,
   { points, intervals = [], look, shaded, kind }: Curve,
@@ -150,6 +150,7 @@ function drawIntervals(
     }
     if (up) {
       line(ctx, [x(at), y(up[0])], [x(at), y(up[1])]);
+      for (const end of up) line(ctx, [x(at) - 4, y(end)], [x(at) + 4, y(end)]);
       if (y(up[0]) > area.bottom + 1) arrow(ctx, [x(at), area.bottom], [0, -1]);
       if (y(up[1]) < area.top - 1) arrow(ctx, [x(at), area.top], [0, 1]);
     }

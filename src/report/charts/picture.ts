@@ -15,6 +15,8 @@ export interface Picture {
   readonly heading: string;
   /** Lines below the heading. */
   readonly notes: readonly string[];
+  /** In pixels; `pictureSize` unless given. */
+  readonly size?: { readonly width?: number; readonly height?: number };
   readonly panels: readonly Panel[];
   /** How many panels stand side by side; 1 unless given. */
   readonly columns?: number;

@@ -2,7 +2,7 @@ import type { Canvas } from "@napi-rs/canvas";
 import type { Chart, ChartConfiguration, ChartItem } from "chart.js";
 import { assertDefined } from "../../kernel/assert.ts";
 import { packageFolder } from "../package-folder.ts";
-import { pageConfig } from "./page.ts";
+import { canvasPart, pageConfig } from "./page.ts";
 import type { ChartAxis, Picture } from "./picture.ts";
 import { fontFamily, pictureSize } from "./style.ts";
 
@@ -26,13 +26,25 @@ export class ChartsUnavailable extends Error {
  */
 export async function renderPng(picture: Picture): Promise<Uint8Array> {
   const { png } = await load();
-  return png(pageConfig(picture));
+  return png(pageConfig(picture), sizeOf(picture));
 }
 
 /** Renders a picture as SVG, with selectable text. */
 export async function renderSvg(picture: Picture): Promise<Uint8Array> {
   const { svg } = await load();
-  return svg(pageConfig(picture));
+  return svg(pageConfig(picture), sizeOf(picture));
+}
+
+/** Draws a picture as a PDF of one page, in vectors and with its fonts embedded. */
+export async function renderPdf(picture: Picture): Promise<Uint8Array> {
+  const { pdf } = await load();
+  return pdf(pageConfig(picture), sizeOf(picture));
+}
+
+type Size = Required<NonNullable<Picture["size"]>>;
+
+function sizeOf({ size }: Picture): Size {
+  return { ...pictureSize, ...size };
 }
 
 /**
@@ -65,8 +77,9 @@ function numberClips(svg: string): string {
 }
 
 interface Renderer {
-  readonly png: (config: ChartConfiguration) => Promise<Uint8Array>;
-  readonly svg: (config: ChartConfiguration) => Uint8Array;
+  readonly png: (config: ChartConfiguration, size: Size) => Promise<Uint8Array>;
+  readonly svg: (config: ChartConfiguration, size: Size) => Uint8Array;
+  readonly pdf: (config: ChartConfiguration, size: Size) => Uint8Array;
 }
 
 let renderer: Promise<Renderer> | null = null;
@@ -80,7 +93,7 @@ async function loadRenderer(): Promise<Renderer> {
   try {
     // chartjs-node-canvas asks for `canvas`, and gets @napi-rs/canvas, which needs no install script: see `overrides`
     // in package.json.
-    const [{ createCanvas, GlobalFonts, SvgExportFlag }, { default: library }] = await Promise.all([
+    const [{ createCanvas, GlobalFonts, PDFDocument, SvgExportFlag }, { default: library }] = await Promise.all([
       import("@napi-rs/canvas"),
       import("chartjs-node-canvas"),
     ]);
@@ -89,30 +102,40 @@ async function loadRenderer(): Promise<Renderer> {
       const path = `${packageFolder}fonts/${file}`;
       if (GlobalFonts.registerFromPath(path, fontFamily) === null) throw new Error(`no font in ${path}`);
     }
-    const { width, height } = pictureSize;
     let chartClass: typeof Chart | undefined;
-    const service = new library.ChartJSNodeCanvas({
-      width,
-      height,
-      chartCallback: (loaded) => {
-        loaded.defaults.font.family = fontFamily;
-        chartClass = loaded;
-      },
-    });
+    const serviceFor = ({ width, height }: Size) =>
+      new library.ChartJSNodeCanvas({
+        width,
+        height,
+        chartCallback: (loaded) => {
+          loaded.defaults.font.family = fontFamily;
+          chartClass = loaded;
+        },
+      });
+    const usual = serviceFor(pictureSize);
     /**
-     * The service cannot get SVG out of this canvas, so its Chart.js draws that directly. It needs no more of a canvas
+     * The service cannot get vectors out of this canvas, so its Chart.js draws them directly. It needs no more of a canvas
      * than its context.
      */
     const draw = (canvas: unknown, config: ChartConfiguration) =>
       new (assertDefined(chartClass))(canvas as ChartItem, config);
     return {
-      png: async (config) => {
+      png: async (config, size) => {
+        const service =
+          size.width === pictureSize.width && size.height === pictureSize.height ? usual : serviceFor(size);
         // biome-ignore lint/complexity/useLiteralKeys: it is private, but the public methods can encode this canvas only on this thread.
         const chart: Chart = service["renderChart"](config);
         const png = await (chart.canvas as unknown as Canvas).encode("png").finally(() => chart.destroy());
         return new Uint8Array(png);
       },
-      svg: (config) => {
+      pdf: (config, { width, height }) => {
+        const document = new PDFDocument({ creator: "gossipsim" });
+        const page = document.beginPage(width, height) as unknown as Chart["ctx"];
+        draw(canvasPart(page, width, height), config).destroy();
+        document.endPage();
+        return new Uint8Array(document.close());
+      },
+      svg: (config, { width, height }) => {
         const canvas = createCanvas(width, height, SvgExportFlag.NoPrettyXML);
         // Its content is complete once the chart is gone.
         draw(canvas, config).destroy();

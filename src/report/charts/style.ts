@@ -49,7 +49,11 @@ export function looksOf(count: number): Required<Look>[] {
  * for where lines coincide.
  */
 export function categoryLooks(count: number): Look[] {
-  return Array.from({ length: count }, (_, index) => ({ colour: cycled(hues, index), dash: cycled(dashes, index) }));
+  return Array.from({ length: count }, (_, index) => ({
+    colour: cycled(hues, index),
+    dash: cycled(dashes, index),
+    shape: cycled(shapes, index),
+  }));
 }
 
 /** The palette of Okabe and Ito without its yellow and black, then others; one for each of `maxLines`. */

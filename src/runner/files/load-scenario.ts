@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { SystemError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
+import { defaultScenario, defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import type { ScenarioSource } from "../../scenario/layers.ts";
 import { nearestName } from "../../scenario/nearest-name.ts";
 import { parseScenario } from "../../scenario/parse.ts";
@@ -22,16 +23,17 @@ export function readScenarioFile(file: string, overrides: readonly string[], sou
 export function readSource(named: string, overrides: readonly string[], source: Source): ScenarioSource {
   const file = scenarioNamed(named, source.cwd);
   const read = fileReader(source);
-  return { file, text: readScenario(file, read), read, overrides };
+  return { file, text: file === defaultScenarioFile ? defaultScenario : readScenario(file, read), read, overrides };
 }
 
 /**
  * Returns a function that reads files. It throws an `Error` that says what is wrong, without the path, or a
  * `SystemError` with it.
  */
-export function fileReader({ cwd, piped, code }: Source): (path: string) => string {
+export function fileReader({ cwd, piped, code, onRead }: Source): (path: string) => string {
   return (path) => {
     if (code === "refused" && isCodeFile(path)) throw new Error("it is code, which runs only with --allow-code");
+    onRead?.(path);
     try {
       return piped?.get(path) ?? readTextFile(resolve(cwd, path), sizeLimit.scenario);
     } catch (error) {

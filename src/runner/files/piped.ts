@@ -11,6 +11,8 @@ export interface Source {
   /** The folder that paths are relative to. */
   readonly cwd: string;
   readonly piped?: Piped;
+  /** Called before a scenario, or a file that it names, is read. */
+  readonly onRead?: (path: string) => void;
   /** Whether the modules of scenarios may run. Absent for commands that only read them. */
   readonly code?: "allowed" | "refused";
 }

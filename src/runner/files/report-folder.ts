@@ -120,7 +120,7 @@ async function moveAside(target: string, shown: string): Promise<string | null> 
  * Files of a report, a comparison, a sweep, an exploration or a tuning. A folder with any other file is never replaced.
  */
 const reportFile =
-  /^(?:(?:report|comparison|sweep|exploration|tuning)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg)|\.DS_Store)$/;
+  /^(?:(?:report|comparison|sweep|exploration|tuning)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg|pdf)|\.DS_Store)$/;
 
 function checkReplaceable(folder: string, shown: string): void {
   const names = namesIn(folder, shown);

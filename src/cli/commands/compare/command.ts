@@ -3,7 +3,7 @@ import { withSimulator } from "../../../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
-import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { announceDefaults, filesOrDefault, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { CompareRequest } from "./compare-files.ts";
 
@@ -16,7 +16,10 @@ export const compare: Command = {
     describe: "Two to eight scenario files or reports (folder or report.json); or one scenario with a sweep",
   },
   options: {
-    set: { ...setOption, describe: "Replace one value of all but the first, or of the only scenario; may be repeated" },
+    set: {
+      ...setOption,
+      describe: "Replace one value of all sides but the first (with --vary, of all); may be repeated",
+    },
     "set-both": { ...setOption, describe: "Replace one value of every scenario; may be repeated" },
     vary: {
       type: "string",
@@ -44,6 +47,7 @@ export const compare: Command = {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
+        announceDefaults(request, io);
         const { compareFiles } = await import("./compare-files.ts");
         return compareFiles(request, simulator, io);
       });
@@ -53,7 +57,7 @@ export const compare: Command = {
 const maxSides = 8;
 
 function readRequest(given: Arguments): CompareRequest {
-  const files = given.list("files");
+  const files = filesOrDefault(given);
   const overrides = given.list("set");
   const json = given.flag("json");
   const jobs = given.text("jobs");
@@ -68,16 +72,12 @@ function readRequest(given: Arguments): CompareRequest {
   if (vary !== null && files.length > 1) {
     throw new UserError(`compare: --vary takes one scenario file, found ${files.length}`);
   }
-  if (vary !== null && (overrides.length > 0 || isReal)) {
-    throw new UserError(
-      `compare: --vary does not go with ${isReal ? "--real" : "--set; --set-both changes every side"}`,
-    );
-  }
+  if (vary !== null && isReal) throw new UserError("compare: --vary does not go with --real");
   return {
     files,
     vary,
-    overrides,
-    both: given.list("set-both"),
+    overrides: vary === null ? overrides : [],
+    both: [...given.list("set-both"), ...(vary === null ? [] : overrides)],
     seeds: readSeeds(given.text("seed"), given.text("seeds")),
     out: given.text("out") ?? (json ? null : "reports"),
     json,

@@ -46,7 +46,7 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   // Real-time runs are not reproducible.
   const isLocated = pairs.length === 1 && !request.isReal;
   const compared = { table, pairs: isLocated ? [await located(assertDefined(pairs[0]), sides, simulator)] : pairs };
-  if (folder !== null) await writeComparison(compared, { folder, recordings }, request, io);
+  if (folder !== null) await writeComparison(compared, { folder, recordings, sides }, request, io);
   if (json) io.out(comparisonJson(compared));
   else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth())));
   return code;

@@ -10,7 +10,7 @@ import {
   onlyPair,
 } from "../../../report/compare/comparison-report.ts";
 import { renderPage } from "../../../report/html/page.ts";
-import { codeOption } from "../../../runner/command-lines.ts";
+import { codeOption, fileArguments } from "../../../runner/command-lines.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
@@ -53,7 +53,15 @@ const maxName = 80;
 /** `recordings`: of the first run of each side; null where there is none. */
 export async function writeComparison(
   compared: ComparedReports,
-  { folder, recordings }: { readonly folder: string; readonly recordings: readonly (Uint8Array | null)[] },
+  {
+    folder,
+    recordings,
+    sides,
+  }: {
+    readonly sides: readonly ComparedSide[];
+    readonly folder: string;
+    readonly recordings: readonly (Uint8Array | null)[];
+  },
   request: ComparisonOutput,
   io: Io,
 ): Promise<void> {
@@ -67,7 +75,13 @@ export async function writeComparison(
       : [comparisonPicture(pair.before.report, pair.after.report, { a: pair.before.name, b: pair.after.name })]),
   ];
   const warn = (warning: string) => io.err(`gossipsim: ${warning}\n`);
-  const charts = await drawCharts(makePictures, files, { charts: request.charts, interrupted: io.interrupted, warn });
+  const chartSettings = sides.find((side) => side.kind === "scenario")?.loaded.charts ?? {};
+  const charts = await drawCharts(makePictures, files, {
+    charts: request.charts,
+    chartSettings,
+    interrupted: io.interrupted,
+    warn,
+  });
   const command = commandOf(request, io);
   files.set("summary.md", comparisonSummary(compared, { charts, command }));
   if (request.html) {
@@ -90,5 +104,5 @@ function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest
     ...(isReal ? ["--real"] : []),
     ...codeOption(io),
   ];
-  return shellCommand(["npx", "gossipsim", "compare", ...files, ...options]);
+  return shellCommand(["npx", "gossipsim", "compare", ...fileArguments(files), ...options]);
 }

@@ -1,13 +1,14 @@
 import type { Duration } from "../../../kernel/time.ts";
 import { parseDuration, QuantityError } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
+import type { Io } from "../../../runner/io.ts";
 import type { SimulationJob, Threads } from "../../../runner/simulator.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
 import { readReportFormats, reportOptions } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { exportOptions, readExports } from "../../exports.ts";
 import { readJobs } from "../../jobs.ts";
-import { requireFiles, setOption, yesOption } from "../../scenario-arguments.ts";
+import { announceDefaults, requireFiles, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { RunRequest } from "./run-scenarios.ts";
 
@@ -29,6 +30,7 @@ export const run: Command = {
       describe: "Runs at a time (default: as many as there are cores); same results",
     },
     set: setOption,
+    watch: { type: "boolean", describe: "Run again when the scenario or its code is saved, and show what changed" },
     out: { type: "string", describe: 'Write each report to a folder in this one (default "reports")' },
     json: { type: "boolean", describe: "Print report.json instead of the summary; files only with --out" },
     ...reportOptions,
@@ -53,6 +55,7 @@ export const run: Command = {
   },
   examples: [
     ["run quickstart", "simulate, print a summary, write reports/quickstart/"],
+    ["run --set cluster.nodes=50 --set cluster.overlay=ring", "without a file, on the defaults that it prints"],
     ["run my.yaml --seeds 20", "twenty runs on all cores, with means and confidence intervals"],
     ["run my.yaml --set protocol.highWaterStamps=delta --out tmp", "one value replaced, report in tmp/"],
     ["run my.yaml --real --seeds 5", "the same cluster as gRPC servers on this machine, five times"],
@@ -60,13 +63,22 @@ export const run: Command = {
   ],
   prepare: (given) => {
     const request = readRequest(given);
-    return async (io) =>
-      withSimulator(io, threadsFor(request, io.cores), async (simulator) => {
-        const { runScenarios } = await import("./run-scenarios.ts");
-        return runScenarios(request, simulator, io);
-      });
+    const watch = given.flag("watch");
+    if (watch && given.list("files").every((file) => file.startsWith("/dev/")))
+      throw new UserError("run: --watch needs a scenario file to watch");
+    return async (io) => {
+      announceDefaults(request, io);
+      return watch ? (await import("./watch.ts")).watchScenarios(request, runOnce, io) : runOnce(request, io);
+    };
   },
 };
+
+function runOnce(request: RunRequest, io: Io): Promise<number> {
+  return withSimulator(io, threadsFor(request, io.cores), async (simulator) => {
+    const { runScenarios } = await import("./run-scenarios.ts");
+    return runScenarios(request, simulator, io);
+  });
+}
 
 function readRequest(given: Arguments): RunRequest {
   const json = given.flag("json");

@@ -10,7 +10,7 @@ import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { recordingFile, statusFile } from "../../../runner/files/report-parts.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { type DrawingOptions, drawCharts } from "../draw-charts.ts";
 import { tableFiles } from "../table-files.ts";
 
 export interface ScenarioRuns {
@@ -24,11 +24,10 @@ export interface ScenarioRuns {
   readonly statuses: Uint8Array | null;
 }
 
-export interface ReportOptions {
+export interface ReportOptions extends DrawingOptions {
   /** Folder to write to, relative to `cwd`; undefined: write nothing. */
   readonly folder: string | undefined;
   readonly cwd: string;
-  readonly charts: ChartFormat;
   /** Whether to write tables as Parquet, too. */
   readonly parquet: boolean;
   /** Whether to write the interactive report. */
@@ -41,15 +40,13 @@ export interface ReportOptions {
   readonly width: number;
   /** Whether the summary has everything, and not only the answer. */
   readonly verbose: boolean;
-  readonly interrupted: AbortSignal;
-  readonly warn: (warning: string) => void;
 }
 
 /** Builds and writes the report of a scenario. Returns its texts, and whether all expectations were met. */
 export async function reportScenario(
   { scenario, runs, failed, recording, statuses }: ScenarioRuns,
   options: ReportOptions,
-): Promise<{ readonly json: string; readonly summary: string; readonly met: boolean }> {
+): Promise<{ readonly report: Report; readonly json: string; readonly summary: string; readonly met: boolean }> {
   const { folder, cwd, interrupted } = options;
   const report = buildReport(scenario, runs, failed);
   const json = serializeReport(report);
@@ -75,6 +72,7 @@ export async function reportScenario(
     await writeReportFolder(resolve(cwd, folder), folder, files, interrupted);
   }
   return {
+    report,
     json,
     summary: visibleText(withReading(summaryOf(report, options), options)),
     met: report.verdicts.every(({ met }) => met),

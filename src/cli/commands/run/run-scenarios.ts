@@ -5,6 +5,7 @@ import { exactDuration, formatCount, formatDuration } from "../../../kernel/unit
 import { UserError } from "../../../kernel/user-error.ts";
 import { exportFormatOf, exportObstacle } from "../../../report/exports/export-format.ts";
 import type { Selection } from "../../../report/exports/narrowed.ts";
+import type { Report } from "../../../report/run/report.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { ExportFile } from "../../../runner/export-files.ts";
@@ -58,6 +59,8 @@ export interface RunRequest {
   readonly statusInterval: Duration | undefined;
   /** Run in real time, over gRPC on this machine. */
   readonly isReal: boolean;
+  /** Lines to print below the summary of a file. */
+  readonly postscript?: (file: string, report: Report) => string;
 }
 
 /**
@@ -88,7 +91,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         if (!scenarios.some(({ scenario }) => isLong(scenario))) await prepareReports(request);
       },
       async onDone(
-        { loaded: { file, scenario, overlayReading }, index, runs, failed, recording, statuses },
+        { loaded: { file, scenario, overlayReading, charts }, index, runs, failed, recording, statuses },
         { out, warn },
       ) {
         if (runs.length === 0) return;
@@ -98,6 +101,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         const options = {
           folder,
           overlayReading,
+          chartSettings: charts,
           cwd: io.cwd,
           charts: request.charts,
           parquet: request.parquet,
@@ -108,12 +112,16 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
           interrupted: io.interrupted,
           warn,
         };
-        const { json, summary, met } = await reportScenario({ scenario, runs, failed, recording, statuses }, options);
+        const { report, json, summary, met } = await reportScenario(
+          { scenario, runs, failed, recording, statuses },
+          options,
+        );
         if (!met) violated = true;
         if (request.open && request.html && folder !== undefined)
           await openFile(resolve(io.cwd, folder, "report.html"), io);
         if (request.json) reports[index] = json;
-        else if (!request.quiet) out(`${summaries++ === 0 ? "" : "\n"}${summary}`);
+        else if (!request.quiet)
+          out(`${summaries++ === 0 ? "" : "\n"}${summary}${request.postscript?.(file, report) ?? ""}`);
       },
     },
     simulator,
@@ -146,7 +154,7 @@ async function prepareReports({ out, charts, html }: RunRequest): Promise<void> 
   await import("./report-scenario.ts");
   if (out === null) return;
   if (html) await Promise.all([import("../../../report/html/page.ts"), import("../../../report/html/run-page.ts")]);
-  if (charts !== "none") await Promise.all([import("../../../report/run/charts.ts"), prepareCharts()]);
+  if (charts.length > 0) await Promise.all([import("../../../report/run/charts.ts"), prepareCharts()]);
 }
 
 /** A long run has a moment to spare at its end, but not the memory that the chart code takes. */

@@ -61,7 +61,12 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   for (const [name, content] of await tableFiles("sweep", () => runsTable(result), output)) files.set(name, content);
   files.set("sweep.json", json);
   const makePictures = async () => (await import("../../../studies/sweep/report/charts.ts")).sweepPictures(analysis);
-  const charts = await drawCharts(makePictures, files, { charts: output.charts, interrupted, warn });
+  const charts = await drawCharts(makePictures, files, {
+    charts: output.charts,
+    chartSettings: plan.study.charts,
+    interrupted,
+    warn,
+  });
   const commands = { command: plan.command, commandOf: plan.commandFor, setLine };
   files.set("summary.md", sweepMarkdown(analysis, { charts, ...commands }));
   if (output.html) {

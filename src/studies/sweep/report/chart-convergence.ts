@@ -5,6 +5,7 @@ import { convergencePicture } from "../../../report/compare/chart-convergence.ts
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { axisTitle } from "./axis-words.ts";
 import { shortened, sweepHeading } from "./chart-words.ts";
 import { evenlyPicked, variedAxes } from "./grid.ts";
 import { formatIncomplete, formatSize, levelsLabel } from "./words.ts";
@@ -43,7 +44,7 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
     notes: [[formatSize(analysis), some, formatIncomplete(analysis)].filter((note) => note !== null).join(" · ")],
     legendTitle: shortened(
       variedAxes(sweep.axes)
-        .map((axis) => sweep.axes[axis]?.name)
+        .map((axis) => axisTitle(assertDefined(sweep.axes[axis])))
         .join(" · "),
       110,
     ),

@@ -1,6 +1,8 @@
 import type { ChartAxis } from "../../../report/charts/picture.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { axisTitle } from "./axis-words.ts";
 import { shortened } from "./chart-words.ts";
+import { sizeAxisOf } from "./size-axis.ts";
 
 /** The position of a level on a chart's axis: its number, or even steps for names. */
 export function levelPosition({ scale, levels }: Axis, level: number): number {
@@ -13,7 +15,11 @@ export function levelPositions(axis: Axis): number[] {
 
 /** Whether its places are drawn on a logarithmic axis: 0 has none there. */
 export function isLogarithmic(axis: Axis): boolean {
-  return axis.scale === "log" && levelPositions(axis).every((place) => place > 0);
+  const places = levelPositions(axis);
+  // Growth is read as a slope, however the sizes are spaced.
+  const isGrowth =
+    axis.scale !== "names" && sizeAxisOf([axis]) !== null && Math.max(...places) >= 4 * Math.min(...places);
+  return (axis.scale === "log" || isGrowth) && places.every((place) => place > 0);
 }
 
 /** A label at each level; the ends are a little beyond the outermost, so that their points are whole. */
@@ -26,9 +32,9 @@ export function levelAxis(axis: Axis, columns: number): ChartAxis {
   }));
   const [min, max] = [Math.min(...places), Math.max(...places)];
   const logarithmic = isLogarithmic(axis);
-  const shared = { title: axis.name, quantity: axis.unit, logarithmic, ticks };
+  const shared = { title: axisTitle(axis), quantity: axis.unit, logarithmic, ticks };
   if (logarithmic) {
-    const factor = max > min ? Math.exp(0.03 * Math.log(max / min)) : 2;
+    const factor = max > min ? Math.exp(0.05 * Math.log(max / min)) : 2;
     return { ...shared, from: min / factor, to: max * factor };
   }
   const margin = axis.scale === "names" ? 0.5 : max > min ? (max - min) * 0.04 : Math.abs(min) / 10 || 1;

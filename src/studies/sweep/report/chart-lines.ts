@@ -1,20 +1,24 @@
 import { sumBy } from "../../../kernel/sum.ts";
-import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
-import { colours, looksOf, maxLines, paler } from "../../../report/charts/style.ts";
+import type { ChartAxis, Curve, Interval, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
+import { categoryLooks, colours, looksOf, maxLines } from "../../../report/charts/style.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { axisTitle } from "./axis-words.ts";
 import { boundOf, formatBound, meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
-import type { PointStatistics, SweepStatistics } from "./statistics.ts";
+import type { Growth } from "./growth.ts";
+import { sizeAxisOf } from "./size-axis.ts";
+import type { MetricStatistics, PointStatistics } from "./statistics.ts";
 
 /**
  * A metric against the parameters of a grid: means with their confidence intervals along one axis, a line for each
  * level of a second one, a panel for each combination of others. Null where no run has a value.
  */
-export function linesPicture(statistics: SweepStatistics, name: MetricName): Picture | null {
+export function linesPicture(statistics: SweepAnalysis, name: MetricName): Picture | null {
   const metric = metricByName.get(name);
   const layout = layoutOf(statistics.sweep.axes);
   if (metric === undefined || layout === null) return null;
@@ -37,8 +41,13 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
   );
   const lines = layout.lines === null ? 1 : layout.lines.axis.levels.length;
   const x = levelAxis(layout.along.axis, columns);
+  // Panels share one legend, so it can have the exponents of only one.
+  const hasExponents = allPanels.length === 1 && sizeAxisOf([layout.along.axis]) !== null;
+  const growths = statistics.growths.filter(
+    ({ metric, axis }) => hasExponents && metric === name && axis === layout.along.index,
+  );
   const drawn = panels.map((points): Panel => {
-    const { curves, bounds, labels } = seriesOf(points, name, layout, isNear ? bound : null);
+    const { curves, bounds, labels } = seriesOf(points, name, layout, isNear ? bound : null, growths);
     return {
       title: titleOf(points, layout.panels),
       x,
@@ -48,17 +57,14 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
       labels,
     };
   });
-  const title = `${metric.label} against ${layout.along.axis.name}`;
-  const hasIntervals = shown.some(({ metrics }) => metrics.get(name)?.over?.interval);
+  const title = `${metric.label} against ${axisTitle(layout.along.axis)}`;
   const [missing] = drawn.flatMap(({ marks = [] }) => marks);
   return {
     file: name,
     title,
     heading: sweepHeading(statistics, title),
     notes: sweepNotes(statistics, [
-      hasIntervals
-        ? `${isNamed(layout.along.axis) ? "upright lines" : "shaded"}: 95 % confidence interval of the mean`
-        : null,
+      formatErrorBars(shown.flatMap(({ metrics }) => metrics.get(name) ?? [])),
       caveatsNote(shown),
       layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),
       missing === undefined
@@ -70,7 +76,7 @@ export function linesPicture(statistics: SweepStatistics, name: MetricName): Pic
     ]),
     panels: drawn,
     columns,
-    ...(layout.lines === null ? {} : { legendTitle: layout.lines.axis.name }),
+    ...(layout.lines === null ? {} : { legendTitle: axisTitle(layout.lines.axis) }),
   };
 }
 
@@ -100,7 +106,11 @@ function layoutOf(axes: readonly Axis[]): Layout | null {
   const all = axes.map((axis, index) => ({ axis, index }));
   const varied = all.filter(({ axis }) => axis.levels.length > 1);
   const numeric = varied.filter(({ axis }) => !isNamed(axis));
-  const [along] = (numeric.length > 0 ? numeric : all).toSorted((a, b) => b.axis.levels.length - a.axis.levels.length);
+  const [longest] = (numeric.length > 0 ? numeric : all).toSorted(
+    (a, b) => b.axis.levels.length - a.axis.levels.length,
+  );
+  const along =
+    numeric.find(({ index }) => index === sizeAxisOf(axes)?.axis && (axes[index]?.levels.length ?? 0) > 2) ?? longest;
   if (along === undefined) return null;
   const others = varied.filter(({ index }) => index !== along.index);
   const lines = others.find(({ axis }) => axis.levels.length <= maxLines) ?? others[0] ?? null;
@@ -141,11 +151,13 @@ function groupsBy(points: readonly PointStatistics[], axes: readonly Numbered[])
 
 /** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
 function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
-  return axes.map(({ axis, index }) => `${axis.name} ${axis.levels[point?.levels[index] ?? 0]?.label}`).join(" · ");
+  return axes
+    .map(({ axis, index }) => `${axisTitle(axis)} ${axis.levels[point?.levels[index] ?? 0]?.label}`)
+    .join(" · ");
 }
 
 /**
- * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a decade. A share that
+ * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a factor of two. A share that
  * is nearly whole is not measured from 0 either: what matters of it is what is missing.
  */
 function valueAxis(
@@ -153,15 +165,34 @@ function valueAxis(
   { name, label, unit }: Metric,
   options: { readonly logarithmic: boolean; readonly atMost: number },
 ): ChartAxis {
-  const over = points.flatMap(({ metrics }) => metrics.get(name as MetricName)?.over ?? []);
+  const over = points.flatMap(({ metrics }) => {
+    const found = metrics.get(name as MetricName);
+    return found?.over ? { mean: found.over.mean, interval: errorBarOf(found) } : [];
+  });
   const [min, max] = [Math.min(...over.map(({ mean }) => mean)), Math.max(...over.map(({ mean }) => mean))];
-  const logarithmic = options.logarithmic && min > 0 && max > 10 * min;
+  const logarithmic = options.logarithmic && min > 0 && max > 2 * min;
   // A wide interval may leave the picture, which is there for the means.
   const low = Math.min(...over.map(({ mean, interval }) => Math.max(min / 2, interval?.[0] ?? mean)));
   const to = Math.max(...over.map(({ mean, interval }) => Math.min(interval?.[1] ?? mean, 1.5 * max)));
   const start = logarithmic || (unit === "share" && min >= 0.8) ? low : Math.min(0, min);
   const from = Math.min(start, options.atMost);
-  return { title: label, quantity: unit, from, to, logarithmic };
+  const shared = { title: label, quantity: unit, logarithmic };
+  if (!logarithmic) return { ...shared, from, to: unit === "share" ? to : to + 0.05 * (to - from) };
+  const room = Math.exp(0.07 * Math.log(to / from));
+  return { ...shared, from: from / room, to: to * room };
+}
+
+/** The confidence interval of the mean or, with too few seeds for one, their range. */
+function errorBarOf(statistics: MetricStatistics | undefined): Interval {
+  const values = statistics?.values.map(({ value }) => value) ?? [];
+  return statistics?.over?.interval ?? (values.length < 2 ? null : [Math.min(...values), Math.max(...values)]);
+}
+
+function formatErrorBars(all: readonly MetricStatistics[]): string | null {
+  const kinds = all
+    .filter((statistics) => errorBarOf(statistics) !== null)
+    .map(({ over }) => (over?.interval ? "95 % confidence interval of the mean" : "lowest to highest seed"));
+  return kinds.length === 0 ? null : `bars: ${[...new Set(kinds)].sort().join(" or, with few values, ")}`;
 }
 
 /** Side by side where the places are names, so that intervals do not lie on each other. */
@@ -170,10 +201,16 @@ function shiftOf(along: Axis, index: number, count: number): number {
 }
 
 /** A curve for each level of the lines of a panel, their bounds, and the caveats of their points. */
-function seriesOf(points: readonly PointStatistics[], name: MetricName, layout: Layout, bound: Metric | null) {
+function seriesOf(
+  points: readonly PointStatistics[],
+  name: MetricName,
+  layout: Layout,
+  bound: Metric | null,
+  growths: readonly Growth[],
+) {
   const { along, lines } = layout;
   const groups = evenlyPicked(groupsBy(points, lines === null ? [] : [lines]), maxLines);
-  const looks = looksOf(groups.length);
+  const looks = (lines !== null && isNamed(lines.axis) ? categoryLooks : looksOf)(groups.length);
   const placed = groups.map((group, index) => {
     const shift = shiftOf(along.axis, index, groups.length);
     const ordered = group.toSorted((a, b) => (a.levels[along.index] ?? 0) - (b.levels[along.index] ?? 0));
@@ -190,7 +227,7 @@ function seriesOf(points: readonly PointStatistics[], name: MetricName, layout: 
     }),
   );
   return {
-    curves: placed.map((series) => curveOf(series, name, layout)),
+    curves: placed.map((series) => curveOf(series, name, layout, growths)),
     bounds: bound === null ? [] : boundCurves(placed, bound, along.axis),
     labels,
   };
@@ -202,17 +239,24 @@ interface Placed {
   readonly look: Curve["look"];
 }
 
-function curveOf({ places, look }: Placed, name: MetricName, { along, lines, panels }: Layout): Curve {
+function curveOf(
+  { places, look }: Placed,
+  name: MetricName,
+  { along, lines, panels }: Layout,
+  growths: readonly Growth[],
+): Curve {
+  const law = growths.find(({ points }) => points[0] === places[0]?.point.point)?.law;
+  const exponent = law ? `exponent ${law.exponent.toFixed(2)}` : "";
   const isSmall = panels.length > 0;
   const label = lines === null ? "" : (lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {
-    label: shortened(label, 40),
+    label: label && exponent ? `${shortened(label, 40)} (${exponent})` : shortened(label, 40) || exponent,
     points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN })),
     look,
     width: isSmall ? 2 : 2.5,
     radius: (isSmall ? 4 : 5.5) + (isNamed(along.axis) ? 1.5 : 0),
-    intervals: places.map(({ point }) => ({ y: point.metrics.get(name)?.over?.interval ?? null })),
-    ...(isNamed(along.axis) ? { kind: "dots" } : { kind: "line", shaded: paler(look.colour) }),
+    intervals: places.map(({ point }) => ({ y: errorBarOf(point.metrics.get(name)) })),
+    kind: isNamed(along.axis) ? "dots" : "line",
   };
 }
 

@@ -4,6 +4,7 @@ import { colours } from "../../../report/charts/style.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { columnsFor, maxPanels } from "./chart-lines.ts";
@@ -74,5 +75,5 @@ function marksAt(places: readonly number[]): Mark[] {
 /** Round numbers, since the levels are not. */
 function xAxis(along: Axis, columns: number): ChartAxis {
   if (along.scale === "names") return levelAxis(along, columns);
-  return { title: along.name, quantity: along.unit, logarithmic: isLogarithmic(along) };
+  return { title: axisTitle(along), quantity: along.unit, logarithmic: isLogarithmic(along) };
 }

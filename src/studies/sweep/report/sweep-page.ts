@@ -9,7 +9,9 @@ import { withUnitsTied } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { formatBest, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
+import { linesPicture } from "./chart-lines.ts";
 import { findings, lossFindings } from "./findings.ts";
+import { growthKey, growthTables } from "./growth-table.ts";
 import { type SweepPageOptions, sweepData } from "./page-data.ts";
 import { meetsExpect, metricAt } from "./statistics.ts";
 import { shownMetrics } from "./sweep.ts";
@@ -20,10 +22,11 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
   const { sweep } = analysis;
   const incomplete = formatIncomplete(analysis);
   const curves = convergenceBlock(pointsPicture(analysis));
+  const growth = growthBlock(analysis);
   return {
     title: `${sweep.name}: sweep`,
     kind: "sweep",
-    data: new Map([["sweep", packData(sweepData(analysis, options), {})], ...curves.data]),
+    data: new Map([["sweep", packData(sweepData(analysis, options), {})], ...curves.data, ...growth.data]),
     body: html`
 <header class="intro">
 <h1>${sweep.name}: sweep</h1>
@@ -33,6 +36,7 @@ ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</stro
 ${verdict(analysis, options.setLine)}
 ${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
 </header>
+${growth.markup}
 ${curves.markup}
 <h2>Trade-offs</h2>
 <div id="plane"></div>
@@ -45,6 +49,21 @@ ${pointTable(analysis)}
 <dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${formatLevels(axis)}</dd>`)}</dl></section>
 <section><h2>Repeat this sweep</h2>${commandBlock(options.command)}</section>`,
   };
+}
+
+/** For a sweep over sizes: the table of each metric, and the place and the data of its chart. */
+function growthBlock(analysis: SweepAnalysis): { markup: Markup | null; data: [string, Uint8Array][] } {
+  const data: [string, Uint8Array][] = [];
+  const parts = growthTables(analysis).map(({ metric, title, head, rows }, index) => {
+    const id = `growth-${index}`;
+    const picture = linesPicture(analysis, metric);
+    if (picture !== null) data.push([id, packData(picture, {})]);
+    const table = dataTable({ titleId: `${id}-title`, columns: head.map((name) => ({ name, isNumber: true })), rows });
+    return html`<div><h3 id="${id}-title">${title}</h3>${table}
+<div data-chart="${id}"></div><p class="note">${picture?.notes.join(" · ") ?? ""}</p></div>`;
+  });
+  const markup = html`<section><h2>Growth</h2><p class="note">${growthKey(analysis)}</p><div class="growth">${parts}</div></section>`;
+  return { markup: parts.length === 0 ? null : markup, data };
 }
 
 function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {

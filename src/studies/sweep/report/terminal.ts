@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
@@ -7,6 +8,8 @@ import type { SweepAnalysis } from "./analysis.ts";
 import { formatBest, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
 import { levelAt } from "./grid.ts";
+import { growthKey, growthLines, growthTables } from "./growth-table.ts";
+import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
 import { limitedMetrics, notRecorded, shownMetrics } from "./sweep.ts";
 import { describeMean, formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
@@ -14,12 +17,19 @@ import { describeMean, formatIncomplete, formatLevels, formatPoint, formatSize }
 /** Plain text of at most `width` columns and about 30 lines: the axes and the results. Ends with a newline. */
 export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: SetLine): string {
   const { sweep, best } = analysis;
+  const growth = growthTables(analysis).flatMap((one) => [
+    "",
+    ...indented(one.title, width),
+    ...growthLines(one, width - 4).map((line) => `    ${line}`.trimEnd()),
+  ]);
   const lines = [
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
-    ...sweep.axes.flatMap((axis) => indented(`${axis.name}: ${formatLevels(axis)}`, width)),
-    ...table(analysis, width),
-    ...conclusions(analysis, width),
+    ...sweep.axes
+      .filter(({ levels }) => growth.length === 0 || levels.length === 1)
+      .flatMap((axis) => indented(`${axis.name}: ${formatLevels(axis)}`, width)),
+    ...(growth.length === 0 ? table(analysis, width) : [...growth, "", ...indented(growthKey(analysis), width)]),
+    ...conclusions(growth.length === 0 ? analysis : withoutGrowthBySize(analysis), width),
     // Last, where the eye rests; the line to copy is never wrapped.
     ...(best === null ? [] : formatBest(analysis, best)).flatMap(({ words, settings }) => [
       ...indented(words, width),
@@ -120,7 +130,8 @@ function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
   which: string;
   points: readonly PointStatistics[];
 } {
-  const means = sweep.seeds.length > 1 ? "means ± 95 %" : "values";
+  const means =
+    sweep.seeds.length >= minSeedsForInterval ? "means ± 95 %" : sweep.seeds.length > 1 ? "means" : "values";
   if (points.length <= maxPoints) return { which: means, points };
   const at = (numbers: readonly number[]) =>
     [...new Set(numbers)].slice(0, maxPoints).map((point) => assertDefined(points[point]));
@@ -138,6 +149,13 @@ function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
     };
   }
   return { which: `${means} of the first ${maxPoints} of ${points.length} points`, points: points.slice(0, maxPoints) };
+}
+
+/** The findings need not repeat what the growth tables show. */
+function withoutGrowthBySize(analysis: SweepAnalysis): SweepAnalysis {
+  const size = sizeAxisOf(analysis.sweep.axes)?.axis;
+  const isOther = ({ axis }: { readonly axis: number }) => axis !== size;
+  return { ...analysis, growths: analysis.growths.filter(isOther), differences: analysis.differences.filter(isOther) };
 }
 
 function conclusions(analysis: SweepAnalysis, width: number): string[] {

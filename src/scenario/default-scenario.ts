@@ -1,0 +1,18 @@
+/** Stands for the default scenario wherever a file would be named. */
+export const defaultScenarioFile = "(defaults)";
+
+/** What runs without a file. The workload is spelled out, so that every protocol gets the same. */
+export const defaultScenario = `name: default
+duration: 20 s
+cluster:
+  nodes: 20
+network:
+  sites: { latency: 5 ms }
+workload:
+  - { key: update, size: 100 B, from: 1, every: 2 s }
+  # Without it, CockroachDB's nodes assume that they are cut off.
+  - { key: sentinel, size: 16 B, from: 1, every: 5 s, ttl: 10 s }
+`;
+
+export const defaultsNotice =
+  "no scenario file; the defaults are cluster.nodes=20, network.sites.latency=5ms, duration=20s, and from node 1 an update of 100 B every 2 s and a sentinel every 5 s";

@@ -1,0 +1,25 @@
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+
+const fieldNames = new Map([
+  ["cluster.nodes", "number of nodes"],
+  ["cluster.overlay", "topology"],
+  ["cluster.overlay.kind", "topology"],
+  ["cluster.join", "join list"],
+  ["network.loss", "packet loss"],
+  ["network.sites.latency", "one-way latency"],
+  ["protocol.preset", "protocol"],
+  ["protocol.retransmitMult", "retransmit multiplier"],
+  ["protocol.suspicionMult", "suspicion multiplier"],
+]);
+
+/** An axis as a chart names it: "number of nodes", or "batch delay" for `protocol.batchDelay`. A given label stays. */
+export function axisTitle({ name, paths }: Axis): string {
+  return paths.reduce((title, path) => title.replace(path, () => fieldNames.get(path) ?? wordsOf(path)), name);
+}
+
+function wordsOf(path: string): string {
+  return path
+    .replace(/^(?:cluster|network|protocol(?:\.options)?)\.|\b0\./g, "")
+    .replace(/\.|(?<=[a-z])(?=[A-Z])/g, " ")
+    .toLowerCase();
+}
