@@ -7,7 +7,17 @@ import { build } from "vite";
 const root = fileURLToPath(new URL("../src/report/web/", import.meta.url));
 
 /** @returns {Promise<string>} */
-export async function buildPage() {
+export async function buildPlayground() {
+  const page = await buildPage("../../cli/commands/play/page/main.ts", ["yaml"]);
+  return page.replace("default-src 'none';", "$& worker-src blob:;");
+}
+
+/**
+ * @param {string} [entry]
+ * @param {readonly string[]} [packages] What it may use beside Chart.js and fflate.
+ * @returns {Promise<string>}
+ */
+export async function buildPage(entry = "main.ts", packages = []) {
   const { output } = (
     await build({
       configFile: false,
@@ -18,13 +28,14 @@ export async function buildPage() {
         target: "es2022",
         cssCodeSplit: false,
         modulePreload: false,
-        lib: { entry: `${root}main.ts`, formats: ["iife"], name: "report", cssFileName: "style" },
+        lib: { entry: root + entry, formats: ["iife"], name: "report", cssFileName: "style" },
       },
     })
   ).at(0);
   // An import that reaches far would make every page larger.
   const foreign = output
     .flatMap(({ modules = {} }) => Object.keys(modules))
+    .filter((id) => !packages.some((name) => id.includes(`node_modules/${name}/`)))
     .filter((id) => id.includes("node_modules") && !/node_modules\/(chart\.js|@kurkle|fflate)\//.test(id));
   if (foreign.length > 0) throw new Error(`the page does not need ${foreign[0]}: import less of what leads to it`);
   const text = (ending) => {

@@ -3,8 +3,10 @@
 //
 // Programs may run from the bundle meanwhile, and other builds may run too. So every file but the entry points has the digest of its sources in its
 // name, and the entry points are replaced last: a process loads all its code, and that of its threads, from one whole build.
+
 import { readdirSync, rmSync, statSync } from "node:fs";
-import { buildPage } from "./build-web.mjs";
+import { buildEngine } from "./build-engine.mjs";
+import { buildPage, buildPlayground } from "./build-web.mjs";
 import { bundle } from "./bundle.mjs";
 import { replaceFile, root, sourcesDigest } from "./sources.mjs";
 
@@ -13,12 +15,12 @@ const folder = `${root}dist/bundle/`;
 /** A long sweep still loads code from its own build when it ends. */
 const keptBuilds = process.argv.includes("--clean") ? 1 : 20;
 
-const { page, files } = await buildUnchanged().catch((/** @type {Error} */ error) => {
+const { web, files } = await buildUnchanged().catch((/** @type {Error} */ error) => {
   // The message shows the place in the sources; the stack would only show the bundler.
   console.error(error.message);
   process.exit(1);
 });
-replaceFile(`${root}dist/web/report.html`, page);
+for (const [name, content] of Object.entries(web)) replaceFile(`${root}dist/web/${name}`, content);
 for (const [name, content] of [...files].sort(([a], [b]) => rankOf(a) - rankOf(b)))
   replaceFile(folder + name, content, name === "gossipsim.js" ? 0o755 : 0o644);
 removeOldBuilds();
@@ -26,13 +28,19 @@ removeOldBuilds();
 /**
  * Builds again if a source changes meanwhile, since the result would not be what its digest says.
  *
- * @returns {Promise<{ page: string, files: Map<string, string> }>}
+ * @returns {Promise<{ web: Record<string, string>, files: Map<string, string> }>}
  */
 async function buildUnchanged() {
   for (;;) {
     const digest = sourcesDigest();
-    const [page, files] = await Promise.all([buildPage(), bundle(digest)]);
-    if (sourcesDigest() === digest) return { page, files };
+    const [report, playground, engine, files] = await Promise.all([
+      buildPage(),
+      buildPlayground(),
+      buildEngine(),
+      bundle(digest),
+    ]);
+    if (sourcesDigest() === digest)
+      return { web: { "report.html": report, "playground.html": playground, "engine.js": engine }, files };
   }
 }
 

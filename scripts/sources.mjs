@@ -9,7 +9,9 @@ export const root = fileURLToPath(new URL("../", import.meta.url));
 
 const buildFiles = [
   ...["package.json", "package-lock.json", "tsconfig.json"],
-  ...["build.mjs", "build-web.mjs", "bundle.mjs", "plain-fields.mjs"].map((name) => `scripts/${name}`),
+  ...["build.mjs", "build-engine.mjs", "build-web.mjs", "bundle.mjs", "plain-fields.mjs"].map(
+    (name) => `scripts/${name}`,
+  ),
 ];
 
 /**

@@ -30,7 +30,7 @@ const packagesOf: Record<string, readonly string[]> = {
   runner: ["sucrase", "piscina", "crc-32", "yauzl", "zod", "bullmq", "ioredis"],
   studies: ["zod"],
   library: [],
-  cli: ["yargs", "zod"],
+  cli: ["fflate", "yaml", "yargs", "zod"],
 };
 const rooms = Object.keys(packagesOf);
 

@@ -14,6 +14,7 @@ import { importCommand } from "./commands/import/command.ts";
 import { init } from "./commands/init.ts";
 import { list } from "./commands/list.ts";
 import { node } from "./commands/node/command.ts";
+import { play } from "./commands/play/command.ts";
 import { run } from "./commands/run/command.ts";
 import { schema } from "./commands/schema.ts";
 import { sweep } from "./commands/sweep/command.ts";
@@ -28,6 +29,7 @@ import { readArguments } from "./read-arguments.ts";
 
 const others: readonly Command[] = [
   ...[run, sweep, tune, check, compare, explain, explore, verify].map(withAllowCode),
+  play,
   view,
   validate,
   list,

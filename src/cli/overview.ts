@@ -11,6 +11,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     tune: "Find the best settings that meet expect",
   },
   "Write scenarios": {
+    play: "Try settings and faults in the browser",
     init: "Write a scenario to start from",
     list: "List the built-in scenarios",
     validate: "Check scenarios without running them",

@@ -1,12 +1,10 @@
 import type { Outside } from "../cockroach/cluster.ts";
 import { cockroachCode } from "../cockroach/protocol.ts";
-import { assertDefined } from "../kernel/assert.ts";
-import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { ProtocolCode } from "../simulation/code.ts";
 import { createDriver, type Driver } from "../simulation/driver.ts";
 import { type GivenCode, loadApplication, loadPolicy, loadProtocol } from "./code/user-code.ts";
+import { shippedCode } from "./shipped-driver.ts";
 
 /**
  * Chooses the scenario's protocol and loads its users' code; the rooms below get both from the result. The caller must
@@ -20,13 +18,6 @@ export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Ou
         app: loadApplication(scenario, given.app, given.onAppError),
         outside,
       })
-    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, { ...settings.options }));
+    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));
   return createDriver(scenario, code);
-}
-
-/** A protocol may keep the state of a run under its `options`, so each driver has a copy. */
-function shippedCode(scenario: Scenario, options: ProtocolCode["options"]): ProtocolCode {
-  const { protocol } = assertDefined(shippedIn(scenario));
-  if (!("start" in protocol)) throw new Error(`the registry has no code for ${protocol.name}`);
-  return { protocol, options, load: () => protocol, failure: (error) => error };
 }

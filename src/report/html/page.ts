@@ -5,7 +5,7 @@ import { html, type Markup } from "./markup.ts";
 export interface Page {
   readonly title: string;
   /** The kind of page, for its script. */
-  readonly kind: "run" | "compare" | "sweep" | "check";
+  readonly kind: "run" | "compare" | "sweep" | "check" | "play";
   readonly body: Markup;
   /** What the script reads, by the ids of their elements: zlib-compressed columns. */
   readonly data: ReadonlyMap<string, Uint8Array>;

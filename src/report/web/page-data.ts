@@ -8,8 +8,13 @@ import type { RunData } from "../html/run-data.ts";
  * has loaded shows everything.
  */
 export function readBlock<Header>(id: string): PackedColumns<Header> | null {
+  const bytes = blockBytes(id);
+  return bytes === null ? null : unpackColumns(bytes);
+}
+
+export function blockBytes(id: string): Uint8Array | null {
   const text = document.getElementById(id)?.textContent;
-  return text ? unpackColumns(unzlibSync(bytesOf(text))) : null;
+  return text ? unzlibSync(bytesOf(text)) : null;
 }
 
 function bytesOf(base64: string): Uint8Array<ArrayBuffer> {

@@ -1,0 +1,42 @@
+// @ts-check
+// Bundles the simulator for the playground's Web Worker: dist/web/engine.js.
+import { build } from "rolldown";
+import { root } from "./sources.mjs";
+
+/**
+ * The engine's one use of Node.js is to load snappy, which the playground does without. Any other fails the build.
+ *
+ * @type {import("rolldown").Plugin}
+ */
+const withoutNode = {
+  name: "without Node.js",
+  resolveId: {
+    filter: { id: /^node:/ },
+    handler(id, importer) {
+      if (id !== "node:module") this.error(`${importer} imports ${id}, but the playground runs it in a browser`);
+      return "\0no-require";
+    },
+  },
+  load: {
+    filter: { id: /no-require$/ },
+    handler: () => 'export function createRequire() { throw new Error("a browser loads no packages"); }',
+  },
+};
+
+/**
+ * Not minified: `play` compresses it, and every rebuild would wait for the minifier.
+ *
+ * @returns {Promise<string>}
+ */
+export async function buildEngine() {
+  const { output } = await build({
+    cwd: root,
+    input: "src/cli/commands/play/page/worker.ts",
+    platform: "browser",
+    write: false,
+    checks: { bundlerTimings: false, emptyImportMeta: false },
+    plugins: [withoutNode],
+    output: { format: "iife", comments: false, strict: true, minify: false },
+  });
+  return output[0].code;
+}

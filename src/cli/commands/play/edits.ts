@@ -1,0 +1,81 @@
+// The playground's controls edit the scenario's text, which is its only state. Comments and layout survive.
+import { type Document, isMap, isSeq, parseDocument } from "yaml";
+
+export type ScenarioEdit = (document: Document) => void;
+
+/** A fault as the scenario writes it. */
+export type WrittenFault = Readonly<Record<string, unknown>>;
+
+/** Null for a text that is not a YAML mapping. */
+export function editedText(text: string, edit: ScenarioEdit): string | null {
+  const document = parseDocument(text);
+  if (document.errors.length > 0 || !isMap(document.contents)) return null;
+  edit(document);
+  return document.toString({ lineWidth: 0 });
+}
+
+/** An empty value removes the field, which restores its default. */
+export function setField(document: Document, field: string, value: string): void {
+  const path = field.split(".");
+  for (let length = 1; length < path.length; length++) {
+    const parent = path.slice(0, length);
+    if (!isMap(document.getIn(parent))) document.setIn(parent, document.createNode({}));
+  }
+  if (value === "") document.deleteIn(path);
+  else document.setIn(path, document.createNode(/^\d+$/.test(value) ? Number(value) : value));
+}
+
+/** A release's own workload follows the preset. Another protocol has neither that nor the same options. */
+export function setPreset(document: Document, preset: string, isSameProtocol: boolean): void {
+  if (!isSameProtocol) document.delete("protocol");
+  setField(document, "protocol.preset", preset);
+  const workload = document.get("workload");
+  if (!isSeq(workload)) return;
+  const own = workload.items.filter(isMap).filter((item) => item.has("use"));
+  if (isSameProtocol) for (const item of own) item.setIn(isMap(item.get("use")) ? ["use", "version"] : ["use"], preset);
+  else workload.items = workload.items.filter((item) => !own.some((one) => one === item));
+}
+
+/** Keeps the faults of the controls valid: halves stay halves, and a node that is gone no longer crashes. */
+export function setNodes(document: Document, nodes: number): void {
+  setField(document, "cluster.nodes", `${nodes}`);
+  for (const [index, { crash, partition }] of [...writtenFaults(document).entries()].reverse()) {
+    if ((typeof crash === "number" && crash > nodes) || (isHalves(partition) && nodes < 2))
+      removeFault(document, index);
+    else if (isHalves(partition))
+      document.setIn(["faults", index, "partition"], document.createNode(halvesOf(nodes), { flow: true }));
+  }
+}
+
+export function halvesOf(nodes: number): number[][] {
+  const ids = Array.from({ length: nodes }, (_, index) => index + 1);
+  return [ids.slice(0, nodes >> 1), ids.slice(nodes >> 1)];
+}
+
+export function isHalves(partition: unknown): boolean {
+  return Array.isArray(partition) && partition.join(";") === halvesOf(partition.flat().length).join(";");
+}
+
+export function writtenFaults(document: Document): WrittenFault[] {
+  const faults = document.get("faults");
+  return isSeq(faults) ? faults.toJSON().map(Object) : [];
+}
+
+export function addFault(document: Document, fault: WrittenFault): void {
+  if (!isSeq(document.get("faults"))) document.set("faults", document.createNode([]));
+  document.addIn(["faults"], document.createNode(fault, { flow: true }));
+}
+
+export function removeFault(document: Document, index: number): void {
+  if (!isSeq(document.get("faults"))) return;
+  document.deleteIn(["faults", index]);
+  if (writtenFaults(document).length === 0) document.delete("faults");
+}
+
+/** "crash 7 at 5 s", "partition in half at 5 s for 5 s". */
+export function formatWrittenFault(fault: WrittenFault): string {
+  const plain = (value: unknown) => (isHalves(value) ? "in half" : JSON.stringify(value).replaceAll('"', ""));
+  return Object.entries(fault)
+    .map(([key, value]) => `${key} ${plain(value)}`)
+    .join(" ");
+}

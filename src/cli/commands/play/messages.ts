@@ -1,0 +1,59 @@
+// What the command, the page and its worker tell each other.
+
+import type { Band } from "../../../report/charts/picture.ts";
+import type { ConvergenceSeries } from "../../../report/compare/chart-convergence.ts";
+import type { Mistake } from "../../../scenario/scenario-error.ts";
+
+/** The name of the edited scenario in error messages. */
+export const editedFile = "scenario.yaml";
+
+export interface PlayScenario {
+  readonly text: string;
+  /** The tables and graphs that it may name, by their paths relative to it. */
+  readonly files: readonly (readonly [path: string, text: string])[];
+}
+
+export interface PlaygroundData extends PlayScenario {
+  /** The presets of each protocol. */
+  readonly presets: Readonly<Record<string, readonly string[]>>;
+}
+
+export interface PlayRequest extends PlayScenario {
+  /** The fields whose values the controls show. */
+  readonly fields: readonly string[];
+  /** The visitor has agreed to long runs of up to this many nodes. */
+  readonly approvedNodes: number;
+}
+
+/** A valid scenario, before it runs. */
+export interface PlayOutline {
+  readonly name: string;
+  readonly nodes: number;
+  /** By field, written or by default; absent where the scenario has no single value for it. */
+  readonly values: Readonly<Record<string, string>>;
+  /** Of the run, in nanoseconds. */
+  readonly duration: number;
+}
+
+export interface PlayResult {
+  readonly heading: string;
+  /** The headline metrics, as label and value. */
+  readonly figures: readonly (readonly [string, string])[];
+  /** The rows of the command line's summary. */
+  readonly rows: readonly (readonly [string, string])[];
+  /** What did not arrive or complete, and why; null if all is well. */
+  readonly warning: string | null;
+  readonly series: Omit<ConvergenceSeries, "label">;
+  readonly faults: readonly Band[];
+  /** This and the rest describe the first seed. */
+  readonly fingerprint: string;
+  readonly runData: Uint8Array;
+  readonly recording: Uint8Array;
+}
+
+export type PlayReply =
+  | { readonly kind: "valid"; readonly outline: PlayOutline }
+  | { readonly kind: "progress"; readonly share: number }
+  | { readonly kind: "done"; readonly result: PlayResult }
+  | { readonly kind: "invalid"; readonly mistakes: readonly Mistake[] }
+  | { readonly kind: "large" | "failed"; readonly reason: string };

@@ -1,0 +1,47 @@
+import { unzlibSync } from "fflate";
+import { unpackColumns } from "../../../../measure/recording/columns.ts";
+import type { RecordingHeader } from "../../../../measure/recording/recording.ts";
+import type { RunData } from "../../../../report/html/run-data.ts";
+import { copyableCommand } from "../../../../report/web/command-block.ts";
+import { button, make } from "../../../../report/web/dom.ts";
+import { spreadingUpdate } from "../../../../report/web/opening.ts";
+import { RunModel } from "../../../../report/web/run-model.ts";
+import { startViewer } from "../../../../report/web/viewer.ts";
+import type { PlayResult, PlayScenario } from "../messages.ts";
+import type { PlayedRun } from "./comparison.ts";
+
+/** Shows a run in the viewer, on the first update after its last fault, with the summary above the viewer's charts. */
+export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortSignal): void {
+  const data = unpackColumns<RunData>(unzlibSync(result.runData));
+  const run = new RunModel(unpackColumns<RecordingHeader>(result.recording), data.header.overlay);
+  const model = { name: data.header.name, run, data };
+  const fault = run.header.faults.at(-1)?.from;
+  const update = spreadingUpdate(model, fault);
+  const opening = fault !== undefined && (update?.time ?? -1) < fault ? { time: fault } : (update ?? {});
+  startViewer(root, [model], { embedded: { signal, opening } });
+  const rows = result.rows.flatMap(([label, text]) => [make("dt", {}, label), make("dd", {}, text)]);
+  root.querySelector(".panels")?.before(make("dl", { class: "settings summary" }, ...rows));
+}
+
+/** The scenario of a result as a file, and the command that gives the same run. */
+export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenario["files"]): HTMLElement[] {
+  const name = `${outline.name}.yaml`;
+  const downloads = [[name, text] as const, ...files].map(([path, content]) =>
+    button(`Download ${path}`, `save as ${path}`, () => {
+      const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+      make("a", { href, download: path.split("/").at(-1) ?? path }).click();
+    }),
+  );
+  return [
+    make("h2", {}, "Reproduce"),
+    ...downloads,
+    copyableCommand(`npx gossipsim run ${name} --verbose`),
+    make(
+      "p",
+      { class: "note" },
+      "It gives the same run, with fingerprint ",
+      make("code", { id: "fingerprint" }, result.fingerprint),
+      ". The address of this page also carries the scenario.",
+    ),
+  ];
+}

@@ -1,0 +1,91 @@
+import { assertDefined } from "../../../kernel/assert.ts";
+import { second } from "../../../kernel/time.ts";
+import { formatCount, formatDuration } from "../../../kernel/units.ts";
+import { measure } from "../../../measure/measure.ts";
+import { recorder } from "../../../measure/recording/recorder.ts";
+import { countOf } from "../../../report/format.ts";
+import { buildReport } from "../../../report/run/report.ts";
+import { shippedDriver } from "../../../runner/shipped-driver.ts";
+import { effectiveValue } from "../../../scenario/print.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import { run } from "../../../simulation/run.ts";
+import { editedFile, type PlayReply, type PlayRequest, type PlayResult } from "./messages.ts";
+import { playResultOf } from "./play-result.ts";
+import { readPlayable } from "./playable.ts";
+
+/** What a run may take without asking: a few seconds. Size does not show a heavy workload, so events count too. */
+const unasked = { nodes: 300, connections: 5000, nodeSeconds: 50_000, events: 3_000_000, bytes: 256 * 1024 * 1024 };
+
+class TooLarge extends Error {}
+
+/** Runs the playground's scenario. The last reply is neither `valid` nor `progress`. */
+export function playRun({ text, files, fields, approvedNodes }: PlayRequest, reply: (reply: PlayReply) => void): void {
+  const read = (path: string) => {
+    const content = new Map(files).get(path);
+    if (content === undefined)
+      throw new Error('it is not in this page; "gossipsim play FILE" includes the files that FILE names');
+    return content;
+  };
+  try {
+    const root = readPlayable({ file: editedFile, text, read });
+    const { scenario } = root;
+    const nodes = scenario.cluster.nodes.length;
+    const values = fields.flatMap((field) => {
+      const value = field === "cluster.nodes" ? nodes : effectiveValue(root, field.split("."));
+      return value === undefined ? [] : [[field, String(value)]];
+    });
+    reply({
+      kind: "valid",
+      outline: { name: scenario.name, nodes, duration: scenario.duration, values: Object.fromEntries(values) },
+    });
+    const isLimited = nodes > approvedNodes;
+    if (isLimited) checkSize(scenario);
+    reply({ kind: "done", result: runSeeds(scenario, isLimited, (share) => reply({ kind: "progress", share })) });
+  } catch (error) {
+    if (error instanceof ScenarioError) reply({ kind: "invalid", mistakes: error.mistakes.slice(0, 10) });
+    else reply({ kind: error instanceof TooLarge ? "large" : "failed", reason: (error as Error).message });
+  }
+}
+
+function checkSize({ cluster, duration, seeds }: Scenario): void {
+  const [nodes, connections] = [cluster.nodes.length, cluster.overlay?.connections.length ?? 0];
+  if (connections > unasked.connections) throw new TooLarge(countOf(connections, "connection"));
+  if (nodes > unasked.nodes || nodes * seeds.length * Math.max(10, duration / second) > unasked.nodeSeconds)
+    throw new TooLarge(
+      `${countOf(nodes, "node")} for ${formatDuration(duration)} with ${countOf(seeds.length, "seed")}`,
+    );
+}
+
+function runSeeds(scenario: Scenario, isLimited: boolean, onShare: (share: number) => void): PlayResult {
+  const { seeds, duration } = scenario;
+  let earlierEvents = 0;
+  let recording: Uint8Array | undefined;
+  const runs = seeds.map((seed, index) => {
+    const driver = shippedDriver(scenario);
+    const measured = measure(driver);
+    const recorded = index === 0 ? [recorder(driver, seed)] : [];
+    const { events } = run(driver, {
+      seed,
+      probes: [...measured.probes, ...recorded],
+      onProgress(time, _, events) {
+        if (isLimited && earlierEvents + events > unasked.events)
+          throw new TooLarge(`over ${formatCount(unasked.events)} events`);
+        onShare((index + time / duration) / seeds.length);
+      },
+      onGrowth(bytes) {
+        if (isLimited && bytes > unasked.bytes) throw new TooLarge("it needs a lot of memory");
+      },
+    });
+    earlierEvents += events;
+    const result = {
+      seed,
+      fingerprint: measured.fingerprint(),
+      course: measured.course(),
+      measurements: measured.measurements(),
+    };
+    recording ??= recorded[0]?.recording(measured.ages());
+    return result;
+  });
+  return playResultOf(buildReport(scenario, runs), assertDefined(recording));
+}

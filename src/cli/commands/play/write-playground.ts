@@ -1,0 +1,73 @@
+import { readFileSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
+import { deflateSync } from "node:zlib";
+import { UserError } from "../../../kernel/user-error.ts";
+import { html } from "../../../report/html/markup.ts";
+import { packData, renderPage } from "../../../report/html/page.ts";
+import { packageFolder } from "../../../report/package-folder.ts";
+import { exitCode } from "../../../runner/exit-code.ts";
+import { readSource } from "../../../runner/files/load-scenario.ts";
+import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { isFolder } from "../../../runner/files/scenario-files.ts";
+import type { Io } from "../../../runner/io.ts";
+import { defaultScenario } from "../../../scenario/default-scenario.ts";
+import { resolvePath } from "../../../scenario/file-path.ts";
+import { shippedProtocols } from "../../../scenario/protocol/registry.ts";
+import { writeScenario } from "../../../scenario/write.ts";
+import { openFile } from "../open-file.ts";
+import { editedFile, type PlaygroundData, type PlayScenario } from "./messages.ts";
+import { readPlayable } from "./playable.ts";
+
+interface Options {
+  readonly file: string | undefined;
+  readonly out: string;
+  readonly open: boolean;
+}
+
+const firstScenario = defaultScenario
+  .replace("name: default", "name: playground")
+  .replace("nodes: 20", "nodes: 50\n  overlay: grid");
+
+/** Returns the exit code. */
+export async function writePlayground({ file, out, open }: Options, io: Io): Promise<number> {
+  const shown = out.endsWith("/") || isFolder(resolve(io.cwd, out)) ? join(out, "playground.html") : out;
+  if (!/\.html?$/i.test(shown))
+    throw new UserError(`--out: expected a folder, or a name that ends with .html, found ${JSON.stringify(out)}`);
+  const data: PlaygroundData = {
+    ...(file === undefined ? { text: firstScenario, files: [] } : withItsFiles(file, io)),
+    presets: Object.fromEntries(shippedProtocols.map(({ protocol, presets }) => [protocol.name, Object.keys(presets)])),
+  };
+  const built = (name: string) => readFileSync(`${packageFolder}dist/web/${name}`, "utf8");
+  const page = renderPage(built("playground.html"), {
+    title: "playground",
+    kind: "play",
+    body: html`<div id="playground"></div><noscript>The playground needs JavaScript.</noscript>`,
+    data: new Map([
+      ["start", packData(data, {})],
+      ["engine", deflateSync(built("engine.js"))],
+    ]),
+  });
+  const path = resolve(io.cwd, shown);
+  writeReportFile(path, shown, page);
+  io.out(`${shown}\n`);
+  if (open) await openFile(path, io);
+  return exitCode.ok;
+}
+
+/** A scenario that extends another becomes one text, so that the controls can edit all of it. */
+function withItsFiles(named: string, io: Io): PlayScenario {
+  const source = readSource(named, [], io);
+  const { tree } = readPlayable(source);
+  const folder = dirname(resolve(io.cwd, source.file));
+  const pathOf = (path: string, file: string) =>
+    relative(folder, resolve(io.cwd, resolvePath(file, path))).replaceAll("\\", "/");
+  const text = /^extends\s*:/m.test(source.text) ? writeScenario(tree, { comment: [], pathOf }) : source.text;
+  const files = new Map<string, string>();
+  const read = (path: string) => {
+    const content = source.read(resolvePath(source.file, path));
+    files.set(path, content);
+    return content;
+  };
+  readPlayable({ file: editedFile, text, read });
+  return { text, files: [...files] };
+}
