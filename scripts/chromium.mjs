@@ -9,7 +9,10 @@ import { chromium } from "playwright-core";
  * @returns {Promise<import("playwright-core").Browser>}
  */
 export function launchChromium() {
-  const found = (process.env.PATH ?? "").split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync);
+  const found = (process.env.PATH ?? "")
+    .split(delimiter)
+    .map((folder) => join(folder, "chromium"))
+    .find(existsSync);
   const off = ["gpu", "quic", "background-networking", "component-update", "sync"];
   return chromium.launch({
     executablePath: process.env.CHROMIUM ?? found ?? "chromium",

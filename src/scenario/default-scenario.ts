@@ -6,13 +6,14 @@ export const defaultScenario = `name: default
 duration: 20 s
 cluster:
   nodes: 20
+  start: { within: 0 s }
 network:
   sites: { latency: 5 ms }
 workload:
-  - { key: update, size: 100 B, from: 1, every: 2 s }
+  - { key: "update:{node}", size: 100 B, from: all, at: 1 s, every: 10 s, phase: random }
   # Without it, CockroachDB's nodes assume that they are cut off.
   - { key: sentinel, size: 16 B, from: 1, every: 5 s, ttl: 10 s }
 `;
 
 export const defaultsNotice =
-  "no scenario file; the defaults are cluster.nodes=20, network.sites.latency=5ms, duration=20s, and from node 1 an update of 100 B every 2 s and a sentinel every 5 s";
+  "no scenario file; the defaults are cluster.nodes=20, network.sites.latency=5ms, duration=20s; all nodes start at once and publish 100 B every 10 s (validate --print shows the rest)";

@@ -8,7 +8,7 @@ import { colours, font, fontFamily, pictureSize } from "./style.ts";
 /** A picture for Chart.js: an empty chart with heading and legend, in whose area each panel is a chart of its own. */
 export function pageConfig(picture: Picture): ChartConfiguration {
   const entries = legendOf(picture);
-  const [headingSize, noteSize] = (picture.size?.width ?? pictureSize.width) < 900 ? [18, 12] : [22, 15];
+  const [headingSize, noteSize] = (picture.size?.width ?? pictureSize.width) < 900 ? [18, 13] : [22, 15];
   const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontFamily, size, weight });
   return {
     type: "line",
@@ -35,20 +35,14 @@ export function pageConfig(picture: Picture): ChartConfiguration {
         legend: {
           display: entries.length > 0,
           position: "bottom",
-          title: {
-            display: picture.legendTitle !== undefined,
-            text: picture.legendTitle ?? "",
-            color: colours.ink,
-            font: text(15, "bold"),
-          },
           labels: {
-            font: text(15),
+            font: text(noteSize),
             usePointStyle: true,
             // Lines are wide; points would become ovals.
             ...(entries.some(({ radius = 0 }) => radius > 0) ? {} : { pointStyleWidth: 34 }),
-            boxHeight: 12,
-            padding: 14,
-            generateLabels: () => entries.map(legendItem),
+            boxHeight: noteSize - 4,
+            padding: noteSize - 2,
+            generateLabels: () => [...legendTitleOf(picture), ...entries.map(legendItem)],
           },
         },
         tooltip: { enabled: false },
@@ -86,6 +80,13 @@ function fitted(lines: readonly string[], style: string): string[] {
 function legendOf({ panels }: Picture): Curve[] {
   const named = panels.flatMap(({ curves }) => curves).filter(({ label }) => label !== "");
   return named.filter(({ label }, index) => named.findIndex((other) => other.label === label) === index);
+}
+
+/** An entry without a symbol: on a line of its own, the title would pass for that of the axis above it. */
+function legendTitleOf({ legendTitle }: Picture): LegendItem[] {
+  return legendTitle === undefined
+    ? []
+    : [{ text: `${legendTitle}:`, fontColor: colours.guide, pointStyle: false, lineWidth: 0 }];
 }
 
 function legendItem({ label, look, kind, width = 2, radius = 0, area }: Curve): LegendItem {

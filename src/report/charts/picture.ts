@@ -20,7 +20,7 @@ export interface Picture {
   readonly panels: readonly Panel[];
   /** How many panels stand side by side; 1 unless given. */
   readonly columns?: number;
-  /** Above the legend, which has an entry for each label of a curve. */
+  /** Begins the legend, which has an entry for each label of a curve. */
   readonly legendTitle?: string;
 }
 

@@ -25,7 +25,7 @@ interface Options {
 }
 
 const firstScenario = defaultScenario
-  .replace("name: default", "name: playground")
+  .replace("name: default", "name: playground\nprotocol: { preset: cockroach-25.4 }")
   .replace("nodes: 20", "nodes: 50\n  overlay: grid");
 
 /** Returns the exit code. */

@@ -23,3 +23,8 @@ function wordsOf(path: string): string {
     .replace(/\.|(?<=[a-z])(?=[A-Z])/g, " ")
     .toLowerCase();
 }
+
+/** The title of a chart of `y` against `x`. What follows a comma in a metric's label goes into brackets. */
+export function againstTitle(y: string, x: string): string {
+  return `${y.replace(/, (.*)/, " ($1)")} against ${x}`;
+}

@@ -4,7 +4,7 @@ import { categoryLooks, colours, looksOf, maxLines } from "../../../report/chart
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { axisTitle } from "./axis-words.ts";
+import { againstTitle, axisTitle } from "./axis-words.ts";
 import { boundOf, formatBound, meanAt } from "./chart-bounds.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
@@ -57,7 +57,7 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
       labels,
     };
   });
-  const title = `${metric.label} against ${axisTitle(layout.along.axis)}`;
+  const title = againstTitle(metric.label, axisTitle(layout.along.axis));
   const [missing] = drawn.flatMap(({ marks = [] }) => marks);
   return {
     file: name,

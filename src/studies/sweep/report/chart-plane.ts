@@ -4,6 +4,7 @@ import { colours, looksOf } from "../../../report/charts/style.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { againstTitle } from "./axis-words.ts";
 import { formatBound } from "./chart-bounds.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
@@ -46,7 +47,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
   });
   const rest = { ...curveOf(others), kind: "dots" as const, look: { colour: "rgba(120, 120, 120, 0.6)" }, radius: 4 };
   const [time, bytes] = [front.time, front.bytes].map((name) => metricByName.get(name)?.label ?? name);
-  const title = `${bytes} against ${time}`;
+  const title = againstTitle(bytes ?? "", time ?? "");
   const missing = points.length - spots.length;
   const varied = sweep.axes.filter(({ levels }) => levels.length > 1);
   const limits = { x: limitsOn(sweep, front.time), y: limitsOn(sweep, front.bytes) };

@@ -1,5 +1,6 @@
 import type { Picture } from "../../../report/charts/picture.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { axisTitle } from "./axis-words.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { planePicture } from "./chart-plane.ts";
@@ -17,5 +18,8 @@ export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const ofMetrics = shownMetrics(analysis.sweep).map((name) => draw(analysis, name));
   const curves = pointsPicture(analysis);
   const first = sizeAxisOf(analysis.sweep.axes) === null ? [curves, ...ofMetrics] : [...ofMetrics, curves];
-  return [...first, planePicture(analysis)].filter((picture) => picture !== null);
+  const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisTitle(axis) }));
+  return [...first, planePicture({ ...analysis, sweep: { ...analysis.sweep, axes } })].filter(
+    (picture) => picture !== null,
+  );
 }

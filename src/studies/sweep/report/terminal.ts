@@ -155,7 +155,12 @@ function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
 function withoutGrowthBySize(analysis: SweepAnalysis): SweepAnalysis {
   const size = sizeAxisOf(analysis.sweep.axes)?.axis;
   const isOther = ({ axis }: { readonly axis: number }) => axis !== size;
-  return { ...analysis, growths: analysis.growths.filter(isOther), differences: analysis.differences.filter(isOther) };
+  return {
+    ...analysis,
+    front: null,
+    growths: analysis.growths.filter(isOther),
+    differences: analysis.differences.filter(isOther),
+  };
 }
 
 function conclusions(analysis: SweepAnalysis, width: number): string[] {
