@@ -78,7 +78,8 @@ export async function bundle(digest) {
   const node = build({
     ...common,
     input: { gossip: "src/node/index.ts" },
-    output: { chunkFileNames: `gossip-[name].${digest}.js`, comments: false },
+    // protobufjs tries `require("fs")`, which the node does not need. The polyfill would crash a CommonJS bundle.
+    output: { polyfillRequire: false, chunkFileNames: `gossip-[name].${digest}.js`, comments: false },
   });
   const built = await Promise.all([program, simulation, node]);
   const chunks = built.flatMap(({ output }) => output.filter((file) => file.type === "chunk"));

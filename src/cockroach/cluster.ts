@@ -1,3 +1,4 @@
+import { lives } from "../gossip/extension/life.ts";
 import type { Gossip } from "../gossip/gossip.ts";
 import type { Dialect } from "../gossip/info.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
@@ -12,10 +13,12 @@ import type { Scheduler } from "../kernel/scheduler.ts";
 import { second, type Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { NetworkOptions } from "../network/network.ts";
+import { isRetained } from "../node/app/store/retention.ts";
 import { founderOf } from "../scenario/cluster/founder.ts";
 import { tiersOfGroups } from "../scenario/cluster/placeholders.ts";
 import { clusterRelease, upgraded } from "../scenario/cockroach/group-releases.ts";
 import { workloadKeys } from "../scenario/cockroach/keys.ts";
+import { isLibraryCluster } from "../scenario/cockroach/library-defaults.ts";
 import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
 import { cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -90,6 +93,8 @@ export class CockroachCluster implements AppWorld {
   /** Null while messages travel as records. */
   readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
   readonly #compressedLength: ((payload: unknown) => number) | null;
+  /** Library nodes describe themselves once they have joined. */
+  readonly #isLibrary: boolean;
   readonly #app: AppCode | undefined;
   readonly #createNode: Outside["createNode"];
 
@@ -119,6 +124,7 @@ export class CockroachCluster implements AppWorld {
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
     this.#createNode = outside?.createNode ?? ((host, options) => new CockroachNode(host, options));
     this.#app = app;
+    this.#isLibrary = isLibraryCluster(scenario);
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
     this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);
@@ -163,6 +169,7 @@ export class CockroachCluster implements AppWorld {
       resolve: this.#endpointAt,
       gossip: software.protocol,
       policy: this.#policyOf(id, software.protocol),
+      extension: this.#app && { life: machine.life % lives, isRetained },
       records: this.#records,
       codec: this.#codecs?.[software.protocol.dialect] ?? null,
       compressedLength: this.#compressedLength,
@@ -273,7 +280,7 @@ export class CockroachCluster implements AppWorld {
   /** A node that has its id describes itself, and the founder its cluster. */
   #introduce(machine: Machine, node: CockroachNode): void {
     const { id, place } = machine;
-    if (this.descriptors) node.gossip.setNodeDescriptor(this.#descriptor(id));
+    if (this.descriptors && !this.#isLibrary) node.gossip.setNodeDescriptor(this.#descriptor(id));
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }

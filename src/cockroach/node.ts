@@ -9,6 +9,7 @@ import type {
   Scheduling,
   ServerStream,
 } from "../gossip/environment.ts";
+import type { ExtensionSettings } from "../gossip/extension/extension.ts";
 import { Gossip } from "../gossip/gossip.ts";
 import type { Info } from "../gossip/info.ts";
 import type { BootstrapStorage } from "../gossip/peers/bootstrap-addresses.ts";
@@ -41,6 +42,8 @@ export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compre
   readonly resolve: (address: string) => Endpoint | null;
   readonly gossip: GossipOptions;
   readonly policy: PolicyFactory;
+  /** Only where an application runs. */
+  readonly extension?: ExtensionSettings | undefined;
   /** What outlives the node's process; null: nothing does. */
   readonly storage: BootstrapStorage | null;
   readonly onConnected: () => void;
@@ -91,6 +94,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
       clusterId: options.clusterId,
       options: options.gossip,
       policy: options.policy,
+      extension: options.extension,
       environment: this,
       records: options.records,
       observer: this,

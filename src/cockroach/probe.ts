@@ -29,5 +29,10 @@ export interface TracedGossip extends OverlayNode {
     readonly incoming: PeerSlots;
     connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];
   };
-  readonly store: { readonly highWater: { get(nodeId: number): Stamp } };
+  /** Null unless an application runs on the node. */
+  readonly extension: object | null;
+  readonly store: {
+    readonly highWater: { get(nodeId: number): Stamp };
+    peek(key: string, now: Stamp): Info | undefined;
+  };
 }

@@ -1,4 +1,5 @@
 import type { ServerStream, ServerStreamHandler } from "./environment.ts";
+import type { Extension } from "./extension/extension.ts";
 import { Info } from "./info.ts";
 import { clientsKey, nodeKey, sentinelKey, systemConfigKey } from "./keys.ts";
 import { type NewInfo, NodeServices } from "./node-services.ts";
@@ -173,6 +174,20 @@ export class Gossip {
   setBootstrapAddresses(addresses: readonly string[]): void {
     this.#node.bootstrap.relearnResolvers(addresses);
     this.#node.bootstrap.turnToLast();
+  }
+
+  /** Forgets the stamps and addresses of nodes of which the store holds no info. */
+  forgetUnusedIds(): void {
+    this.#node.forgetUnusedIds();
+  }
+
+  get hasCallbacksWaiting(): boolean {
+    return this.#node.hasCallbacksWaiting;
+  }
+
+  /** Null unless this is a library node. */
+  get extension(): Extension | null {
+    return this.#node.extension;
   }
 
   /** Nodes that never count as the most distant one, such as those that are known to be dead. */

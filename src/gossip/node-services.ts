@@ -1,4 +1,5 @@
 import type { DialCause, Environment, Observer } from "./environment.ts";
+import { Extension } from "./extension/extension.ts";
 import { clientsKey, clusterIdKey, nodeKey, sentinelKey } from "./keys.ts";
 import { AddressBook, type AddressBookNode, parseNode } from "./peers/address-book.ts";
 import { Bootstrap, type BootstrapNode } from "./peers/bootstrap.ts";
@@ -34,6 +35,8 @@ export interface NewInfo {
   readonly ttl: number;
   /** The time of the value, by which it replaces others of its key (S4); by default now. */
   readonly time?: Stamp;
+  /** Takes the place of `ttl`. */
+  readonly expiry?: Stamp;
 }
 
 /**
@@ -50,6 +53,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   readonly options: GossipOptions;
   readonly environment: Environment;
   readonly observer: Observer | null;
+  readonly extension: Extension | null;
   readonly policy: Policy;
   readonly links: LinkReview | null;
   readonly records: Records;
@@ -82,6 +86,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     this.environment = environment;
     this.observer = observer;
     this.#settings = settings;
+    this.extension = settings.extension === undefined ? null : new Extension();
     this.records = settings.records ?? new Records();
     const { matchers, addresses } = this.records;
     this.#callbacks = new Callbacks({
@@ -99,6 +104,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
       dialect: options.dialect,
       deletesOnGet: options.deletesOnGet,
       ownMayBeDistant: options.ownMayBeDistant,
+      extension: settings.extension,
       ratchetsClock: options.ratchetsClock,
       rng: environment,
       observer,
@@ -147,8 +153,8 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
    */
   publish(infos: readonly NewInfo[]): boolean {
     let added = true;
-    for (const { key, data, ttl, time } of infos) {
-      const info = this.store.newInfo(key, data, ttl, time);
+    for (const { key, data, ttl, time, expiry } of infos) {
+      const info = this.store.newInfo(key, data, ttl, time, expiry);
       if (this.store.add(info)) this.#signalConnected();
       else added = false;
     }
@@ -173,11 +179,31 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
     client.start();
   }
 
+  get hasCallbacksWaiting(): boolean {
+    return this.#callbacks.areWaiting;
+  }
+
+  hasSentinel(): boolean {
+    return this.extension?.hooks?.hasSentinel() ?? this.store.get(sentinelKey) !== undefined;
+  }
+
+  forgetUnusedIds(): void {
+    const used = new Set(this.store.infos().map(({ nodeId }) => nodeId)).add(this.nodeId);
+    for (const part of [this.store.highWater, this.server, ...this.clients]) part.keepOnly(used);
+    const known = this.addressBook.keepOnly(used).filter(({ address }) => address !== this.address);
+    // The nodes of a simulation share their addresses, of which there are no new ones.
+    if (this.#settings.records !== undefined) return;
+    this.breakers.clear();
+    this.records.addresses.clear();
+    this.bootstrapAddresses.cleanUp(known);
+    this.bootstrap.relearnResolvers(this.bootstrap.resolvers);
+  }
+
   /** Q1, Q2: a node without connections or without the sentinel is stalled, and looks for peers again. */
   checkStatus(): void {
     const orphaned = this.outgoing.size + this.server.incoming.size === 0;
     const alone = !this.options.stallsAlone && this.bootstrapAddresses.size === 0;
-    const stalled = (orphaned && !alone) || this.store.get(sentinelKey) === undefined;
+    const stalled = (orphaned && !alone) || !this.hasSentinel();
     if (stalled) {
       if (this.bootstrap.hasResolvers) this.bootstrap.signalStalled();
     } else {
@@ -256,6 +282,7 @@ export class NodeServices implements ClientNode, AddressBookNode, BootstrapNode,
   }
 
   mayBootstrapAt(address: string): boolean {
+    if (this.extension !== null && (this.isDialled(address) || this.server.isConnected(address))) return false;
     if (this.policy.bootstrapsAt?.(address) === false) return false;
     return this.options.dialsUnresolved !== undefined || this.environment.resolves(address);
   }

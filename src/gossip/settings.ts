@@ -1,4 +1,5 @@
 import type { Environment, Observer } from "./environment.ts";
+import type { ExtensionSettings } from "./extension/extension.ts";
 import type { PolicyFactory } from "./policy/policy.ts";
 import type { GossipOptions } from "./releases/options.ts";
 import type { Records } from "./store/records/records.ts";
@@ -20,6 +21,8 @@ export interface GossipSettings {
   readonly options: GossipOptions;
   /** Whom the node connects to and admits, and when it sends. By default, CockroachDB's own policy. */
   readonly policy?: PolicyFactory | undefined;
+  /** Only a library node has it. */
+  readonly extension?: ExtensionSettings | undefined;
   readonly environment: Environment;
   /** Shared by the nodes of a simulation. By default the node has its own. */
   readonly records?: Records;

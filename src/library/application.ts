@@ -1,5 +1,6 @@
 import { mustBeFunction } from "../node/app/listeners.ts";
 import { defaultFailureTimeout } from "../node/app/platform.ts";
+import { withLibraryDefaults } from "../scenario/cockroach/library-defaults.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf, mapApplication } from "../scenario/workload/settings.ts";
@@ -11,6 +12,6 @@ export function withApplication(caller: string, scenario: Scenario, { app }: { r
   mustBeFunction(`${caller}: app`, app);
   if (item !== undefined) return mapApplication(scenario, () => ({ ...item, module: null }));
   const added = { module: null, keys: ["*"], options: {}, failureTimeout: defaultFailureTimeout };
-  const whole = { ...scenario, workload: [...scenario.workload, added] };
+  const whole = withLibraryDefaults({ ...scenario, workload: [...scenario.workload, added] });
   return { ...whole, remarks: remarksOn(whole) };
 }

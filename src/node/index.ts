@@ -15,7 +15,15 @@ export type { StartOptions };
 /** A node on a real network. */
 export interface Gossip extends GossipNode {
   ready(options?: { readonly timeout?: TimeSpan }): Promise<void>;
-  /** Resolves when no socket or timer of the node is left. */
+  /**
+   * Replaces the certificates of a node that was started with `tls`. Open connections stay. Throws, and keeps the old
+   * ones, if the new ones cannot be used.
+   *
+   * @example
+   * node.setTls({ ca, cert: await readFile("node.crt"), key: await readFile("node.key") });
+   */
+  setTls(tls: NonNullable<StartOptions["tls"]>): void;
+  /** Resolves when a peer has confirmed the last writes or cannot, and no socket or timer of the node is left. */
   stop(): Promise<void>;
   /**
    * Starts an application on this node, with the process's clock and random numbers. Throws what the application
@@ -29,6 +37,10 @@ export const Gossip = {
   /**
    * Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot
    * listen.
+   *
+   * @example
+   * const node = await Gossip.start({ listen: "127.0.0.1:7947", join: ["127.0.0.1:7946"] });
+   * await node.ready();
    */
   async start(options: StartOptions = {}): Promise<Gossip> {
     return RealNode.start(settingsFrom(options));

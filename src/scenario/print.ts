@@ -1,5 +1,6 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { startDefaults } from "./cluster/cluster.ts";
+import { libraryDefaultsAt } from "./cockroach/library-defaults.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
 import { resolvePath } from "./file-path.ts";
@@ -143,14 +144,17 @@ function lateDefaults(
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
-  if (path === "cluster.start" && rules.assignsIds) return lateStart(given, writtenAt(tree, ["cluster", "overlay"]));
+  const ofLibrary = libraryDefaultsAt(path, scenario);
+  if (path === "cluster.start" && ofLibrary === null && rules.assignsIds)
+    return lateStart(given, writtenAt(tree, ["cluster", "overlay"]));
   if (path === "network.sites" && !keys.has("rtt") && !keys.has("table"))
     return byDefault("names", [defaults.siteName]);
   const { preset } = scenario.protocol;
   const supplied =
-    path === "protocol"
+    ofLibrary ??
+    (path === "protocol"
       ? { preset, options: shippedIn(scenario)?.presets[preset]?.options ?? {} }
-      : rules.supplied(path, scenario);
+      : rules.supplied(path, scenario));
   if (supplied === null) return new Map();
   const options = writtenOptions(supplied.options, path.replace("[]", ".0").split("."));
   return new Map([...options].map(([key, value]) => [key, { value, origin: supplied.preset }]));

@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import { isRetained } from "../../node/app/store/retention.ts";
 import { type RecoveryDeadline, spread } from "../../scenario/cockroach/recovery.ts";
 import type { CockroachProbe } from "../probe.ts";
 import type { Ledger, LedgerEntry, NodeRecord, StreamDirection } from "./ledger.ts";
@@ -25,12 +26,12 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
     if (time < next) return;
     next = time + pause;
     if (missing !== null) missing = whatIsMissing(ledger, time);
-    if (!hasOtherPolicy(ledger) || partsOf(ledger).length <= 1) togetherAt = time;
+    if (!hasOtherPolicy(ledger) || connectedParts(ledger).length <= 1) togetherAt = time;
   };
 
   /** Whether a stream between two of the remaining parts was culled a moment ago. */
   const isJustCulled = (time: number) => {
-    const parts = partsOf(ledger);
+    const parts = connectedParts(ledger);
     const part = (id: number) => parts.find((members) => members.includes(id));
     return culls.some((cull) => time - cull.time < wayBack && part(cull.from) !== part(cull.to));
   };
@@ -58,20 +59,22 @@ function hasOtherPolicy({ nodes }: Ledger): boolean {
   return [...nodes.values()].some(({ state }) => state.policyName !== null);
 }
 
-function partsOf({ nodes, streams }: Ledger): number[][] {
+export function connectedParts({ nodes, streams }: Ledger): number[][] {
   const edges = [...streams.values()].filter(({ ends }) => ends.every((end) => end?.isOpen));
   return components([...nodes.values()], edges);
 }
 
 function whatIsMissing(ledger: Ledger, time: number): string | null {
   const nodes = [...ledger.nodes.values()];
-  const parts = partsOf(ledger);
+  const parts = connectedParts(ledger);
   if (parts.length > 1) return `no streams connect ${parts.map((part) => `{${part.join(" ")}}`).join(" and ")}`;
   for (const node of nodes) {
     for (const { id } of nodes) {
       if (node.held(`node:${id}`, time) === null) return `node ${node.id} does not know node ${id}`;
     }
     for (const [key, versions] of ledger.versions) {
+      // agreement.ts judges these.
+      if (node.isLibrary && versions.some(({ info }) => isRetained(info.record))) continue;
       const due = newestDue(time - spread, versions);
       if (due === null || hasSeen(node, due)) continue;
       if (!mayLack(ledger, time, node, versions, due) && !isUnderWay(ledger, due)) {

@@ -1,8 +1,11 @@
 import type { Duration, Time } from "../../kernel/time.ts";
+import { isLibraryCluster } from "../../scenario/cockroach/library-defaults.ts";
 import { recoveryOf } from "../../scenario/cockroach/recovery.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { BrokenInvariant } from "../../simulation/traced.ts";
 import type { CockroachProbe } from "../probe.ts";
+import { agreement } from "./agreement.ts";
 import { convergence } from "./convergence.ts";
 import { Ledger } from "./ledger.ts";
 import { OverlayChecks } from "./overlay-checks.ts";
@@ -40,7 +43,10 @@ export function invariantsProbe(scenario: Scenario): {
   const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
   const probes = [
     watch(ledger, fixed),
-    ...(invariants === "converge" ? [convergence(ledger, recoveryOf(scenario))] : []),
+    ...(invariants === "converge" && applicationOf(scenario) !== undefined
+      ? [agreement(ledger, isLibraryCluster(scenario))]
+      : []),
+    ...(invariants === "converge" && !isLibraryCluster(scenario) ? [convergence(ledger, recoveryOf(scenario))] : []),
   ];
   return { probes: probes.map(guarded), broken: () => broken };
 }

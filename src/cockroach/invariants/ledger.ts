@@ -65,6 +65,11 @@ export class NodeRecord {
     this.resumedAt = options.upSince;
   }
 
+  /** A library node orders values itself, retains expired infos, splits deltas, and forgets ids. */
+  get isLibrary(): boolean {
+    return Boolean(this.state.extension);
+  }
+
   /** Its clock shows at most so much more than the true time. */
   get lead(): number {
     return clockLead + this.skew;
@@ -252,6 +257,6 @@ export class StreamRecord {
 
 export function raise(stamps: Map<number, number>, entries: Iterable<readonly [number, number]>): void {
   for (const [nodeId, stamp] of entries) {
-    if (nodeId !== 0 && stamp > (stamps.get(nodeId) ?? Number.NEGATIVE_INFINITY)) stamps.set(nodeId, stamp);
+    if (nodeId > 0 && stamp > (stamps.get(nodeId) ?? Number.NEGATIVE_INFINITY)) stamps.set(nodeId, stamp);
   }
 }

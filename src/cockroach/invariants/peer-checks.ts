@@ -132,7 +132,7 @@ export class PeerChecks {
     const since = Math.max(this.#unfollowed.get(node)?.[0] ?? time, node.resumedAt);
     must(time - since < node.grace, "follows forwards", () => `none since ${seconds(since)} ${at} (M2)`);
     if (this.#overlay !== null) this.#overlay.check(time, node);
-    else if (node.state.policyName === null) this.#checkLimits(time, node, at);
+    else if (node.state.policyName === null && !node.isLibrary) this.#checkLimits(time, node, at);
     this.#checkLoopback(time, node, clients);
     this.#checkEnded(time, node, clients.length);
     if (node.memberSince === null) return;
@@ -208,7 +208,7 @@ export class PeerChecks {
       if (ttlStamp > time + node.lead) origins.get(peerId)?.add(nodeId);
     }
     // Which infos have expired depends on its clock.
-    if (node.skew > 0) return;
+    if (node.skew > 0 || node.isLibrary) return;
     const least = Math.min(...[...origins.values()].map(({ size }) => size));
     must(
       origins.size === 0 ? culled === 0 : origins.get(culled)?.size === least,
@@ -222,7 +222,7 @@ export class PeerChecks {
     const { address, cause } = event;
     if (cause === "bootstrap") {
       const sentinel = node.held("sentinel", time + node.lead);
-      const needed = outgoing.size === 1 || sentinel === null;
+      const needed = outgoing.size === 1 || sentinel === null || node.isLibrary;
       must(
         needed,
         "bootstraps only when needed",

@@ -58,7 +58,7 @@ export class StreamChecks {
     const isDue = node.state.policyName !== null && direction.announced === null && message.kind !== "response-forward";
     must(isDue === (announced !== undefined), "announces its policy", () => `a ${message.kind} over ${stream} (P1)`);
     direction.announced ??= announced ?? null;
-    return stamps.filter(([nodeId]) => nodeId !== 0);
+    return stamps.filter(([nodeId]) => nodeId > 0);
   }
 
   received(time: number, node: NodeRecord, message: Message, end: TracedStreamEnd): void {
@@ -124,9 +124,10 @@ export class StreamChecks {
       const since = time - node.grace - node.state.options.batchDelay - node.state.longestWait;
       // A client may take a second before it begins (L3).
       if (taken === null || taken > since - second || stream.mustEnd !== null) return;
-      if ((inFlight[0]?.time ?? since) < since) continue;
+      if ((inFlight[0]?.time ?? since) < since || (node.isLibrary && inFlight.length > 0)) continue;
       for (const info of node.infos.values()) {
         if (info.ttlStamp <= time + node.lead || assertDefined(node.storedAt.get(info.key)) > since) continue;
+        if (node.isLibrary && node.state.store.peek(info.key, never) === undefined) continue;
         const isSaid = infos.has(nameOf(info)) || info.originStamp <= (view.get(info.nodeId) ?? never);
         must(
           isSaid,
@@ -178,7 +179,7 @@ export class StreamChecks {
     // A shared link also has heartbeats, and the identity only once (P4).
     const isShared = stream.isShared(0) && node.state.pacesLinks;
     must(
-      isFirst === (delta.length === 0) || (isShared && !isFirst),
+      isFirst === (delta.length === 0) || ((isShared || node.isLibrary) && !isFirst),
       "no empty delta",
       () => `${kind} of ${delta.length} infos over ${stream} (L1, L4)`,
     );
@@ -200,7 +201,8 @@ export class StreamChecks {
     const nothing = kind === "response-ack" || kind === "response-forward";
     must(!nothing || delta.length === 0, "no delta", () => `in a ${kind} over ${stream} (V4)`);
     const isHeartbeat = kind === "response-delta" && stream.isShared(1) && node.state.pacesLinks;
-    const mayBeEmpty = nothing || isHeartbeat || (kind === "response-first" && node.state.options.emptyFirstReply);
+    const mayBeEmpty =
+      nothing || isHeartbeat || node.isLibrary || (kind === "response-first" && node.state.options.emptyFirstReply);
     must(mayBeEmpty || delta.length > 0, "no empty delta", () => `${kind} over ${stream} (V3)`);
     must((kind === "response-forward") === (alternate !== null), "forward", () => `${kind} over ${stream}`);
     if (kind === "response-ack") {
@@ -244,12 +246,17 @@ export class StreamChecks {
       const held = node.infos.get(info.key);
       const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
       must(isHeld, "sends what it holds", () => `${info.key} in a ${where()}`);
-      must(info.ttlStamp > time - node.skew, "sends nothing expired", () => `${info.key} in a ${where()} (S6)`);
+      must(
+        node.isLibrary || info.ttlStamp > time - node.skew,
+        "sends nothing expired",
+        () => `${info.key} in a ${where()} (S6)`,
+      );
       const name = nameOf(info);
       must(!ratchet || !direction.infos.has(name), "ratchet", () => `${info.key} twice in a ${where()} (V3, L4)`);
       direction.infos.add(name);
     }
-    for (const info of node.infos.values()) {
+    // A library node may split a delta, so only the end of the run shows whether it has sent everything.
+    for (const info of node.isLibrary ? [] : node.infos.values()) {
       if (info.ttlStamp <= time + node.lead) continue;
       const due = info.originStamp > (direction.view.get(info.nodeId) ?? never) || (marks && isMarker(info));
       must(
@@ -278,7 +285,7 @@ export class StreamChecks {
       );
       told.set(nodeId, stamp);
     }
-    if (stream.isShared(side) && node.state.pacesLinks) {
+    if (node.isLibrary || (stream.isShared(side) && node.state.pacesLinks)) {
       const areOwn = stamps.every(([nodeId, stamp]) => node.stamps.get(nodeId) === stamp);
       must(areOwn, "own stamps", () => `${where()} tells others than node ${node.id} has (P4)`);
       return;

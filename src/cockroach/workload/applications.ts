@@ -1,13 +1,11 @@
-import { sentinelKey } from "../../gossip/keys.ts";
 import type { Random } from "../../kernel/random.ts";
 import { AppNode } from "../../node/app/app-node.ts";
 import type { App, AppOptions } from "../../node/app/interface.ts";
 import { asError } from "../../node/app/listeners.ts";
 import { type Platform, timingOf } from "../../node/app/platform.ts";
 import { runApp } from "../../node/app/run-app.ts";
-import { workloadKeys } from "../../scenario/cockroach/keys.ts";
+import { isLibraryCluster } from "../../scenario/cockroach/library-defaults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { fitsAny } from "../../scenario/workload/published-keys.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
 import type { CodeMoment } from "../../simulation/hosted/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
@@ -45,13 +43,12 @@ export class Applications implements Workload {
   readonly #running = new Map<number, AppNode>();
 
   constructor(item: ApplicationItem, code: AppCode, random: Random, world: AppWorld, scenario: Scenario) {
-    const others = scenario.workload.filter((other) => other !== item);
     this.#item = item;
     this.#code = code;
     this.#random = random;
     this.#world = world;
     this.#cluster = {
-      isGuest: fitsAny(sentinelKey, workloadKeys({ ...scenario, workload: others })),
+      isGuest: !isLibraryCluster(scenario),
       hasFixedOverlay: scenario.cluster.overlay !== undefined,
     };
   }

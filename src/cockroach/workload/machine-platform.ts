@@ -2,7 +2,7 @@ import type { Gossip } from "../../gossip/gossip.ts";
 import type { NewInfo } from "../../gossip/node-services.ts";
 import type { Stamp } from "../../gossip/stamp.ts";
 import type { Random } from "../../kernel/random.ts";
-import { type Duration, millisecond } from "../../kernel/time.ts";
+import type { Duration } from "../../kernel/time.ts";
 import type { Cancel } from "../../node/app/interface.ts";
 import type { Platform, Timing } from "../../node/app/platform.ts";
 import type { Machine } from "../../simulation/machine.ts";
@@ -33,7 +33,10 @@ export class MachinePlatform implements Platform {
   readonly address: string;
   readonly join: readonly string[];
   /** A simulated machine keeps its bootstrap addresses by itself (`host.persistAddresses`). */
-  readonly remembered = [];
+  readonly remembered: readonly string[];
+  readonly isResolving = false;
+  readonly isLegacy = false;
+  readonly hasFixedOverlay: boolean;
   readonly founds: boolean;
   readonly timing: Timing;
   readonly tieBreaker: number;
@@ -50,6 +53,8 @@ export class MachinePlatform implements Platform {
     this.id = node.id;
     this.address = node.options.address;
     this.join = node.joinAddresses;
+    this.remembered = node.options.storage?.read() ?? [];
+    this.hasFixedOverlay = options.hasFixedOverlay;
     this.founds = options.founds;
     this.timing = options.timing;
     this.tieBreaker = node.id;
@@ -71,6 +76,8 @@ export class MachinePlatform implements Platform {
 
   after(delay: Duration, action: () => void): Cancel {
     const { node } = this.#options;
+    // No run lasts that long, but a time to live may.
+    if (node.scheduler.now + delay > Number.MAX_SAFE_INTEGER) return () => {};
     // The job may be waiting for the processor when the timer is cancelled.
     let pending: (() => void) | null = action;
     const timer = node.scheduler.schedule(Math.round(delay), () => node.wakeUp(() => pending?.()), node.id);
@@ -117,7 +124,7 @@ export class MachinePlatform implements Platform {
   }
 
   exit(done: () => void): void {
-    this.after(this.gossip.options.batchDelay + flushTime, () => {
+    this.after(0, () => {
       const { machine, node } = this.#options;
       done();
       // Not from within a job of the process that ends.
@@ -125,7 +132,11 @@ export class MachinePlatform implements Platform {
     });
   }
 
-  // The world gives out ids, and publishes the first descriptor.
+  admitted(): void {
+    if (!this.isGuest()) this.describe();
+  }
+
+  // The world gives out ids.
 
   foreignOwner(): null {
     return null;
@@ -135,12 +146,10 @@ export class MachinePlatform implements Platform {
     return null;
   }
 
-  admitted(): void {}
+  warn(): void {}
 
   remember(): void {}
 }
-
-const flushTime: Duration = 30 * millisecond;
 
 const noPromises =
   "the application or one of its callbacks is async, and would resume only after the run; use node.ready().then(…), host.after and host.every";

@@ -40,6 +40,12 @@ export class AddressBook {
     return this.#descriptors.ids();
   }
 
+  /** Forgets all other nodes, and returns the descriptors that are left. */
+  keepOnly(nodeIds: ReadonlySet<number>): NodeDescriptor[] {
+    for (const nodeId of this.nodeIds()) if (!nodeIds.has(nodeId)) this.#forget(nodeId);
+    return this.nodeIds().map((nodeId) => this.descriptorOf(nodeId));
+  }
+
   cached(nodeId: number): NodeDescriptor | undefined {
     return this.#descriptors.get(nodeId);
   }

@@ -7,6 +7,11 @@
 export class AddressIndex {
   readonly #indices = new Map<string, number>();
 
+  /** Everything that is kept by these numbers has to be rebuilt. */
+  clear(): void {
+    this.#indices.clear();
+  }
+
   of(address: string): number {
     let index = this.#indices.get(address);
     if (index === undefined) {

@@ -39,6 +39,10 @@ export class Bootstrap implements Loops {
     this.#loop = options.environment.activity(this, null);
   }
 
+  get resolvers(): readonly string[] {
+    return this.#resolvers;
+  }
+
   get hasResolvers(): boolean {
     return this.#resolvers.length > 0;
   }

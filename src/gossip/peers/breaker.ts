@@ -15,6 +15,10 @@ export class Breakers {
     return this.#tripped?.get(address)?.isReady(now) ?? true;
   }
 
+  clear(): void {
+    this.#tripped = null;
+  }
+
   succeeded(address: string): void {
     this.#tripped?.delete(address);
   }

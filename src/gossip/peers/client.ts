@@ -1,4 +1,5 @@
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "../environment.ts";
+import type { LinkOwner } from "../extension/extended-link.ts";
 import type { LinkFacts } from "../policy/link-policy.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
@@ -42,7 +43,7 @@ export const loopback = "loopback";
  *
  * Rules: L1 to L7.
  */
-export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandler {
+export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandler, LinkOwner {
   readonly address: string;
   /** As `Environment.elapsed`. */
   readonly since: number;
@@ -72,12 +73,28 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#node = node;
     this.address = address;
     this.since = node.environment.elapsed();
-    this.#link = new PeerLink(node, this.metrics);
+    this.#link = new PeerLink(node, this.metrics, this);
   }
 
   /** The stream as a policy with a name sees it; null under any other. */
   get link(): LinkFacts | null {
     return this.#link.facts;
+  }
+
+  get stream(): ClientStream | null {
+    return this.#stream;
+  }
+
+  get dialled(): string {
+    return this.address;
+  }
+
+  hangUp(reason: string): void {
+    this.close(reason);
+  }
+
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    if (!this.#ended) this.#link.keepOnly(nodeIds);
   }
 
   /** Dials, unless a breaker is open (L1). */
@@ -100,7 +117,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     breakers.succeeded(this.address);
     // A client that was closed while it dialled may still get to send this.
     const isLate = this.#ended;
-    const link = isLate ? new PeerLink<Request>(this.#node, this.metrics) : this.#link;
+    const link = isLate ? new PeerLink<Request>(this.#node, this.metrics, this) : this.#link;
     link.send(this.#stream, "request-first");
     if (isLate) link.close();
     if (options.firstSend === "at-once") this.#startSending();
@@ -217,15 +234,15 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
   }
 
   /** Frees its records, once. */
-  dispose(): void {
-    if (!this.#ended) this.#link.close();
+  dispose(reason: string | null = null): void {
+    if (!this.#ended) this.#link.close(reason);
     this.#ended = true;
   }
 
   /** The stream is over, or never came up (L6). */
   #end(reason: string): void {
     if (this.#ended) return;
-    this.dispose();
+    this.dispose(reason);
     const { breakers, environment, observer } = this.#node;
     if (!this.#cameUp && this.#stream !== null && this.#node.probingBreakers === null)
       breakers.failed(this.address, environment.elapsed(), environment.uniform());

@@ -1,4 +1,5 @@
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "../environment.ts";
+import type { LinkOwner } from "../extension/extended-link.ts";
 import type { GossipOptions } from "../releases/options.ts";
 import { sameBytes } from "../same-bytes.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
@@ -73,6 +74,10 @@ export class Server implements Sleeper {
     if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
   }
 
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    for (const stream of this.#streams) stream.keepOnly(nodeIds);
+  }
+
   stop(): void {
     for (const stream of this.#streams) stream.stop();
   }
@@ -83,7 +88,7 @@ export class Server implements Sleeper {
 }
 
 /** The two loops of a stream: a sender of new infos, and a receiver that handles and acknowledges Requests. */
-class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
+class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, LinkOwner {
   readonly #server: Server;
   readonly #options: GossipOptions;
   readonly #stream: ServerStream;
@@ -103,9 +108,25 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
     this.#server = server;
     this.#options = options;
     this.#stream = stream;
-    this.#link = new PeerLink(server.node, server.metrics);
+    this.#link = new PeerLink(server.node, server.metrics, this);
     this.#sender = environment.activity(this, stream);
     this.#receiver = environment.activity(this, stream);
+  }
+
+  get stream(): ServerStream {
+    return this.#stream;
+  }
+
+  get dialled(): null {
+    return null;
+  }
+
+  hangUp(reason: string): void {
+    this.#end(reason);
+  }
+
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    if (!this.#ended) this.#link.keepOnly(nodeIds);
   }
 
   received(request: Request): void {
@@ -119,21 +140,22 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
     }
   }
 
-  closed(): void {
-    this.dispose();
+  closed(reason: string | null): void {
+    this.dispose(reason);
     this.stop();
     this.#server.ended(this);
     if (this.#admitted !== null) {
       this.#server.release(this.#admitted);
       this.#server.node.observer?.connection({ type: "left", peerId: this.#admitted.peerId });
+      this.#admitted = null;
     }
   }
 
   /** Frees its records, once. */
-  dispose(): void {
+  dispose(reason: string | null = null): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#link.close();
+    this.#link.close(reason);
   }
 
   wakeSender(): void {
@@ -239,7 +261,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler {
 
   #end(reason: string): void {
     this.#stream.close(reason);
-    this.closed();
+    this.closed(reason);
   }
 }
 

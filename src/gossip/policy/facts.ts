@@ -1,5 +1,5 @@
 import type { Environment } from "../environment.ts";
-import { nodeKey, sentinelKey } from "../keys.ts";
+import { nodeKey } from "../keys.ts";
 import type { AddressBook } from "../peers/address-book.ts";
 import type { NodeSet } from "../peers/node-set.ts";
 import type { GossipOptions } from "../releases/options.ts";
@@ -18,6 +18,7 @@ interface Source {
   readonly outgoing: NodeSet;
   readonly server: { readonly incoming: NodeSet; connectedNodes(): readonly Peer[] };
   readonly avoids: ((nodeId: number) => boolean) | null;
+  hasSentinel(): boolean;
   isDialled(address: string): boolean;
   addressOf(nodeId: number): string | null;
 }
@@ -96,7 +97,7 @@ export class Facts implements NodeFacts {
   }
 
   hasSentinel(): boolean {
-    return this.#node.store.get(sentinelKey) !== undefined;
+    return this.#node.hasSentinel();
   }
 
   mostHops(): number {

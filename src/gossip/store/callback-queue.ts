@@ -91,6 +91,10 @@ export class CallbackQueue implements Loops {
     if (this.#size > 0 && !this.#isBusy()) this.#worker.signal();
   }
 
+  get isDue(): boolean {
+    return this.#size > 0 && !this.#isBusy();
+  }
+
   stop(): void {
     this.#worker.stop();
   }

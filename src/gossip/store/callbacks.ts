@@ -143,6 +143,11 @@ export class Callbacks {
     for (const queue of this.#ownQueues) queue.wake();
   }
 
+  /** Whether the next turn of the shared worker has calls to make. */
+  get areWaiting(): boolean {
+    return this.#shared.isDue;
+  }
+
   stop(): void {
     this.#shared.stop();
     for (const queue of this.#ownQueues) queue.stop();

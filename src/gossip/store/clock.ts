@@ -23,6 +23,11 @@ export class MonotonicClock {
     return this.#last;
   }
 
+  /** The wall clock as it is, which may go back. */
+  wallTime(): Stamp {
+    return this.#environment.wallTime();
+  }
+
   /** C2: later calls return more than `stamp`. */
   ratchet(stamp: Stamp): void {
     if (stamp > this.#last) this.#last = stamp;

@@ -20,6 +20,8 @@ const foresight = 1_000_000_000;
 export class ExpiryQueue {
   readonly #infos: Infos;
   readonly #held: InfoTable;
+  /** The indices of the keys whose infos stay after their expiry; null until there is one. */
+  #retained: Set<number> | null = null;
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
   /** None of the others expires earlier. */
@@ -35,6 +37,13 @@ export class ExpiryQueue {
     this.#held = held;
   }
 
+  /** Whether the key's present info never ends here, whatever its expiry. */
+  retain(index: number, isRetained: boolean): void {
+    this.#retained ??= new Set();
+    if (isRetained) this.#retained.add(index);
+    else this.#retained.delete(index);
+  }
+
   /** The key with this index has got an info that ends at `end`. */
   watch(index: number, end: Stamp): void {
     if (end < this.#horizon) this.#push(end, index);
@@ -44,7 +53,7 @@ export class ExpiryQueue {
 
   /**
    * The index of a key whose info has ended by `now`, or -1. The same index may come again until the caller drops the
-   * info. `now` does not go back.
+   * info.
    */
   popEnded(now: Stamp): number {
     return now < this.#quietUntil ? -1 : this.#popHeap(now);
@@ -72,7 +81,7 @@ export class ExpiryQueue {
   }
 
   #endOf(index: number): Stamp {
-    return this.#infos.ttlStampOf(this.#held.infoAt(index));
+    return this.#retained?.has(index) ? never : this.#infos.ttlStampOf(this.#held.infoAt(index));
   }
 
   #push(end: Stamp, index: number): void {

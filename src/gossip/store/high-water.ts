@@ -65,6 +65,16 @@ export class HighWater {
     this.#maps.ratchet(this.#versions, nodeId, this.version);
   }
 
+  /** Forgets the stamps of all other nodes, which CockroachDB never does. */
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    for (const map of [this.#stamps, this.#versions]) this.#maps.keepOnly(map, nodeIds);
+    this.#changes.clear();
+    this.#encoded = null;
+    const entries = this.entries();
+    this.count = entries.length;
+    this.length = entries.reduce((sum, [nodeId, stamp]) => sum + stampEntryLength(nodeId, stamp), 0);
+  }
+
   /**
    * The ids of the nodes whose stamps have changed since that version, each once. The next call, on any node,
    * overwrites the list.

@@ -1,6 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 
 import type { Observer } from "../environment.ts";
+import type { ExtensionSettings } from "../extension/extension.ts";
+import { stampOfLife } from "../extension/life.ts";
 import { type Dialect, Info, InfoRecord, ttlStampOf } from "../info.ts";
 import { Key } from "../keys.ts";
 import type { NodeSet } from "../peers/node-set.ts";
@@ -42,6 +44,7 @@ export interface InfoStoreOptions {
   /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
   readonly rng: Rng;
   readonly observer: Observer | null;
+  readonly extension?: ExtensionSettings | undefined;
 }
 
 // All stores fill the same lists, which so stay in the cache.
@@ -71,6 +74,7 @@ export class InfoStore {
   readonly #options: InfoStoreOptions;
   readonly #clock: MonotonicClock;
   readonly #rng: Rng;
+  readonly #extension: ExtensionSettings | null;
   readonly #callbacks: Callbacks;
   readonly #observer: Observer | null;
   /** By the index of the key. The store has a reference to each. */
@@ -96,6 +100,7 @@ export class InfoStore {
     this.#options = options;
     this.#clock = options.clock;
     this.#rng = options.rng;
+    this.#extension = options.extension ?? null;
     this.#callbacks = options.callbacks;
     this.#observer = options.observer;
   }
@@ -114,15 +119,15 @@ export class InfoStore {
 
   /**
    * S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires.
-   * `time`: that of its value, if not now.
+   * `time`: that of its value, if not now. `expiry` takes the place of `ttl`.
    */
-  newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp): Info {
+  newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp, expiry?: Stamp): Info {
     const { nodeId } = this;
     const { dialect } = this.#options;
     if (nodeId === 0) throw new Error("a node without an id cannot create infos (S1)");
     const now = this.#clock.now();
     const value = { bytes: encodeValue(key, data), time: time ?? now };
-    const ttlStamp = ttlStampOf(now, ttl);
+    const ttlStamp = expiry ?? ttlStampOf(this.#extension === null ? now : this.#clock.wallTime(), ttl);
     return new Info(
       new InfoRecord(this.keyTable.find(key) ?? new Key(key), { value, originStamp: unset, ttlStamp, nodeId }, dialect),
       0,
@@ -212,8 +217,8 @@ export class InfoStore {
   /** The info under a key, unless it has expired (S3). */
   get(key: string): Info | undefined {
     const info = this.#find(key);
-    if (info === undefined || !info.isExpired(this.#clock.now())) return info;
-    if (this.#options.deletesOnGet) {
+    if (info === undefined || !info.isExpired(this.#expiryTime())) return info;
+    if (this.#options.deletesOnGet && this.#extension === null) {
       this.#drop(info.keyIndex);
       this.#forgetDropped();
     }
@@ -255,7 +260,7 @@ export class InfoStore {
     return held;
   }
 
-  /** All unexpired infos. */
+  /** All unexpired infos, and those that an extension retains. */
   infos(): Info[] {
     this.#visit();
     return this.held();
@@ -278,7 +283,7 @@ export class InfoStore {
    */
   #withMarkers(): Delta {
     const infos = this.#infos;
-    const now = this.#clock.now();
+    const now = this.#expiryTime();
     this.#nodes.forEach(({ index }) => {
       if (infos.ttlStampOf(this.#held.infoAt(index)) > now) found.push(index);
     });
@@ -296,6 +301,22 @@ export class InfoStore {
     this.#visit();
     const news = this.#newsOf(this.arrivals.end - position);
     return this.#lackedBy(remote, unconfirmed === undefined ? news : this.#joined(news, unconfirmed));
+  }
+
+  /** Drops infos that `held` has just returned. Their stamps stay, so peers do not send them again. */
+  evict(infos: readonly Info[]): void {
+    for (const { keyIndex } of infos) this.#drop(keyIndex);
+    this.#forgetDropped();
+  }
+
+  /** The node's next infos get higher stamps than this. */
+  stampAfter(stamp: Stamp): void {
+    this.#clock.ratchet(stamp);
+  }
+
+  /** The info under the key with this index, or `noInfo`. */
+  heldUnder(key: number): InfoId {
+    return this.#held.infoAt(key);
   }
 
   /** The info under the key with this index, if the peer lacks it; or else `noInfo`. */
@@ -401,10 +422,16 @@ export class InfoStore {
   #stamped(info: Info): InfoRecord {
     const { nodeId } = this;
     const { dialect } = this.#options;
-    const originStamp = this.#clock.now();
+    const originStamp = this.#extension === null ? this.#clock.now() : this.#nextStampOf(this.#extension.life);
     if (originStamp <= this.highWater.get(nodeId)) throw new Error(`origin stamps of node ${nodeId} went back (S4)`);
     const { key, value, ttlStamp } = info.record;
     return new InfoRecord(key, { value, originStamp, ttlStamp, nodeId: info.nodeId }, dialect);
+  }
+
+  #nextStampOf(life: number): Stamp {
+    this.#clock.ratchet(this.highWater.get(this.nodeId));
+    this.#clock.ratchet(stampOfLife(this.#clock.now(), life));
+    return this.#clock.last;
   }
 
   #find(key: string): Info | undefined {
@@ -429,7 +456,9 @@ export class InfoStore {
     this.#held.set(key.index, id, peerId);
     this.#newsArrivals = 0;
     if (key.nodeId !== null) this.#nodes.set(key, info.hops);
-    this.#expiry.watch(key.index, infos.ttlStampOf(id));
+    const isRetained = this.#extension?.isRetained(info.record);
+    if (isRetained !== undefined) this.#expiry.retain(key.index, isRetained);
+    if (isRetained !== true) this.#expiry.watch(key.index, infos.ttlStampOf(id));
     this.highWater.ratchet(infos.originOf(id), infos.originStampOf(id));
     this.arrivals.append(key.index);
     this.#observer?.stored(info);
@@ -444,7 +473,12 @@ export class InfoStore {
   /** Drops expired infos (S11) and ticks the clock (C3). */
   #visit(): void {
     if (this.#dropped !== null) this.#releaseDropped();
-    this.#dropEnded(this.#clock.now());
+    this.#dropEnded(this.#expiryTime());
+  }
+
+  /** CockroachDB's clock stays ahead after it has been wrong, and so goes on dropping fresh infos. */
+  #expiryTime(): Stamp {
+    return this.#extension === null ? this.#clock.now() : this.#clock.wallTime();
   }
 
   #dropEnded(now: Stamp): void {

@@ -1,4 +1,5 @@
 import type { ClientStream, ServerStream } from "../environment.ts";
+import { ExtendedLink, type LinkOwner } from "../extension/extended-link.ts";
 import type { Metrics } from "../peers/metrics.ts";
 import type { LinkFacts } from "../policy/link-policy.ts";
 import type { Peer } from "../policy/policy.ts";
@@ -36,11 +37,13 @@ export class PeerLink<Outbound extends Request | Response> {
   readonly #view: PeerView;
   /** Null under a policy without a name, such as the shipped one. */
   readonly #policyLink: PolicyLink | null;
+  /** Only a library node has it. */
+  readonly #extended: ExtendedLink | null;
   /** Messages that wait for `drain`. */
   #queued: Inbound[] | null = null;
 
   /** It has to be closed. */
-  constructor(node: LinkNode, metrics: Metrics) {
+  constructor(node: LinkNode, metrics: Metrics, owner: LinkOwner) {
     const { records, store, views } = node;
     this.#records = records;
     this.#store = store;
@@ -48,6 +51,7 @@ export class PeerLink<Outbound extends Request | Response> {
     this.#metrics = metrics;
     this.#view = views.open();
     this.#policyLink = node.links === null ? null : new PolicyLink(node, this.#view);
+    this.#extended = node.extension && new ExtendedLink(node, node.extension, owner, this.#sendPart.bind(this, owner));
   }
 
   get facts(): LinkFacts | null {
@@ -67,8 +71,15 @@ export class PeerLink<Outbound extends Request | Response> {
     return this.#policyLink?.wake() === true;
   }
 
+  /** Forgets what the peer has of all other nodes. */
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    this.#records.stampMaps.keepOnly(this.#view, nodeIds);
+    this.#policyLink?.keepOnly(nodeIds);
+  }
+
   /** Frees its records. */
-  close(): void {
+  close(reason: string | null = null): void {
+    this.#extended?.close(reason);
     this.#policyLink?.close();
     this.#views.close(this.#view);
     for (const message of this.#queued ?? []) this.#records.messages.release(message);
@@ -90,8 +101,22 @@ export class PeerLink<Outbound extends Request | Response> {
   }
 
   #send(sink: Sink<Outbound> | null, kind: Outbound["kind"], delta: Delta): void {
-    const own = this.#policyLink;
-    const record = own === null ? this.#views.compose(this.#view, kind, delta) : own.compose(kind, delta);
+    this.#transmit(sink, kind, this.#extended === null ? delta : this.#extended.firstPart(delta));
+  }
+
+  #sendPart({ stream, dialled }: LinkOwner, part: Delta): void {
+    this.#transmit(stream as Sink<Outbound> | null, dialled === null ? "response-delta" : "request-delta", part);
+  }
+
+  #compose(kind: Outbound["kind"], delta: Delta): MessageId {
+    const flags = this.#extended === null ? null : this.#extended.takeFlag();
+    if (this.#policyLink !== null) return this.#policyLink.compose(kind, delta, flags);
+    if (flags !== null) return this.#views.composeFlagged(this.#view, flags, kind, delta);
+    return this.#views.compose(this.#view, kind, delta);
+  }
+
+  #transmit(sink: Sink<Outbound> | null, kind: Outbound["kind"], delta: Delta): void {
+    const record = this.#compose(kind, delta);
     const message = this.#records.view<Outbound>(record, this.#views);
     this.#metrics.sent(message);
     sink?.send(message);
@@ -118,6 +143,7 @@ export class PeerLink<Outbound extends Request | Response> {
 
   #handOver(message: Inbound, handler: InboundHandler): void {
     try {
+      this.#extended?.receive(message);
       handler.handle(message);
     } finally {
       this.#records.messages.release(message);

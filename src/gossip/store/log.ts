@@ -34,6 +34,11 @@ export class ChangeLog {
     return false;
   }
 
+  /** Has every reader read the whole table next. */
+  clear(): void {
+    this.#start = ++this.end;
+  }
+
   at(position: number): number {
     return this.#ring[position & (this.#ring.length - 1)]!;
   }

@@ -143,8 +143,13 @@ export class PeerViews implements MessageSender {
     return message;
   }
 
-  /** Like `compose`, but with exactly these stamps, and with the identity only in the first Request. */
-  composeWith(stamps: StampEntries, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
+  /** Like `compose`, but with exactly these stamps, and by default with the identity only in the first Request. */
+  composeWith(
+    stamps: StampEntries,
+    kind: RequestKind | ResponseKind,
+    delta: Delta,
+    repeatsIdentity = false,
+  ): MessageId {
     const { messages } = this.#records;
     const { nodeId } = this.#store;
     const message = messages.create(kind, nodeId, delta.length, stamps.length);
@@ -155,10 +160,17 @@ export class PeerViews implements MessageSender {
       ofStamps += stampEntryLength(origin, stamp);
     }
     messages.setStampSizes(message, stamps.length, ofStamps);
-    const identity = kind === "request-delta" ? 0 : this.#identityIn(kind);
+    const identity = kind === "request-delta" && !repeatsIdentity ? 0 : this.#identityIn(kind);
     messages.setLengths(message, infos + ofStamps + identity + envelopeLength(nodeId, null), infos);
     if (kind === "request-first") messages.setAddresses(message, { identity: this.identity, alternate: null });
     return message;
+  }
+
+  /** Like `compose`, with further entries among the stamps. */
+  composeFlagged(view: PeerView, flags: StampEntries, kind: RequestKind | ResponseKind, delta: Delta): MessageId {
+    const untold = this.untold(view);
+    const stamps = this.#options.highWaterStamps === "full" ? this.highWater.entries() : untold;
+    return this.composeWith([...flags, ...stamps], kind, delta, true);
   }
 
   // These return the encoded length of their part.

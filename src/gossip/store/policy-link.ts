@@ -1,7 +1,9 @@
 import type { Activity, ClientStream, Environment, Loops, ServerStream } from "../environment.ts";
+import type { Extension } from "../extension/extension.ts";
 import { announcementOf, announcingId } from "../policy/announcement.ts";
 import type { LinkFacts, LinkPolicy } from "../policy/link-policy.ts";
 import { longestWaitOf, type Policy } from "../policy/policy.ts";
+import type { GossipOptions } from "../releases/options.ts";
 import type { Stamp } from "../stamp.ts";
 import type { StampEntries } from "../wire/message-stamps.ts";
 import type { RequestKind, ResponseKind } from "../wire/messages.ts";
@@ -19,6 +21,8 @@ export interface LinkNode {
   readonly store: InfoStore;
   readonly views: PeerViews;
   readonly environment: Environment;
+  readonly options: GossipOptions;
+  readonly extension: Extension | null;
   readonly policy: Policy;
   /** Null under a policy without a name, which is told nothing of links. */
   readonly links: LinkList | null;
@@ -102,6 +106,10 @@ export class PolicyLink implements Loops {
     this.#pacing?.timer.stop();
   }
 
+  keepOnly(nodeIds: ReadonlySet<number>): void {
+    this.#node.records.stampMaps.keepOnly(this.#implied, nodeIds);
+  }
+
   /** Frees its records. */
   close(): void {
     this.#isOpen = false;
@@ -160,13 +168,16 @@ export class PolicyLink implements Loops {
   }
 
   /** As `PeerViews.compose`. */
-  compose(kind: RequestKind | ResponseKind, delta: Delta): MessageId {
+  compose(kind: RequestKind | ResponseKind, delta: Delta, flags: StampEntries | null): MessageId {
     const { views, environment } = this.#node;
-    const stamps = this.#stampsFor(delta);
+    const stamps = flags !== null && this.#hasSent ? null : this.#stampsFor(delta);
     this.#hasSent = true;
     this.facts.sentAt = environment.elapsed();
     if (delta.length > 0) this.facts.deltaSentAt = this.facts.sentAt;
-    return stamps === null ? views.compose(this.#view, kind, delta) : views.composeWith(stamps, kind, delta);
+    if (stamps !== null) return views.composeWith(flags === null ? stamps : [...flags, ...stamps], kind, delta);
+    return flags === null
+      ? views.compose(this.#view, kind, delta)
+      : views.composeFlagged(this.#view, flags, kind, delta);
   }
 
   /** Null for those of the release. */

@@ -15,10 +15,10 @@ import type {
 import { checkKey, isProtocolKey, quoted } from "./keys.ts";
 import { Latch } from "./latch.ts";
 import { Listeners, mustBeFunction } from "./listeners.ts";
+import { NodePresence } from "./membership/presence.ts";
 import type { Platform } from "./platform.ts";
-import { NodePresence } from "./presence.ts";
-import { Replica } from "./replica.ts";
-import { Subscriptions } from "./subscriptions.ts";
+import { Replica } from "./store/replica.ts";
+import { Subscriptions } from "./store/subscriptions.ts";
 import { durationOfSpan } from "./time.ts";
 import { NodeTimers } from "./timers.ts";
 import { dataOf, valueFrom } from "./values.ts";
@@ -52,25 +52,26 @@ export class AppNode implements GossipNode {
     this.listeners = listeners;
     this.#platform = platform;
     this.#replica = replica;
-    this.#subscriptions = new Subscriptions(replica, platform, timers);
+    this.#subscriptions = new Subscriptions(replica, platform, timers, () => this.#presence.reintroduce());
     this.#ready = this.#newLatch();
     this.#stopped = this.#newLatch();
-    this.#presence = new NodePresence(platform, {
-      replica,
-      timers,
-      subscriptions: this.#subscriptions,
-      join: (member) => listeners.emit("join", member),
-      leave: (member, reason) => listeners.emit("leave", member, reason),
-      ready: () => this.#ready.resolve(),
-      collided: (error) => this.#collided(error),
-    });
+    this.#presence = new NodePresence(
+      { platform, replica, timers },
+      {
+        tick: () => this.#subscriptions.checkClock(),
+        join: (member) => listeners.emit("join", member),
+        leave: (member, reason) => listeners.emit("leave", member, reason),
+        ready: () => this.#ready.resolve(),
+        collided: (error) => this.#collided(error),
+      },
+    );
     // Renewals must reach the callback too, since they move an expiry.
     this.#unregister = platform.gossip.registerCallback(".*", this.#arrived.bind(this), { redundant: true });
   }
 
   /** To be called once, when the platform is complete. */
   start(): void {
-    this.#presence.tryToEnter();
+    this.#presence.start();
   }
 
   get id(): number {
@@ -206,14 +207,18 @@ export class AppNode implements GossipNode {
   }
 
   #exit(): void {
-    this.#platform.exit(() => this.#stopped.resolve());
+    this.#presence.handOver((timedOut) => {
+      if (timedOut) this.#platform.warn("no peer has confirmed the last writes");
+      this.#platform.exit(() => this.#stopped.resolve());
+    });
   }
 
   #arrived(key: string, rawBytes: Uint8Array): void {
     if (this.#phase !== "running") return;
     this.#replica.count(key, rawBytes);
-    this.#presence.arrived(key);
-    this.#subscriptions.changed(key);
+    const info = this.#replica.stored(key);
+    if (info !== undefined) this.#presence.arrived(info);
+    if (!isProtocolKey(key)) this.#subscriptions.changed(key);
   }
 
   /** Handles a local write. Writes that reach the core are announced by its callback. */

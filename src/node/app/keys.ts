@@ -3,7 +3,20 @@ import { utf8Length } from "../../gossip/wire/varint.ts";
 import { limits } from "./limits.ts";
 
 export const memberPrefix = "gossip-member:";
+export const suspectPrefix = "gossip-suspect:";
+export const resendPrefix = "gossip-resend:";
+export const checkpointPrefix = "gossip-checkpoint:";
+export const rollCallKey = "gossip-roll-call";
+/** Says that answers to a roll call may be held up by a large transfer. */
+export const busyKey = "gossip-busy";
 
+/** The node id in a key with that prefix; null for any other key. */
+export function idAfter(prefix: string, key: string): number | null {
+  const id = key.startsWith(prefix) ? Number(key.slice(prefix.length)) : 0;
+  return Number.isInteger(id) && id > 0 ? id : null;
+}
+
+export const suspectKey = (nodeId: number): string => `${suspectPrefix}${nodeId}`;
 export const memberKey = (nodeId: number): string => `${memberPrefix}${nodeId}`;
 
 /** The keys by which nodes run the protocol: applications neither write nor see them. */

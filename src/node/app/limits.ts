@@ -7,8 +7,8 @@ export const limits = {
   keyBytes: kibibyte,
   /** The largest value, after encoding. */
   valueBytes: mebibyte,
-  /** In the whole cluster, with those that were removed lately. */
+  /** The most live keys in the whole cluster. */
   keys: 100_000,
-  /** The total size of all infos of the cluster: a node that joins gets them in one message, which may have 64 MiB. */
+  /** The total size of the cluster's live keys and values. */
   totalBytes: 48 * mebibyte,
 } as const;

@@ -14,11 +14,17 @@ export interface Platform {
   /** 0 until `admitted` where that chooses it. */
   readonly id: number;
   readonly address: string;
-  /** The addresses that the node was told to join. */
+  /** The addresses that the node was told to join, with names resolved. The list is replaced when they change. */
   readonly join: readonly string[];
   /** The addresses that an earlier life has passed to `remember`. */
   readonly remembered: readonly string[];
-  /** Whether the node makes a cluster without waiting for a peer. */
+  /** Whether the first lookup of the join names is still under way. */
+  readonly isResolving: boolean;
+  /** Whether the node keeps to heartbeats and its release's overlay, as an imitation of CockroachDB does. */
+  readonly isLegacy: boolean;
+  /** Whether the overlay is given, so that no link may be dropped. */
+  readonly hasFixedOverlay: boolean;
+  /** Whether the node makes a cluster if it finds none. */
   readonly founds: boolean;
   readonly timing: Timing;
   /** A small number that tells apart nodes whose clocks can show exactly the same time. */
@@ -48,20 +54,30 @@ export interface Platform {
   remember(addresses: readonly string[]): void;
   /** Why the node's last dial failed; null if none has. */
   lastFailure(): string | null;
+  /** Writes to the node's log, if it has one. */
+  warn(event: string): void;
 
   /** An error for which the application has no listener. `isFatal`: the application's own timer threw. */
   unhandled(error: Error, isFatal: boolean): void;
   /** Code of the application has returned a promise; `report` takes its rejection. */
   awaited(promise: Promise<unknown>, report: (error: unknown) => void): void;
-  /** Lets the last infos leave, ends the process's connections, and calls back. */
+  /** Ends the process's connections, and calls back. */
   exit(done: () => void): void;
 }
 
 /** The intervals of the layer. All nodes of a cluster should have the same. */
 export interface Timing {
-  /** How long a member record lives. */
+  /** Within this time, all notice a failure. */
   readonly failureTimeout: Duration;
-  /** How often it is renewed. */
+  /** How often the side that dialled pings a connection. */
+  readonly ping: Duration;
+  /** A connection ends after 1 to 1.5 times this without a byte. */
+  readonly silence: Duration;
+  /** How long a suspect has to answer: what a silent connection leaves of the failure timeout, less time to spread. */
+  readonly suspicion: Duration;
+  /** How long members have to answer a roll call. */
+  readonly rollCall: Duration;
+  /** How often member records are renewed where heartbeats are needed. */
   readonly heartbeat: Duration;
   /** It is renewed twice in this time. */
   readonly sentinelTtl: Duration;
@@ -75,7 +91,19 @@ export const defaultFailureTimeout: Duration = 12 * second;
 /** Below this, timers and the batching of messages take too large a part of it. */
 export const leastFailureTimeout: Duration = 300 * millisecond;
 
+/** Longer than a round trip or a garbage collection. */
+const leastSilence: Duration = 500 * millisecond;
+
 export function timingOf(failureTimeout: Duration): Timing {
   const part = (divisor: number) => Math.round(failureTimeout / divisor);
-  return { failureTimeout, heartbeat: part(3), sentinelTtl: part(4), tick: part(12) };
+  return {
+    failureTimeout,
+    ping: part(6),
+    silence: Math.max(part(3), leastSilence),
+    suspicion: part(2.4),
+    rollCall: part(1.5),
+    heartbeat: part(3),
+    sentinelTtl: part(4),
+    tick: part(12),
+  };
 }

@@ -1,4 +1,4 @@
-import { nanosecondsSince1970, type Stamp } from "../../gossip/stamp.ts";
+import { nanosecondsSince1970, type Stamp, stampOf, unset } from "../../gossip/stamp.ts";
 import { type Duration, millisecond } from "../../kernel/time.ts";
 import { parseDuration } from "../../kernel/units.ts";
 import type { TimeSpan } from "./interface.ts";
@@ -25,4 +25,19 @@ export function timeBetween(from: Stamp, to: Stamp): Duration {
 /** Whole milliseconds since 1970. */
 export function unixTimeOf(stamp: Stamp): number {
   return Number(nanosecondsSince1970(stamp) / BigInt(millisecond));
+}
+
+export function stampOfUnixTime(milliseconds: number): Stamp {
+  return stampOf(BigInt(milliseconds) * BigInt(millisecond));
+}
+
+/** `Math.max` for stamps, which may be bigints. */
+export function latest(...stamps: readonly (Stamp | undefined)[]): Stamp {
+  let last: Stamp = unset;
+  for (const stamp of stamps) if (stamp !== undefined && stamp > last) last = stamp;
+  return last;
+}
+
+export function earliest(a: Stamp, b: Stamp): Stamp {
+  return a < b ? a : b;
 }

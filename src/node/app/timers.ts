@@ -35,6 +35,19 @@ export class NodeTimers {
     return () => cancel();
   }
 
+  /** Returns a function that schedules `action`, unless it is scheduled already. */
+  debounced(action: () => void, delay: () => Duration = () => 0): () => void {
+    let isScheduled = false;
+    const run = () => {
+      isScheduled = false;
+      action();
+    };
+    return () => {
+      if (!isScheduled) this.after(delay(), run);
+      isScheduled = true;
+    };
+  }
+
   stop(): void {
     for (const cancel of this.#pending ?? []) cancel();
     this.#pending = null;

@@ -11,7 +11,8 @@ let library: Snappy | null | undefined;
 export function snappy(): Snappy | null {
   if (library === undefined) {
     try {
-      library = createRequire(import.meta.url)("snappy") as Snappy;
+      // A CommonJS bundle has no `import.meta`.
+      library = createRequire(import.meta.url ?? process.argv[1])("snappy") as Snappy;
     } catch {
       library = null;
     }

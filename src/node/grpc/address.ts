@@ -12,7 +12,9 @@ export function parseAddress(text: string): HostPort | null {
   const host = bracketed ?? plain;
   const port = Number(digits);
   if (host === undefined || port > 65_535 || (bracketed !== undefined && isIP(bracketed) !== 6)) return null;
-  return { host, port };
+  // HTTP/2 needs a URL, and that takes a host that ends in a number for a mistyped IPv4 address.
+  const isMistyped = isIP(host) === 0 && /(?:^|\.)\d+\.?$/.test(host);
+  return isMistyped || !URL.canParse(`http://${text}`) ? null : { host, port };
 }
 
 export function formatAddress({ host, port }: HostPort): string {

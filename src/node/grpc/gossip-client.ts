@@ -1,6 +1,7 @@
 import type { ClientStream, ClientStreamHandler } from "../../gossip/environment.ts";
 import type { Request, ResponseKind } from "../../gossip/wire/messages.ts";
 import type { Codec } from "../../gossip/wire/wire.ts";
+import { type ClusterGuard, clusterQuestion } from "./cluster-guard.ts";
 import { announcedVersion, anyMaxOffset, decodePong, encodePing, unmeasured } from "./heartbeat.ts";
 import type { Intake } from "./intake.ts";
 import type { Log } from "./log.ts";
@@ -13,6 +14,7 @@ export interface GossipClientOptions {
   readonly ownAddress: string;
   /** 16 bytes; all zero while unknown. */
   readonly clusterId: Uint8Array;
+  readonly guard?: ClusterGuard | undefined;
   readonly codec: Codec;
   readonly intake: Intake;
   readonly transport: ClientOptions;
@@ -66,21 +68,26 @@ export class GossipClient implements ClientStream, GrpcSink {
   }
 
   async #ping(): Promise<void> {
-    const { ownAddress, clusterId, pingInterval } = this.#options;
+    const { ownAddress, clusterId, pingInterval, guard, transport } = this.#options;
+    const isFirst = this.#stream === null;
+    // Where silence is watched, an answer may take its time behind a large transfer.
+    const timeout = isFirst || transport.silenceMs === undefined ? pingTimeout : 100 * pingTimeout;
     const ping = encodePing({
       offset: unmeasured,
       address: ownAddress,
       maxOffset: anyMaxOffset,
       clusterId,
       version: announcedVersion,
+      text: isFirst && guard !== undefined ? clusterQuestion : "",
     });
     try {
       const before = Date.now();
-      const pong = decodePong(await this.#connection.call(paths.ping, ping, pingTimeout));
+      const pong = decodePong(await this.#connection.call(paths.ping, ping, timeout));
       if (this.#closed) return;
+      guard?.checkAnswer(pong.text);
       this.#compareClocks(pong.time, before);
       this.#timer = setTimeout(() => void this.#ping(), pingInterval);
-      if (this.#stream === null) this.#open();
+      if (isFirst) this.#open();
     } catch (error) {
       this.#end(`ping failed: ${(error as Error).message}`);
     }

@@ -101,7 +101,11 @@ export function encodePong({ time, version, text = "", isOfAnyCluster }: Pong): 
 /** @throws WireError if the bytes are no PingResponse */
 export function decodePong(bytes: Uint8Array): Pong {
   const raw = decodeMessage<RawPong>("cockroach.rpc.PingResponse", bytes);
-  return { time: fromInt64(raw.server_time), version: readVersion(raw.server_version) };
+  return {
+    time: fromInt64(raw.server_time),
+    version: readVersion(raw.server_version),
+    ...(raw.pong === "" ? {} : { text: raw.pong }),
+  };
 }
 
 interface RawPing {
@@ -115,6 +119,7 @@ interface RawPing {
 }
 
 interface RawPong {
+  readonly pong: string;
   readonly server_time: Int64;
   readonly server_version: RawVersion | null;
 }

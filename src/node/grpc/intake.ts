@@ -1,11 +1,13 @@
 import type { Info } from "../../gossip/info.ts";
 import { systemConfigKey } from "../../gossip/keys.ts";
-import { later, nanosecondsSince1970, type Stamp } from "../../gossip/stamp.ts";
+import { later, nanosecondsSince1970, type Stamp, stampOf } from "../../gossip/stamp.ts";
 import type { KeyTable } from "../../gossip/store/key-table.ts";
 import { FieldReader } from "../../gossip/wire/field-reader.ts";
+import type { MessageContent } from "../../gossip/wire/messages.ts";
 import { malformed } from "../../gossip/wire/proto.ts";
 import { integerTag, lengthTag } from "../../gossip/wire/varint.ts";
 import { sumBy } from "../../kernel/sum.ts";
+import type { ClusterGuard } from "./cluster-guard.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
 
@@ -13,7 +15,7 @@ import { RpcError, statusCode } from "./rpc-error.ts";
 export interface IntakeLimits {
   /** Keys at one time. */
   readonly maxKeys: number;
-  /** Nodes that peers have named since the process began. */
+  /** Origins of the infos in the store, with the nodes that one message names. */
   readonly maxNodes: number;
   /** Bytes of the infos in the store. */
   readonly maxStore: number;
@@ -31,6 +33,9 @@ export interface IntakeOptions {
   readonly stored: () => readonly Info[];
   /** The table that the keys of decoded infos end up in. */
   readonly keys: () => KeyTable;
+  /** Has the core forget the ids of which it holds no info. */
+  readonly forget?: () => void;
+  readonly guard?: ClusterGuard | undefined;
   readonly wallTime: () => Stamp;
   readonly log: Log;
 }
@@ -42,7 +47,7 @@ export interface IntakeOptions {
  */
 export class Intake {
   readonly #options: IntakeOptions;
-  readonly #nodes = new Set<number>();
+  #nodes = new Set<number>();
   readonly #ahead = new Set<number>();
   /** Bytes in the store when it was last measured, and what has arrived since. */
   #stored = 0;
@@ -57,7 +62,7 @@ export class Intake {
    *
    * @throws RpcError or WireError if it is not
    */
-  read<Message extends { readonly delta: readonly Info[] }>(
+  read<Message extends Pick<MessageContent, "delta" | "stamps">>(
     bytes: Uint8Array,
     kind: "request" | "response",
     decode: (bytes: Uint8Array) => Message,
@@ -68,17 +73,23 @@ export class Intake {
     this.#admitBytes(bytes.length);
     const message = decode(bytes);
     this.#admitNodes(message.delta.map(({ nodeId }) => nodeId));
+    checkTimes(message);
     this.#checkClocks(message.delta);
+    this.#options.guard?.checkInfos(message.delta);
     return message;
   }
 
   #admitNodes(nodes: readonly number[]): void {
-    const { maxNodes } = this.#options.limits;
-    for (const node of nodes) {
-      if (this.#nodes.has(node)) continue;
-      if (this.#nodes.size >= maxNodes) throw refusal(`more than ${maxNodes} nodes`);
-      this.#nodes.add(node);
+    const { limits, stored, forget } = this.#options;
+    const hasRoom = () =>
+      this.#nodes.size + new Set(nodes.filter((node) => !this.#nodes.has(node))).size <= limits.maxNodes;
+    if (!hasRoom()) {
+      forget?.();
+      this.#nodes = new Set(stored().map(({ nodeId }) => nodeId));
+      this.#ahead.clear();
+      if (!hasRoom()) throw refusal(`more than ${limits.maxNodes} nodes`);
     }
+    for (const node of nodes) this.#nodes.add(node);
   }
 
   #admitKeys(keys: readonly string[]): void {
@@ -157,6 +168,15 @@ function scan(message: Uint8Array, kind: "request" | "response"): { keys: string
 
 /** How the key of a map's entry begins. */
 const keyTag = { text: lengthTag(1), number: integerTag(1) };
+
+/** The year 2255. Nothing could follow a stamp at the end of int64, which would stop the node that it names. */
+const lastStamp = stampOf(9_000_000_000_000_000_000n);
+
+function checkTimes({ delta, stamps }: Pick<MessageContent, "delta" | "stamps">): void {
+  const isTooLate = ({ originStamp, value }: Info) => originStamp > lastStamp || value.time > lastStamp;
+  if (delta.some(isTooLate) || stamps.changes.some(([, stamp]) => stamp > lastStamp))
+    throw refusal("a timestamp after the year 2255");
+}
 
 function refusal(message: string): RpcError {
   return new RpcError(statusCode.resourceExhausted, message);

@@ -36,6 +36,8 @@ export interface StreamLimits {
  * more than the message that is arriving and the chunk behind it.
  */
 export class MessageReader {
+  /** False if the peer's headers name no compression. */
+  mayBeCompressed = true;
   readonly #limits: StreamLimits;
   #chunks: Buffer[] = [];
   #buffered = 0;
@@ -65,6 +67,8 @@ export class MessageReader {
     const length = head.readUInt32BE(1);
     const { maxMessage } = this.#limits;
     if (flag > 1) throw new RpcError(statusCode.internal, `malformed message: it begins with ${flag}`);
+    if (flag === 1 && !this.mayBeCompressed)
+      throw new RpcError(statusCode.internal, "a compressed message without grpc-encoding");
     if (length > maxMessage) {
       throw new RpcError(statusCode.resourceExhausted, `a message of ${length} bytes; the limit is ${maxMessage}`);
     }

@@ -1,4 +1,4 @@
-import type { Http2Stream } from "node:http2";
+import type { Http2Stream, IncomingHttpHeaders } from "node:http2";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
 import { compressFrames } from "./snappy-frames.ts";
@@ -39,6 +39,10 @@ export class MessageStream {
     this.#stream = stream;
     this.#options = options;
     this.#reader = new MessageReader(options.limits);
+    this.#reader.mayBeCompressed = options.compresses;
+    stream.on("response", (headers: IncomingHttpHeaders) => {
+      this.#reader.mayBeCompressed = headers["grpc-encoding"] === "snappy";
+    });
     stream.on("data", (chunk: Buffer) =>
       this.#guard(() => {
         this.#stopReading();
@@ -156,8 +160,10 @@ export class MessageStream {
 
   #giveUpLater(reason: string): NodeJS.Timeout {
     const { timeoutMs, onError } = this.#options;
-    const error = new RpcError(statusCode.unavailable, `${reason} for ${timeoutMs / 1000} s`);
-    return setTimeout(() => onError(error), timeoutMs);
+    return setTimeout(
+      () => onError(new RpcError(statusCode.unavailable, `${reason} for ${timeoutMs / 1000} s`)),
+      timeoutMs,
+    );
   }
 
   #guard(action: () => void): void {

@@ -1,17 +1,19 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ConnectionEvent, Observer } from "../../gossip/environment.ts";
+import type { ExtensionSettings } from "../../gossip/extension/extension.ts";
 import { Gossip } from "../../gossip/gossip.ts";
 import type { PolicyFactory } from "../../gossip/policy/policy.ts";
 import type { GossipOptions } from "../../gossip/releases/options.ts";
 import type { Tier } from "../../gossip/wire/descriptors.ts";
 import { Codec } from "../../gossip/wire/wire.ts";
 import { formatAddress, type HostPort } from "./address.ts";
+import type { ClusterGuard } from "./cluster-guard.ts";
 import type { Credentials } from "./credentials.ts";
 import { ProcessEnvironment } from "./environment.ts";
 import { GossipClient } from "./gossip-client.ts";
 import { gossipService } from "./gossip-service.ts";
 import { defaultIntakeLimits, Intake, type IntakeLimits } from "./intake.ts";
-import type { Log } from "./log.ts";
+import type { Log, OnLimit } from "./log.ts";
 import { defaultClientOptions } from "./rpc-client.ts";
 import { defaultLimits, RpcServer, type ServerLimits } from "./rpc-server.ts";
 
@@ -29,6 +31,13 @@ export interface NetworkNodeSettings {
   readonly policy?: PolicyFactory;
   /** Null: without TLS. */
   readonly credentials: Credentials | null;
+  /** The name that the certificate at an address must have; by default its host. */
+  readonly serverNameOf?: (address: string) => string | undefined;
+  readonly extension?: ExtensionSettings;
+  readonly guard?: ClusterGuard;
+  /** As in `keepAlive`. */
+  readonly silenceMs?: number;
+  readonly onLimit?: OnLimit;
   readonly compresses: boolean;
   /** Milliseconds between two pings of a connection. */
   readonly pingInterval: number;
@@ -48,10 +57,11 @@ export class NetworkNode {
   readonly listensAt: HostPort;
   readonly environment: ProcessEnvironment;
   readonly #server: RpcServer;
+  #credentials: Credentials | null;
 
   /** Resolves when the node accepts connections; rejects with the system's error when it cannot listen. */
   static async listen(settings: NetworkNodeSettings): Promise<NetworkNode> {
-    const { clusterId, credentials, log, options } = settings;
+    const { clusterId, credentials, log, options, guard, silenceMs, onLimit } = settings;
     const limits = { ...defaultLimits, ...defaultIntakeLimits, ...settings.limits };
     const codec = new Codec(options.dialect);
     // Never called before the node exists, since the server passes on nothing before it listens.
@@ -59,12 +69,14 @@ export class NetworkNode {
     const intake = new Intake({
       limits,
       stored: () => gossip().store.infos(),
+      forget: () => gossip().forgetUnusedIds(),
+      guard,
       keys: () => gossip().store.keyTable,
       wallTime: () => node.environment.wallTime(),
       log,
     });
     const methods = gossipService({ gossip, nodeId: () => gossip().nodeId, clusterId, codec, intake, log });
-    const server = new RpcServer({ methods, credentials, limits, log });
+    const server = new RpcServer({ methods, credentials, limits, silenceMs, log, onLimit });
     const listening = await server.listen(settings.listen);
     const node: NetworkNode = new NetworkNode(settings, { server, codec, intake, listening });
     return node;
@@ -75,7 +87,8 @@ export class NetworkNode {
     parts: { server: RpcServer; codec: Codec; intake: Intake; listening: HostPort },
   ) {
     const { server, codec, intake, listening } = parts;
-    const { nodeId, clusterId, credentials, compresses, locality, log, options } = settings;
+    const { nodeId, clusterId, credentials, compresses, locality, log, options, guard, silenceMs, onLimit } = settings;
+    this.#credentials = credentials;
     this.#server = server;
     this.listensAt = listening;
     this.address = formatAddress({ ...listening, ...settings.advertise });
@@ -85,9 +98,17 @@ export class NetworkNode {
         new GossipClient(address, handler, {
           ownAddress: this.address,
           clusterId,
+          guard,
           codec,
           intake,
-          transport: { ...defaultClientOptions, identity: credentials?.client ?? null, compresses },
+          transport: {
+            ...defaultClientOptions,
+            identity: this.#credentials?.client ?? null,
+            serverName: settings.serverNameOf?.(address),
+            compresses,
+            silenceMs,
+            onLimit,
+          },
           pingInterval: settings.pingInterval,
           log,
         }),
@@ -100,9 +121,16 @@ export class NetworkNode {
       clusterId,
       options,
       policy: settings.policy,
+      extension: settings.extension,
       environment: this.environment,
       observer: new LoggingObserver(log),
     });
+  }
+
+  /** Uses other certificates for new connections. The node must have started with TLS. */
+  setCredentials(credentials: Credentials): void {
+    this.#server.setIdentity(credentials.server);
+    this.#credentials = credentials;
   }
 
   /** Ends all connections: the node's own at once, then those that others have opened to it. */

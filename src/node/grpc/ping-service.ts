@@ -1,4 +1,4 @@
-import { sameBytes } from "../../gossip/same-bytes.ts";
+import { clusterQuestion, hexOf, mustBeOfCluster } from "./cluster-guard.ts";
 import { announcedVersion, decodePing, encodePong } from "./heartbeat.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
@@ -25,16 +25,19 @@ export class PingService {
   answer(request: Uint8Array, peer: string): Uint8Array {
     const { clusterId, nodeId } = this.#options;
     const ping = decodePing(request);
-    if (isForeign(ping.clusterId, clusterId)) {
-      throw new RpcError(statusCode.unknown, `cluster id ${hex(ping.clusterId)} is not that of this cluster`);
-    }
+    mustBeOfCluster(ping.clusterId, clusterId);
     // Addresses are reused: a caller that names a node must not take this one for it.
     if (ping.targetId !== undefined && ping.targetId !== nodeId()) {
       throw new RpcError(statusCode.unknown, `the ping is for node ${ping.targetId}, and this is node ${nodeId()}`);
     }
     this.#compareOffsets(ping.maxOffset, peer);
     const time = BigInt(Date.now()) * 1_000_000n;
-    return encodePong({ time, version: announcedVersion, text: ping.text ?? "", isOfAnyCluster: true });
+    return encodePong({
+      time,
+      version: announcedVersion,
+      text: ping.text === clusterQuestion ? hexOf(clusterId) : (ping.text ?? ""),
+      isOfAnyCluster: true,
+    });
   }
 
   /**
@@ -56,14 +59,4 @@ export class PingService {
       othersMs: others,
     });
   }
-}
-
-/** An unknown id, which is all zero or missing, is always accepted. */
-function isForeign(theirs: Uint8Array, own: Uint8Array): boolean {
-  const isKnown = (id: Uint8Array) => id.some((byte) => byte !== 0);
-  return isKnown(theirs) && isKnown(own) && !sameBytes(theirs, own);
-}
-
-function hex(bytes: Uint8Array): string {
-  return Buffer.from(bytes.subarray(0, 16)).toString("hex");
 }

@@ -1,10 +1,10 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import { snappy } from "../compression/snappy.ts";
 import { afterReading } from "./after-reading.ts";
-import type { Log } from "./log.ts";
+import type { Log, OnLimit } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
-import { RpcError, type Status, statusCode, statusHeaders, statusOf } from "./rpc-error.ts";
+import { isGrpcType, RpcError, type Status, statusCode, statusHeaders, statusOf } from "./rpc-error.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 /** The server's end of a stream of messages. */
@@ -39,6 +39,7 @@ export interface CallOptions {
   /** Milliseconds that a peer may take to send a request, or to read what it is sent. */
   readonly timeoutMs: number;
   readonly log: Log;
+  readonly onLimit?: OnLimit | undefined;
 }
 
 export interface OpenCall {
@@ -61,14 +62,22 @@ export function answerCall(
   const open = Object.hasOwn(streams, path) ? streams[path] : undefined;
   call.compresses = encoding === "snappy" && snappy() !== null;
   // An HTTP status, so that a client that does not know gRPC takes no refusal for a success.
-  if (!/^application\/grpc(?:$|[+;])/.test(headers["content-type"] ?? ""))
-    call.refuse(unimplemented("not a gRPC call"), 415);
+  if (!isGrpcType(headers["content-type"] ?? "")) call.refuse(unimplemented("not a gRPC call"), 415);
   else if (headers[":method"] !== "POST") call.refuse(unimplemented("not a POST"), 405);
   else if (encoding !== "identity" && !call.compresses) call.refuse(unimplemented(`unknown compression ${encoding}`));
   else if (answer !== undefined) call.answer(answer);
   else if (open !== undefined) call.open(open);
   else call.refuse(unimplemented(`unknown method ${path}`));
+  call.endAfter(timeoutOf(headers["grpc-timeout"]));
   return call;
+}
+
+const millisecondsPer: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
+
+/** The milliseconds of a `grpc-timeout` header; NaN without a valid one. */
+function timeoutOf(header: unknown): number {
+  const [, digits, unit = ""] = /^(\d{1,8})([HMSmun])$/.exec(String(header)) ?? [];
+  return Number(digits) * Number(millisecondsPer[unit]);
 }
 
 class Call implements OpenCall {
@@ -78,20 +87,32 @@ class Call implements OpenCall {
   compresses = false;
   shutDown: () => void = () => {};
   #status: Status | null = null;
+  #breakage = "connection lost";
+  #expire = (error: RpcError): void => this.refuse(error);
 
   constructor(stream: ServerHttp2Stream, peer: string, options: CallOptions) {
     this.#stream = stream;
     this.#peer = peer;
     this.#options = options;
     // What breaks a connection is reported once, by its session.
-    stream.on("error", () => {});
+    stream.on("error", ({ message }) => {
+      if (message.startsWith("keepalive")) this.#breakage = message;
+    });
+  }
+
+  /** Ends the call at its caller's deadline, if it has one that a timer can hold. */
+  endAfter(milliseconds: number): void {
+    if (!(milliseconds < 2 ** 31)) return;
+    const expire = () => this.#status ?? this.#expire(new RpcError(statusCode.deadlineExceeded, "deadline exceeded"));
+    const timer = setTimeout(expire, milliseconds).unref();
+    this.#stream.on("close", () => clearTimeout(timer));
   }
 
   /** Ends the call with an error before it has an answer. */
   refuse(error: unknown, httpStatus = 200): void {
     const status = statusOf(error);
     this.#warn("call refused", status);
-    if (this.#stream.headersSent || this.#stream.destroyed) return;
+    if (this.#stream.headersSent || this.#stream.destroyed || this.#stream.closed) return;
     this.#stream.respond({ ...this.#headers(), ":status": httpStatus, ...statusHeaders(status) }, { endStream: true });
     afterReading(() => this.#stream.close());
   }
@@ -99,6 +120,7 @@ class Call implements OpenCall {
   answer(method: (request: Uint8Array, peer: string) => Uint8Array): void {
     const stream = this.#stream;
     const reader = new MessageReader({ ...this.#options.limits, maxMessage: maxRequest });
+    reader.mayBeCompressed = this.compresses;
     stream.setTimeout(this.#options.timeoutMs, () => stream.close());
     stream.on("close", () => reader.clear());
     stream.on("end", () => {
@@ -123,6 +145,7 @@ class Call implements OpenCall {
 
   open(method: (stream: RpcStream) => RpcStreamHandler): void {
     const stream = this.#stream;
+    if (stream.destroyed || stream.closed) return;
     const { limits, timeoutMs } = this.#options;
     const messages = new MessageStream(stream, {
       limits,
@@ -141,7 +164,8 @@ class Call implements OpenCall {
     stream.on("end", () =>
       messages.whenAnswered(() => (messages.isInMessage ? ended("truncated", truncated()) : ended(null))),
     );
-    stream.on("close", () => ended("connection lost"));
+    stream.on("close", () => ended(this.#breakage));
+    this.#expire = (error) => ended(error.message, error);
     this.shutDown = () => ended(serverEnds.message, serverEnds);
     this.#respond();
     const handler = method({
@@ -176,7 +200,7 @@ class Call implements OpenCall {
     const stream = this.#stream;
     stream.respond(this.#headers(), { waitForTrailers: true });
     stream.on("wantTrailers", () => {
-      stream.sendTrailers(statusHeaders(this.#status ?? serverEnds));
+      if (!stream.destroyed && !stream.closed) stream.sendTrailers(statusHeaders(this.#status ?? serverEnds));
     });
   }
 
@@ -189,7 +213,8 @@ class Call implements OpenCall {
     };
   }
 
-  #warn(event: string, { message }: Status): void {
+  #warn(event: string, { code, message }: Status): void {
+    if (code === statusCode.resourceExhausted) this.#options.onLimit?.(String(message), this.#peer);
     this.#options.log("warning", event, { peer: this.#peer, reason: message });
   }
 }

@@ -1,14 +1,16 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { connect as connectTls } from "node:tls";
+import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { snappy } from "../compression/snappy.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
 import { afterReading } from "./after-reading.ts";
 import type { TlsIdentity } from "./credentials.ts";
+import { keepAlive, sessionOptions } from "./keepalive.ts";
+import type { OnLimit } from "./log.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
-import { readStatus, type Status, statusCode, statusOf } from "./rpc-error.ts";
+import { readResponse, readStatus, type Status, statusCode, statusOf } from "./rpc-error.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 export interface ClientOptions {
@@ -17,10 +19,15 @@ export interface ClientOptions {
   /** Whether what is sent is compressed by snappy, where the machine can. Servers answer likewise. */
   readonly compresses: boolean;
   readonly limits: StreamLimits;
-  /** Milliseconds until the connection must be up, and in which the peer has to take in what it is sent. */
+  /** Milliseconds until the connection must be up. The peer has six times as long to read what it is sent. */
   readonly timeoutMs: number;
   /** Bytes that the server may send ahead of what has been read. */
   readonly window: number;
+  /** The name that the server's certificate must have; by default the dialled host. */
+  readonly serverName?: string | undefined;
+  /** As in `keepAlive`; without it, silence is not watched. */
+  readonly silenceMs?: number | undefined;
+  readonly onLimit?: OnLimit | undefined;
   /** Makes what the connection runs over; without it a TCP connection. */
   readonly dial?: () => Duplex;
 }
@@ -50,33 +57,43 @@ export interface RpcReplyHandler {
 export class RpcClient {
   readonly #options: ClientOptions;
   readonly #handler: ClientHandler;
-  readonly #session: ClientHttp2Session | null = null;
-  readonly #socket: Socket | null = null;
+  readonly #address: string;
+  #compresses: boolean;
+  #session: ClientHttp2Session | null = null;
+  #socket: Socket | null = null;
   readonly #streams: ClientStreamOfMessages[] = [];
   #closed = false;
 
   constructor(address: string, options: ClientOptions, handler: ClientHandler) {
     this.#options = options;
     this.#handler = handler;
-    const target = parseAddress(address);
-    if (target === null) {
-      setImmediate(() => this.#fail("not an address"));
-      return;
+    this.#address = address;
+    this.#compresses = options.compresses && snappy() !== null;
+    try {
+      this.#connect();
+    } catch (error) {
+      setImmediate(() => this.#fail((error as Error).message));
     }
-    const { identity, dial, timeoutMs, window } = options;
+  }
+
+  #connect(): void {
+    const target = parseAddress(this.#address);
+    if (target === null) throw new Error("not an address");
+    const { identity, dial, timeoutMs, window, serverName = target.host, silenceMs } = this.#options;
     const scheme = identity === null ? "http" : "https";
     const settings = { enablePush: false, initialWindowSize: window };
-    const socket = dial === undefined ? openSocket(target, identity) : null;
-    const createConnection = dial ?? (() => socket as Socket);
-    const session = connect(`${scheme}://${formatAddress(target)}`, { settings, createConnection });
+    const socket = dial === undefined ? openSocket(target, identity, serverName).on("error", () => {}) : null;
     this.#socket = socket;
+    const createConnection = dial ?? (() => socket as Socket);
+    const session = connect(`${scheme}://${formatAddress(target)}`, { ...sessionOptions, settings, createConnection });
     this.#session = session;
     const timer = setTimeout(() => this.#fail(`no connection within ${timeoutMs / 1000} s`), timeoutMs);
     session.on("connect", () => {
       clearTimeout(timer);
-      if (this.#closed) return;
+      if (this.#closed || session.destroyed) return;
       session.setLocalWindowSize(Math.max(65_535, 2 * window));
-      handler.connected();
+      if (silenceMs !== undefined) keepAlive(session, silenceMs, (reason) => this.#fail(reason));
+      this.#handler.connected();
     });
     session.on("error", ({ message }) => this.#fail(message));
     session.on("close", () => {
@@ -89,15 +106,34 @@ export class RpcClient {
    * Resolves to the answer. Rejects with the server's message, or when there is no answer within `timeout`
    * milliseconds.
    */
-  call(path: string, request: Uint8Array, timeout: number): Promise<Uint8Array> {
+  async call(path: string, request: Uint8Array, timeout: number): Promise<Uint8Array> {
+    const wasCompressed = this.#compresses;
+    try {
+      return await this.#callOnce(path, request, timeout);
+    } catch (error) {
+      if (wasCompressed === this.#compresses || this.#closed) throw error;
+      return this.#callOnce(path, request, timeout);
+    }
+  }
+
+  /** A server that lacks snappy lists what it accepts or, in Go, names the header that it refuses. */
+  #negotiate(headers: IncomingHttpHeaders): void {
+    const accepted = headers["grpc-accept-encoding"];
+    const isRefused =
+      accepted === undefined ? readStatus(headers)?.message?.includes("grpc-encoding") : !accepted.includes("snappy");
+    if (isRefused) this.#compresses = false;
+  }
+
+  #callOnce(path: string, request: Uint8Array, timeout: number): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       const stream = this.#request(path, { "grpc-timeout": `${timeout}m` });
       const reader = new MessageReader(this.#options.limits);
       let response: Uint8Array | null = null;
       let status: Status | null = null;
       const timer = setTimeout(() => {
-        status ??= { code: statusCode.unavailable, message: `no answer within ${timeout / 1000} s` };
-        stream.close();
+        status ??= { code: statusCode.deadlineExceeded, message: `no answer within ${timeout / 1000} s` };
+        stream.close(cancelled);
+        reject(new Error(status.message ?? ""));
       }, timeout);
       const readHeaders = (headers: IncomingHttpHeaders) => {
         status ??= readStatus(headers);
@@ -105,7 +141,11 @@ export class RpcClient {
       stream.on("error", ({ message }: Error) => {
         status ??= { code: statusCode.unavailable, message };
       });
-      stream.on("response", readHeaders);
+      stream.on("response", (headers) => {
+        status ??= readResponse(headers);
+        reader.mayBeCompressed = headers["grpc-encoding"] === "snappy";
+        this.#negotiate(headers);
+      });
       stream.on("trailers", readHeaders);
       stream.on("data", (chunk: Buffer) => {
         try {
@@ -113,7 +153,7 @@ export class RpcClient {
           response ??= reader.next();
         } catch (error) {
           status ??= statusOf(error);
-          afterReading(() => stream.close());
+          afterReading(() => stream.close(cancelled));
         }
       });
       stream.on("close", () => {
@@ -128,7 +168,8 @@ export class RpcClient {
 
   /** Opens a stream of messages. */
   open(path: string, handler: RpcReplyHandler): ClientStreamOfMessages {
-    const stream = new ClientStreamOfMessages(this.#request(path, {}), this.#options, handler);
+    const options = { ...this.#options, compresses: this.#compresses, address: this.#address };
+    const stream = new ClientStreamOfMessages(this.#request(path, {}), options, handler);
     this.#streams.push(stream);
     return stream;
   }
@@ -166,10 +207,6 @@ export class RpcClient {
     return this.#options.identity === null ? "no answer" : "no answer; the peer may have refused the certificate";
   }
 
-  get #compresses(): boolean {
-    return this.#options.compresses && snappy() !== null;
-  }
-
   #framed(message: Uint8Array): Uint8Array {
     return withHead(this.#compresses ? compressFrames(message) : message, this.#compresses);
   }
@@ -181,14 +218,15 @@ export class RpcClient {
   }
 }
 
-function openSocket({ host, port }: HostPort, identity: TlsIdentity | null): Socket {
+function openSocket({ host, port }: HostPort, identity: TlsIdentity | null, name: string): Socket {
   if (identity === null) return connectTcp({ host, port });
   return connectTls({
     host,
     port,
     ...identity,
     ALPNProtocols: ["h2"],
-    ...(isIP(host) === 0 ? { servername: host } : {}),
+    ...(isIP(name) === 0 ? { servername: name } : {}),
+    checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
   });
 }
 
@@ -198,19 +236,24 @@ export class ClientStreamOfMessages {
   readonly #messages: MessageStream;
   #closed = false;
 
-  constructor(stream: ClientHttp2Stream, options: ClientOptions, handler: RpcReplyHandler) {
+  constructor(
+    stream: ClientHttp2Stream,
+    options: ClientOptions & { readonly address: string },
+    handler: RpcReplyHandler,
+  ) {
     this.#stream = stream;
     let status: Status | null = null;
     const ended = () => {
       if (this.#closed) return;
       this.close();
+      if (status?.code === statusCode.resourceExhausted) options.onLimit?.(String(status.message), options.address);
       const isOk = status?.code === statusCode.ok;
       handler.closed(isOk ? null : (status?.message ?? "connection lost"));
     };
     this.#messages = new MessageStream(stream, {
       limits: options.limits,
-      compresses: options.compresses && snappy() !== null,
-      timeoutMs: options.timeoutMs,
+      compresses: options.compresses,
+      timeoutMs: 6 * options.timeoutMs,
       answers: false,
       onMessage: (message) => handler.received(message),
       onError: (error) => {
@@ -224,7 +267,10 @@ export class ClientStreamOfMessages {
       status ??= readStatus(headers);
       if (isRead && status !== null) ended();
     };
-    stream.on("response", read);
+    stream.on("response", (headers) => {
+      status = readResponse(headers);
+      if (status !== null) ended();
+    });
     stream.on("trailers", read);
     stream.on("end", () => {
       isRead = true;

@@ -5,6 +5,7 @@ export const statusCode = {
   ok: 0,
   /** The status with which CockroachDB refuses a call. */
   unknown: 2,
+  deadlineExceeded: 4,
   resourceExhausted: 8,
   unimplemented: 12,
   internal: 13,
@@ -39,7 +40,10 @@ export function statusOf(error: unknown): Status {
 
 /** The fields that end a call. */
 export function statusHeaders({ code, message }: Status): Readonly<Record<string, string>> {
-  return { "grpc-status": String(code), ...(message === null ? {} : { "grpc-message": encodeURI(message) }) };
+  return {
+    "grpc-status": String(code),
+    ...(message === null ? {} : { "grpc-message": encodeURI(message.slice(0, 2000).replace(/\p{Surrogate}/gu, "?")) }),
+  };
 }
 
 /** The status in the headers or trailers of an answer; null when they have none. */
@@ -47,6 +51,19 @@ export function readStatus(headers: Readonly<Record<string, unknown>>): Status |
   const code = headers["grpc-status"];
   if (code === undefined) return null;
   return { code: Number(code), message: decoded(String(headers["grpc-message"] ?? "")) };
+}
+
+/** The status that the first headers of an answer imply, as from a proxy or a web server; null for a gRPC answer. */
+export function readResponse(headers: Readonly<Record<string, unknown>>): Status | null {
+  const [status, type] = [headers[":status"], String(headers["content-type"] ?? "none")];
+  const own = readStatus(headers);
+  if (own !== null || (status === 200 && isGrpcType(type))) return own;
+  const message = `not a gRPC answer: HTTP status ${status}, content type ${type}`;
+  return { code: status === 200 ? statusCode.unknown : statusCode.unavailable, message };
+}
+
+export function isGrpcType(contentType: string): boolean {
+  return /^application\/grpc(?:$|[+;])/.test(contentType);
 }
 
 function decoded(message: string): string {

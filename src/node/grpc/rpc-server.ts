@@ -1,41 +1,19 @@
-import type { Http2Session } from "node:http2";
-import { createSecureServer, createServer, type Http2Server, type ServerHttp2Session } from "node:http2";
+import {
+  createSecureServer,
+  createServer,
+  type Http2SecureServer,
+  type Http2Server,
+  type ServerHttp2Session,
+} from "node:http2";
 import type { AddressInfo, Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { TLSSocket } from "node:tls";
 import { formatAddress, type HostPort } from "./address.ts";
-import { type Credentials, refusalOf } from "./credentials.ts";
-import type { Log } from "./log.ts";
+import { type Credentials, refusalOf, type TlsIdentity } from "./credentials.ts";
+import { keepAlive, sessionOptions } from "./keepalive.ts";
+import type { Log, OnLimit } from "./log.ts";
 import { MemoryBudget } from "./message-reader.ts";
 import { answerCall, type CallOptions, type OpenCall, type RpcMethods } from "./rpc-calls.ts";
-
-/**
- * Checks every few seconds that the peer answers HTTP/2 pings, and calls `dead` once when it does not. Answers to the
- * peer's own pings are up to Node.js.
- */
-function keepAlive(session: Http2Session, dead: (reason: string) => void): void {
-  let answered = true;
-  const timer = setInterval(() => {
-    if (session.destroyed) return;
-    if (!answered) {
-      clearInterval(timer);
-      // An answer may have arrived while this process was busy: it is read before this runs.
-      setImmediate(() =>
-        setImmediate(() => answered || session.destroyed || dead(`no answer to pings for ${interval / 1000} s`)),
-      );
-      return;
-    }
-    answered = false;
-    session.ping((error) => {
-      answered ||= error === null;
-    });
-  }, interval);
-  timer.unref();
-  session.on("close", () => clearInterval(timer));
-}
-
-/** Milliseconds. CockroachDB pings after 3 s and waits for 3 s. */
-const interval = 6000;
 
 /** Limits for peers; one that exceeds them is disconnected. */
 export interface ServerLimits {
@@ -60,7 +38,10 @@ export interface ServerOptions {
   /** Null: without TLS. */
   readonly credentials: Credentials | null;
   readonly limits: ServerLimits;
+  /** As in `keepAlive`; by default 8 s. */
+  readonly silenceMs?: number | undefined;
   readonly log: Log;
+  readonly onLimit?: OnLimit | undefined;
 }
 
 /**
@@ -78,11 +59,11 @@ export class RpcServer {
   #isClosing = false;
 
   constructor(options: ServerOptions) {
-    const { credentials, limits, methods, log } = options;
+    const { credentials, limits, methods, log, onLimit } = options;
     const { maxMessage, maxBuffered, timeoutMs } = limits;
     this.#options = options;
-    this.#calls = { methods, limits: { maxMessage, budget: new MemoryBudget(maxBuffered) }, timeoutMs, log };
-    const shared = { settings: { maxConcurrentStreams, initialWindowSize } };
+    this.#calls = { methods, limits: { maxMessage, budget: new MemoryBudget(maxBuffered) }, timeoutMs, log, onLimit };
+    const shared = { ...sessionOptions, settings: { maxConcurrentStreams, initialWindowSize } };
     this.#server =
       credentials === null
         ? createServer(shared)
@@ -109,6 +90,11 @@ export class RpcServer {
       this.#server.once("error", reject);
       this.#server.listen({ host, port }, () => {
         this.#server.off("error", reject);
+        // Such as EMFILE from accept.
+        this.#server.on("error", ({ message }) => {
+          this.#options.log("warning", "cannot accept", { reason: message });
+          this.#options.onLimit?.(message, "unknown");
+        });
         resolve({ host, port: (this.#server.address() as AddressInfo).port });
       });
     });
@@ -136,6 +122,11 @@ export class RpcServer {
     clearTimeout(rest);
   }
 
+  /** For the connections to come, on a server with TLS. */
+  setIdentity(identity: TlsIdentity): void {
+    (this.#server as Http2SecureServer).setSecureContext(identity);
+  }
+
   #admit(socket: Socket): void {
     const { maxConnections } = this.#options.limits;
     if (this.#sockets.size >= maxConnections) {
@@ -154,13 +145,14 @@ export class RpcServer {
     session.on("close", () => this.#sessions.delete(session));
     const end = (reason: string) => {
       if (session.destroyed) return;
-      this.#options.log("warning", "connection ended", { peer, reason });
-      session.destroy();
+      session.destroy(new Error(reason));
     };
     session.on("error", ({ message }) => this.#options.log("warning", "connection ended", { peer, reason: message }));
     const refusal = socket instanceof TLSSocket ? refusalOf(socket, this.#options.credentials?.users ?? null) : null;
-    if (refusal === null) keepAlive(session, end);
-    else end(refusal);
+    if (refusal !== null) end(refusal);
+    if (session.destroyed) return;
+    session.setLocalWindowSize(2 * initialWindowSize);
+    keepAlive(session, this.#options.silenceMs ?? 8000, end);
   }
 
   #refuse(socket: Socket, reason: string): void {
@@ -171,6 +163,7 @@ export class RpcServer {
   /** A flood gets one log entry at its start and one at its end, instead of one for each connection. */
   #refuseOneMore(socket: Socket, reason: string): void {
     if (this.#refused++ === 0) {
+      this.#options.onLimit?.(reason, peerOf(socket));
       this.#refuse(socket, reason);
       setTimeout(() => {
         if (this.#refused > 1) this.#options.log("warning", "connections refused", { count: this.#refused, reason });
@@ -185,7 +178,7 @@ export class RpcServer {
 const maxConcurrentStreams = 16;
 
 /** Bytes that a stream may send ahead of what has been read. */
-const initialWindowSize = 256 * 1024;
+const initialWindowSize = 2 * 1024 * 1024;
 
 /** Milliseconds. */
 const drainTime = 1000;

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createSecureContext } from "node:tls";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
@@ -36,6 +36,26 @@ export function identityProblem(identity: TlsIdentity): string | null {
   } catch (error) {
     return `the certificates cannot be used (${(error as NodeJS.ErrnoException).code})`;
   }
+}
+
+/**
+ * Returns a check, to be called every second, that hands over a folder's certificates when its files have changed.
+ * They are replaced one by one, so it throws only when they stay unusable, and then once.
+ */
+export function credentialsWatch(folder: string, use: (credentials: Credentials) => void): () => void {
+  let inUse = "";
+  let failures = 0;
+  return () => {
+    try {
+      const files = readdirSync(folder).filter((name) => /\.(?:crt|key)$/.test(name));
+      const state = `:${files.map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.ctimeMs)}`;
+      if (state !== inUse) use(readNodeCredentials(folder, folder));
+      [inUse, failures] = [state, 0];
+    } catch (cause) {
+      if (++failures === 3)
+        throw new Error(`certsDir: ${(cause as Error).message}; the previous certificates stay in use`, { cause });
+    }
+  };
 }
 
 class CertificateFolder {

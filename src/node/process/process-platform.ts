@@ -1,16 +1,16 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Gossip } from "../../gossip/gossip.ts";
-import { clusterIdKey, nodeKey } from "../../gossip/keys.ts";
+import { nodeKey } from "../../gossip/keys.ts";
 import type { NewInfo } from "../../gossip/node-services.ts";
 import { parseNode } from "../../gossip/peers/address-book.ts";
 import { nanosecondsSince1970, type Stamp } from "../../gossip/stamp.ts";
-import { hasData, valueData } from "../../gossip/wire/checksum.ts";
 import type { NodeDescriptor } from "../../gossip/wire/descriptors.ts";
-import type { Duration } from "../../kernel/time.ts";
+import { type Duration, second } from "../../kernel/time.ts";
 import type { Cancel } from "../app/interface.ts";
 import type { Platform, Timing } from "../app/platform.ts";
+import type { Log } from "../grpc/log.ts";
 import type { NetworkNode } from "../grpc/network-node.ts";
 import type { AddressFile } from "./address-file.ts";
+import { JoinList } from "./join-list.ts";
 import { isForeignNode, ownDescriptor } from "./own-descriptor.ts";
 import { hashedId, type RealNodeSettings } from "./settings.ts";
 
@@ -18,6 +18,9 @@ export interface ProcessParts {
   readonly network: NetworkNode;
   readonly file: AddressFile | null;
   readonly lastFailure: () => string | null;
+  readonly log: Log;
+  /** Takes an exception that stops the node. */
+  readonly failed: (error: unknown) => void;
   /** Takes a failure that does not stop the node. */
   readonly report: (error: unknown) => void;
 }
@@ -27,20 +30,23 @@ export class ProcessPlatform implements Platform {
   readonly gossip: Gossip;
   id: number;
   readonly address: string;
-  readonly join: readonly string[];
+  readonly joinList: JoinList;
   readonly remembered: readonly string[];
-  readonly founds: boolean;
+  readonly isLegacy: boolean;
+  readonly hasFixedOverlay = false;
+  isResolving: boolean;
   readonly timing: Timing;
   /** The clock has nanoseconds, so no two show the same. */
   readonly tieBreaker = 0;
   readonly clusterId: Uint8Array;
-  readonly after = processTimer;
   readonly random: () => number;
-  readonly lastFailure: () => string | null;
   readonly #settings: RealNodeSettings;
   readonly #parts: ProcessParts;
   readonly #startedAt: bigint;
   #isGuest = false;
+  #isAdmitted = false;
+  /** Null once the node has stopped. */
+  #cancelLookup: Cancel | null = () => {};
 
   /** Starts the core. */
   constructor(settings: RealNodeSettings, parts: ProcessParts) {
@@ -50,19 +56,69 @@ export class ProcessPlatform implements Platform {
     this.#parts = parts;
     this.gossip = gossip;
     this.address = address;
-    this.join = join;
+    this.joinList = new JoinList(join, parts.network);
+    this.isResolving = this.joinList.hasNames;
     this.remembered = parts.file?.addresses ?? [];
-    this.founds = join.length === 0 || (settings.isSeedIfListed && join.includes(address));
+    this.isLegacy = settings.isLegacy;
     this.timing = settings.timing;
     this.clusterId = settings.clusterId;
     this.random = settings.uniform;
-    this.lastFailure = parts.lastFailure;
     this.#startedAt = nanosecondsSince1970(this.wallTime());
     this.id = typeof id === "function" ? 0 : (id ?? hashedId(address));
     // A given id may be a live node's. The core uses its id at once, so it dials without one until that is known.
     if (id === null) gossip.assignId(this.id);
-    gossip.registerCallback(/^(?:node:|cluster-id$)/, (key, rawBytes) => this.#learn(key, rawBytes));
-    gossip.start([...new Set([...join, ...this.remembered])].filter((other) => other !== address));
+    gossip.registerCallback(/^node:/, (_, rawBytes) => this.#learn(rawBytes));
+    gossip.start(this.#seeds());
+    if (this.isResolving) void this.#resolve();
+  }
+
+  get join(): readonly string[] {
+    return this.joinList.addresses;
+  }
+
+  get founds(): boolean {
+    return this.#settings.join.length === 0 || (!this.isLegacy && this.joinList.hasSelf);
+  }
+
+  #seeds(): string[] {
+    return [...new Set([...this.join, ...this.remembered])].filter((other) => other !== this.address);
+  }
+
+  async #resolve(): Promise<void> {
+    const { addresses, failure } = this.joinList;
+    await this.joinList.resolve();
+    if (this.#cancelLookup === null) return;
+    this.isResolving = false;
+    const reason = this.joinList.failure;
+    if (reason !== null && reason !== failure) this.#parts.log("warning", "lookup failed", { reason });
+    if (!this.#isAdmitted && this.join !== addresses) {
+      const first = this.join[Math.floor(this.random() * this.join.length)];
+      this.gossip.setBootstrapAddresses(this.#seeds());
+      if (first !== undefined && this.gossip.outgoing.size === 0) this.dial(first);
+    }
+    const { tick, failureTimeout } = this.timing;
+    this.#cancelLookup = this.after(
+      this.#isAdmitted ? failureTimeout : Math.min(tick, second),
+      () => void this.#resolve(),
+    );
+  }
+
+  lastFailure(): string | null {
+    return this.#parts.lastFailure() ?? this.joinList.failure;
+  }
+
+  warn(event: string): void {
+    this.#parts.log("warning", event);
+  }
+
+  after(delay: Duration, action: () => void): Cancel {
+    return processTimer(delay, () => {
+      try {
+        action();
+      } catch (error) {
+        this.#parts.failed(error);
+      }
+    });
   }
 
   get descriptor(): NodeDescriptor {
@@ -93,6 +149,7 @@ export class ProcessPlatform implements Platform {
     const { id } = this.#settings;
     if (typeof id === "function") this.id = id(this.gossip, hashedId(this.address));
     this.gossip.assignId(this.id);
+    this.#isAdmitted = true;
     this.describe();
   }
 
@@ -133,30 +190,16 @@ export class ProcessPlatform implements Platform {
   }
 
   exit(done: () => void): void {
-    void this.#close().then(done);
+    this.#cancelLookup?.();
+    this.#cancelLookup = null;
+    void this.#parts.network.stop().catch(this.#parts.report).then(done);
   }
 
-  async #close(): Promise<void> {
-    // Two waits, so that even in a busy process the senders have had their turn between them.
-    await sleep(this.#settings.protocol.batchDelay / 1e6 + flushTime);
-    await sleep(flushTime);
-    await this.#parts.network.stop();
-  }
-
-  #learn(key: string, rawBytes: Uint8Array): void {
-    if (key === clusterIdKey) {
-      // CockroachDB's nodes give their cluster's id when they dial, and the core refuses any that is not its own.
-      const id = hasData(rawBytes) ? valueData(rawBytes) : null;
-      if (id?.length === this.clusterId.length && this.clusterId.every((byte) => byte === 0)) this.clusterId.set(id);
-      return;
-    }
+  #learn(rawBytes: Uint8Array): void {
     const descriptor = parseNode(rawBytes);
     this.#isGuest ||= descriptor !== null && isForeignNode(descriptor);
   }
 }
-
-/** Milliseconds. */
-const flushTime = 15;
 
 /** The longest timeout of Node.js, in milliseconds. */
 const longest = 2 ** 31 - 1;

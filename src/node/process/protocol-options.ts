@@ -1,4 +1,5 @@
 import { regionalRanges } from "../../gossip/policy/regional/settings.ts";
+import { optionRanges } from "../../gossip/releases/ranges.ts";
 import { millisecond } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { TimeSpan } from "../app/interface.ts";
@@ -7,7 +8,7 @@ import { durationOfSpan } from "../app/time.ts";
 
 /**
  * The options under a scenario's `protocol` that shape the overlay and the batches, with the same names and ranges.
- * What is left out is the preset's.
+ * What is left out is the library's default.
  */
 export interface ProtocolTuning {
   readonly batchDelay?: TimeSpan;
@@ -48,10 +49,10 @@ function span(least: number, most = Number.POSITIVE_INFINITY): Reader {
 
 const readers: Readonly<Record<keyof ProtocolTuning, Reader>> = {
   batchDelay: span(0),
-  minPeers: whole(1, 1000),
-  peersRoot: whole(1, 10),
-  maxHops: whole(1, 100),
-  incomingSlack: whole(0, 1000),
+  minPeers: whole(...optionRanges.minPeers),
+  peersRoot: whole(...optionRanges.peersRoot),
+  maxHops: whole(...optionRanges.maxHops),
+  incomingSlack: whole(...optionRanges.incomingSlack),
   tightenInterval: span(0),
   cullInterval: span(millisecond),
   stallInterval: span(millisecond),
@@ -62,7 +63,7 @@ const readers: Readonly<Record<keyof ProtocolTuning, Reader>> = {
 };
 
 export function isWholeOption(name: string): boolean {
-  return ["minPeers", "peersRoot", "maxHops", "incomingSlack", "treeFanout"].includes(name);
+  return Object.hasOwn(optionRanges, name) || name === "treeFanout";
 }
 
 /**

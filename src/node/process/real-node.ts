@@ -1,23 +1,31 @@
+import { randomInt } from "node:crypto";
+import { lives } from "../../gossip/extension/life.ts";
 import { loopback } from "../../gossip/peers/client.ts";
-import type { PolicyFactory } from "../../gossip/policy/policy.ts";
 import { pingIntervalOf } from "../../gossip/releases/versions.ts";
+import { second } from "../../kernel/time.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { AppNode } from "../app/app-node.ts";
 import type { App, TimeSpan } from "../app/interface.ts";
 import { asError } from "../app/listeners.ts";
 import { runApp } from "../app/run-app.ts";
+import { isRetained } from "../app/store/retention.ts";
 import { fileProblem } from "../files/file-error.ts";
 import { formatAddress, type HostPort } from "../grpc/address.ts";
-import type { Log } from "../grpc/log.ts";
-import { NetworkNode } from "../grpc/network-node.ts";
+import { ClusterGuard } from "../grpc/cluster-guard.ts";
+import type { Log, OnLimit } from "../grpc/log.ts";
+import { NetworkNode, type NetworkNodeSettings } from "../grpc/network-node.ts";
 import { AddressFile } from "./address-file.ts";
+import { credentialsWatch } from "./certificates.ts";
 import { ProcessPlatform } from "./process-platform.ts";
-import type { RealNodeSettings } from "./settings.ts";
+import { credentialsFrom, type RealNodeSettings } from "./settings.ts";
+import type { StartOptions } from "./start-options.ts";
 
 /** An application's node on a real network. */
 export class RealNode extends AppNode {
   readonly platform: ProcessPlatform;
   readonly listensAt: HostPort;
+  readonly #network: NetworkNode;
+  readonly #settings: RealNodeSettings;
 
   /** Resolves when the node listens. Rejects with a `UserError` if it cannot. */
   static async start(settings: RealNodeSettings): Promise<RealNode> {
@@ -33,22 +41,43 @@ export class RealNode extends AppNode {
       node?.fail(new Error(`internal error: ${asError(error).message}`, { cause: error }));
     const early: Error[] = [];
     const policy = settings.policy((error) => (node === null ? early.push(error) : node.listeners.report(error)));
-    const network = await listening(settings.listen, listen(settings, { log, failed, policy }));
+    const report = (error: unknown) => node?.listeners.report(error);
+    const serverNameOf = (address: string) => settings.tlsServerName ?? node?.platform.joinList.nameOf(address);
+    const own = { log, failed, policy, serverNameOf, onLimit: limitReporter(report) };
+    const network = await listening(settings.listen, listen(settings, own));
     if (early.length > 0) {
       await network.stop();
       throw early[0];
     }
-    const report = (error: unknown) => node?.listeners.report(error);
-    const platform = new ProcessPlatform(settings, { network, file, lastFailure: () => lastFailure, report });
-    node = new RealNode(platform, network.listensAt);
+    const platform = new ProcessPlatform(settings, {
+      network,
+      file,
+      lastFailure: () => lastFailure,
+      log,
+      failed,
+      report,
+    });
+    node = new RealNode(platform, network, settings);
     node.start();
     return node;
   }
 
-  private constructor(platform: ProcessPlatform, listensAt: HostPort) {
+  private constructor(platform: ProcessPlatform, network: NetworkNode, settings: RealNodeSettings) {
     super(platform);
     this.platform = platform;
-    this.listensAt = listensAt;
+    this.listensAt = network.listensAt;
+    this.#network = network;
+    this.#settings = settings;
+    if (settings.certsDir === undefined) return;
+    const check = credentialsWatch(settings.certsDir, (credentials) => network.setCredentials(credentials));
+    this.timers.every(second, () => this.listeners.guard(check));
+  }
+
+  setTls(tls: NonNullable<StartOptions["tls"]>): void {
+    const { credentials, certsDir } = this.#settings;
+    this.mustRun("setTls");
+    if (credentials === null || certsDir !== undefined) throw new Error("setTls: the node was not started with tls");
+    this.#network.setCredentials(credentialsFrom(tls));
   }
 
   override async ready(options: { readonly timeout?: TimeSpan } = {}): Promise<void> {
@@ -64,10 +93,29 @@ export class RealNode extends AppNode {
   }
 }
 
+/** A refused peer dials again every second, so each kind of limit is reported once a minute. */
+function limitReporter(report: (error: Error) => void): OnLimit {
+  const reported = new Set<string>();
+  let since = 0;
+  return (limit, peer) => {
+    if (performance.now() - since > 60_000) reported.clear();
+    if (reported.size === 0) since = performance.now();
+    const kind = limit.replace(/\d+/g, "");
+    if (reported.has(kind) || reported.size >= 10) return;
+    reported.add(kind);
+    // Not from within the HTTP/2 parser.
+    setImmediate(() => report(new RangeError(`a limit ended the connection with ${peer}: ${limit}`)));
+  };
+}
+
 function listen(
   settings: RealNodeSettings,
-  own: { log: Log; failed: (error: unknown) => void; policy: PolicyFactory },
+  own: Pick<NetworkNodeSettings, "log" | "failed" | "serverNameOf" | "onLimit"> &
+    Required<Pick<NetworkNodeSettings, "policy">>,
 ): Promise<NetworkNode> {
+  const { isLegacy, release, timing } = settings;
+  // Timers of Node.js hold 25 days at most.
+  const milliseconds = (duration: number) => Math.min(duration / 1e6, 2 ** 31 - 1);
   return NetworkNode.listen({
     ...settings,
     ...own,
@@ -75,7 +123,10 @@ function listen(
     // This node cannot tell which of two nodes at one address is alive, so it erases neither.
     options: { ...settings.protocol, addressReuse: "keep" },
     compresses: true,
-    pingInterval: pingIntervalOf(settings.release) / 1e6,
+    extension: { life: randomInt(lives), isRetained },
+    guard: new ClusterGuard(settings.clusterId),
+    pingInterval: milliseconds(isLegacy ? pingIntervalOf(release) : timing.ping),
+    silenceMs: milliseconds(timing.silence),
   });
 }
 

@@ -1,14 +1,15 @@
 import { createHash } from "node:crypto";
+import { resolve } from "node:path";
 import type { Gossip } from "../../gossip/gossip.ts";
 import type { GossipOptions } from "../../gossip/releases/options.ts";
 import { type Release, releaseNames, releases } from "../../gossip/releases/versions.ts";
 import type { Tier } from "../../gossip/wire/descriptors.ts";
 import { parseLocality } from "../../gossip/wire/locality.ts";
 import { optionsOf } from "../app/app-node.ts";
+import { libraryOptions, libraryPreset } from "../app/defaults.ts";
 import { quoted } from "../app/keys.ts";
 import { mustBeFunction } from "../app/listeners.ts";
 import { defaultFailureTimeout, leastFailureTimeout, type Timing, timingOf } from "../app/platform.ts";
-import { descriptorInterval } from "../app/presence.ts";
 import { durationOfSpan } from "../app/time.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback, parseAddress } from "../grpc/address.ts";
 import type { Credentials } from "../grpc/credentials.ts";
@@ -23,8 +24,8 @@ export interface RealNodeSettings {
   /** Null: the listening address. */
   readonly advertise: HostPort | null;
   readonly join: readonly string[];
-  /** Whether the node founds a cluster when its own address is among `join`. It always does when there are none. */
-  readonly isSeedIfListed: boolean;
+  /** As `Platform.isLegacy`. Such a node founds a cluster only if `join` is empty. */
+  readonly isLegacy: boolean;
   /** Null: a hash of the address. A function chooses it when the node has its first peer's infos. */
   readonly id: number | null | ((gossip: Gossip, hashed: number) => number);
   /** 16 bytes; all zero: that of the cluster which it joins, if that has one. */
@@ -35,6 +36,9 @@ export interface RealNodeSettings {
   readonly timing: Timing;
   readonly locality: readonly Tier[];
   readonly credentials: Credentials | null;
+  /** The folder of the credentials, which is read again while the node runs. */
+  readonly certsDir?: string | undefined;
+  readonly tlsServerName?: string | undefined;
   readonly addressFile: string | null;
   /** Uniform in [0, 1). */
   readonly uniform: () => number;
@@ -43,7 +47,7 @@ export interface RealNodeSettings {
 
 const names = [
   ...["listen", "advertise", "join", "id", "cluster", "addressFile", "failureTimeout", "preset"],
-  ...["protocol", "policy", "policyOptions", "locality", "tls", "certsDir", "insecure", "log"],
+  ...["protocol", "policy", "policyOptions", "locality", "tls", "certsDir", "tlsServerName", "insecure", "log"],
 ];
 
 /** Checks the options and fills in the defaults. Each error begins with the name of its option. */
@@ -51,7 +55,7 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
   const options = optionsOf("Gossip.start", given, names);
   const { join = [], failureTimeout, addressFile, log } = options;
   if (!Array.isArray(join)) throw new TypeError(`join: expected a list of addresses, found ${quoted(join)}`);
-  const release = releaseOf(options.preset ?? "cockroach-25.4");
+  const release = releaseOf(options.preset ?? libraryPreset);
   const timing = timingOf(
     failureTimeout === undefined
       ? defaultFailureTimeout
@@ -62,31 +66,20 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
   return {
     ...placeOf(options, credentials !== null),
     join: [...new Set(join.map((address) => formatAddress(hostPortOf("join", address, 1))))],
-    isSeedIfListed: true,
+    isLegacy: false,
     id: idOf(options.id),
     clusterId: clusterIdFrom(options.cluster),
     release,
-    protocol: { ...protocolOf(release, timing), ...tuning },
+    protocol: { ...releases[release], ...libraryOptions(release, timing), ...tuning },
     timing,
     policy: realPolicyOf(options.policy ?? "shipped", tuning, options.policyOptions),
     locality: localityOf(options.locality ?? ""),
     credentials,
+    certsDir: options.certsDir && resolve(options.certsDir),
+    tlsServerName: serverNameOf(options.tlsServerName, credentials !== null),
     addressFile: addressFile === undefined ? null : textOf("addressFile", addressFile),
     uniform: Math.random,
     log: log === undefined ? () => {} : mustBeFunction("log", log),
-  };
-}
-
-function protocolOf(release: Release, { tick }: Timing): GossipOptions {
-  const options = releases[release];
-  return {
-    ...options,
-    stallInterval: Math.min(options.stallInterval, tick),
-    bootstrapInterval: Math.min(options.bootstrapInterval, tick),
-    // A breaker would make the first dial after an outage fail, and the search for lost peers spaces its dials itself.
-    dialBreaker: false,
-    // The descriptors of nodes that have gone should not stay for hours.
-    descriptorTtl: 2.5 * descriptorInterval,
   };
 }
 
@@ -151,7 +144,17 @@ function releaseOf(name: string): Release {
 function credentialsOf({ tls, certsDir }: StartOptions): Credentials | null {
   if (tls !== undefined && certsDir !== undefined) throw new Error("tls: give either this or certsDir");
   if (certsDir !== undefined) return readNodeCredentials(textOf("certsDir", certsDir), process.cwd());
-  if (tls === undefined) return null;
+  return tls === undefined ? null : credentialsFrom(tls);
+}
+
+function serverNameOf(name: string | undefined, hasTls: boolean): string | undefined {
+  if (name === undefined) return name;
+  if (!hasTls) throw new Error("tlsServerName: goes with tls or certsDir");
+  if (/^[\w.-]{1,253}$/.test(textOf("tlsServerName", name))) return name;
+  throw new TypeError(`tlsServerName: expected a host name, found ${quoted(name)}`);
+}
+
+export function credentialsFrom(tls: NonNullable<StartOptions["tls"]>): Credentials {
   const pem = (name: "ca" | "cert" | "key") => {
     const given = optionsOf("tls", tls, ["ca", "cert", "key"])[name];
     return textOf(`tls.${name}`, given instanceof Uint8Array ? Buffer.from(given).toString() : given);

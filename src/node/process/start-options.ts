@@ -11,18 +11,18 @@ export interface StartOptions {
   /** Where other nodes find this one; by default where it listens. Needed with `0.0.0.0` and `[::]`. */
   readonly advertise?: string;
   /**
-   * Addresses of nodes of the cluster, tried until one answers. A node founds a cluster if there are none, or if its
-   * own is among them.
+   * Addresses of nodes of the cluster, tried until one answers. A name stands for all its addresses. A node founds a
+   * cluster if there are none, or if its own is among them and no other has a cluster.
    */
   readonly join?: readonly string[];
   /** From 1 to 2147483647. By default a hash of the advertised address, above a million. */
   readonly id?: number;
-  /** Nodes with different cluster names refuse each other. A node without one is let in everywhere. */
+  /** Nodes with different cluster names refuse each other. A node without one takes the first name that it meets. */
   readonly cluster?: string;
   /** A file in which the node keeps the addresses of its peers, to find them again after a restart. */
   readonly addressFile?: string;
   /**
-   * For how long a member may be silent; by default 12 s. All other intervals are parts of it, so give all nodes the
+   * All notice a failure within this time; by default 12 s. All other intervals are parts of it, so give all nodes the
    * same.
    */
   readonly failureTimeout?: TimeSpan;
@@ -41,15 +41,17 @@ export interface StartOptions {
   readonly locality?: string;
   /**
    * Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised
-   * host.
+   * host, or `tlsServerName`.
    */
   readonly tls?: {
     readonly ca: string | Uint8Array;
     readonly cert: string | Uint8Array;
     readonly key: string | Uint8Array;
   };
-  /** Mutual TLS, from a folder that `cockroach cert` has written. Only the users node and root may gossip. */
+  /** Mutual TLS, from a folder that `cockroach cert` has written; read again every second. Only the users node and root may gossip. */
   readonly certsDir?: string;
+  /** The name that every peer's certificate must have, in place of the host that is dialled. */
+  readonly tlsServerName?: string;
   /** Accepts other machines without TLS: they can read and change all gossip. */
   readonly insecure?: boolean;
   /** Gets what happens to connections. By default nothing is logged. */

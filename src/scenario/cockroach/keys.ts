@@ -1,5 +1,5 @@
 import { sentinelKey } from "../../gossip/keys.ts";
-import { memberPrefix } from "../../node/app/keys.ts";
+import { memberPrefix, rollCallKey, suspectPrefix } from "../../node/app/keys.ts";
 import { type KeyForm, listedKeys, type Publishing, upTo } from "../workload/published-keys.ts";
 import { applicationOf } from "../workload/settings.ts";
 import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
@@ -22,7 +22,11 @@ export function workloadKeys(scenario: Omit<Publishing, "protocol">): KeyForm[] 
   const count = scenario.cluster.nodes.length;
   return scenario.workload.flatMap((item): KeyForm[] => {
     if ("module" in item)
-      return [sentinelKey, `${memberPrefix}{node}`].map((form) => ({ form, nodes: upTo(count), of: [] }));
+      return [sentinelKey, rollCallKey, `${memberPrefix}{node}`, `${suspectPrefix}{node}`].map((form) => ({
+        form,
+        nodes: upTo(count),
+        of: [],
+      }));
     return "use" in item ? backgroundKeys(item, count) : listedKeys(item, scenario);
   });
 }

@@ -7,6 +7,7 @@ import { resolveApplication } from "./application.ts";
 import { resolveUse } from "./background.ts";
 import { clusterRelease, resolveGroupReleases } from "./group-releases.ts";
 import { cockroachKeys } from "./keys.ts";
+import { withLibraryDefaults } from "./library-defaults.ts";
 import { completePolicy } from "./policy.ts";
 import { recoveryOf } from "./recovery.ts";
 import { resolveProtocol } from "./release.ts";
@@ -26,7 +27,8 @@ export const cockroachRules: ScenarioRules = {
         "use" in item ? resolveUse(item.use, [...path, "use"], context) : resolveApplication(item, path, reading),
       complete(scenario) {
         const groupReleases = resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context);
-        return completePolicy({ ...scenario, groupReleases }, declared, reading);
+        const source = { written: context.written, groups: groups.map(({ name }) => name) };
+        return completePolicy(withLibraryDefaults({ ...scenario, groupReleases }, source), declared, reading);
       },
     };
   },

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import type { ProtocolOptions } from "../../gossip/releases/options.ts";
+import { optionRanges } from "../../gossip/releases/ranges.ts";
 import { type Release, releaseNames, steps } from "../../gossip/releases/versions.ts";
 import { defaults } from "../defaults.ts";
 import {
@@ -56,9 +57,15 @@ function orderOf(name: string): number | null {
 
 /** One field for each option, of the same type: an option without a field does not compile. */
 const options = {
-  maxHops: whole(1, 100).exactOptional().describe("Nodes further away than this are dialled directly."),
-  minPeers: whole(1, 1000).exactOptional().describe("The lowest connection limit, in each direction."),
-  peersRoot: whole(1, 10).exactOptional().describe("The connection limit is this root of the cluster size."),
+  maxHops: whole(...optionRanges.maxHops)
+    .exactOptional()
+    .describe("Nodes further away than this are dialled directly."),
+  minPeers: whole(...optionRanges.minPeers)
+    .exactOptional()
+    .describe("The lowest connection limit, in each direction."),
+  peersRoot: whole(...optionRanges.peersRoot)
+    .exactOptional()
+    .describe("The connection limit is this root of the cluster size."),
   resend: enumOf("ratchet", "replace")
     .exactOptional()
     .describe(
@@ -93,7 +100,7 @@ const options = {
   tightenInterval: duration()
     .exactOptional()
     .describe("How long a node waits after a search for distant nodes that found none."),
-  incomingSlack: whole(0, 1000)
+  incomingSlack: whole(...optionRanges.incomingSlack)
     .exactOptional()
     .describe("How many more incoming than outgoing connections a node allows."),
   callbacks: enumOf("changed-or-redundant", "all")

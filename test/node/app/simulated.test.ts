@@ -153,7 +153,7 @@ test("it runs beside CockroachDB's own gossip, and on a fixed overlay", () => {
 });
 
 test.each<[App, RegExp]>([
-  [(node) => node.addInfo("", 1), /^app: node \d at \S+ \w+: TypeError: expected a key/],
+  [(node) => node.addInfo("", 1), /^app: node \d at \S+ \S+: TypeError: expected a key/],
   [
     (node, host) => void host.after("2 s", () => node.id === 3 && JSON.parse("{")),
     /^app: node 3 at 2\.\d+ s: SyntaxError/,

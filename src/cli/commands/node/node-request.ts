@@ -43,7 +43,7 @@ export function settingsOfRequest(request: NodeRequest, random: Random): Omit<Re
     listen,
     advertise,
     join,
-    isSeedIfListed: false,
+    isLegacy: true,
     id: nodeId ?? (founds ? 1 : chooseId),
     clusterId: founds ? newUuid(random.fork("cluster id")) : new Uint8Array(16),
     release,

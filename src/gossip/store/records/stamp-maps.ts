@@ -109,6 +109,16 @@ export class StampMaps {
     return true;
   }
 
+  /** Removes the stamps of all other nodes. */
+  keepOnly(map: StampMapId, nodeIds: ReadonlySet<number>): void {
+    const kept = [...nodeIds].map((nodeId) => [nodeId, this.get(map, nodeId)] as const);
+    this.#freeRow(map);
+    this.#sparse.delete(map);
+    this.#heads.setInt(map, cellsAt, 0);
+    this.#heads.setInt(map, sizeAt, 0);
+    for (const [nodeId, stamp] of kept) this.ratchet(map, nodeId, stamp);
+  }
+
   /** Appends the ids of the nodes whose stamps are above `least`, in no particular order. */
   findAbove(map: StampMapId, least: Stamp, nodeIds: IntList): void {
     const cells = this.#heads.int(map, cellsAt);

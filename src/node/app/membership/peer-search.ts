@@ -1,6 +1,8 @@
-import { shuffled } from "../../gossip/store/shuffle.ts";
-import type { Member } from "./interface.ts";
-import type { Platform } from "./platform.ts";
+import type { Neighbour } from "../../../gossip/extension/extension.ts";
+import { shuffled } from "../../../gossip/store/shuffle.ts";
+import type { Member } from "../interface.ts";
+import type { NodeParts } from "../parts.ts";
+import type { Platform } from "../platform.ts";
 import type { Roster } from "./roster.ts";
 
 /** An address at which no member is known. Times are `Platform.elapsed`. */
@@ -29,16 +31,27 @@ export class PeerSearch {
   /** Oldest first. */
   readonly #absent = new Map<string, Absent>();
   /** Join addresses that this node has yet to try: they may be clusters of their own. */
-  readonly #untried: Set<string>;
+  readonly #untried = new Set<string>();
+  /** The ids that answered at join addresses, which need not be the addresses that those nodes advertise. */
+  readonly #ids = new Map<string, number>();
+  readonly #links: ReadonlySet<Neighbour>;
+  #join: readonly string[] = [];
   #hasChanged = false;
 
-  constructor(platform: Platform, roster: Roster) {
-    const { join, remembered, address } = platform;
+  constructor({ platform, roster, extension }: NodeParts) {
     this.#platform = platform;
     this.#roster = roster;
-    this.#untried = new Set(join.length > 1 ? join.filter((other) => other !== address) : []);
-    for (const other of remembered.toReversed()) this.#miss(other, "failed");
-    for (const other of join) this.#miss(other, "failed");
+    this.#links = extension.links;
+    for (const other of platform.remembered.toReversed()) this.#miss(other, "failed");
+  }
+
+  identify({ dialled, peerId }: Neighbour): void {
+    if (dialled !== null && peerId !== 0 && this.#platform.join.includes(dialled)) this.#ids.set(dialled, peerId);
+  }
+
+  /** A node has a record, but is no member: it may have been cut off before this one joined. */
+  heardOf(address: string): void {
+    if (!this.#absent.has(address)) this.#miss(address, "failed");
   }
 
   joined({ address }: Member): void {
@@ -57,11 +70,12 @@ export class PeerSearch {
   /** Once a tick; dials one address at most. */
   tick(holdsSentinel: boolean): void {
     if (this.#platform.isGuest()) return;
-    if (this.#hasChanged) this.share();
+    for (const link of this.#links) this.identify(link);
+    this.share();
     const [untried] = this.#untried;
     if (untried !== undefined) {
       this.#untried.delete(untried);
-      this.#platform.dial(untried);
+      if (!this.#isMemberAt(untried)) this.#platform.dial(untried);
     } else if (holdsSentinel) {
       this.#dialAbsent();
     }
@@ -70,6 +84,7 @@ export class PeerSearch {
   /** Passes the addresses on, to the core and to the node's next life. */
   share(): void {
     const platform = this.#platform;
+    if (platform.join !== this.#join) this.#followJoinList();
     if (!this.#hasChanged || platform.isGuest()) return;
     this.#hasChanged = false;
     const live = this.#roster.others().map(({ address }) => address);
@@ -79,6 +94,31 @@ export class PeerSearch {
     platform.remember([...live, ...absent].slice(0, maxAbsent));
   }
 
+  /** The addresses behind a name come and go. */
+  #followJoinList(): void {
+    const [before, { join }] = [new Set(this.#join), this.#platform];
+    const isFirst = before.size === 0;
+    const live = new Set([this.#roster.self, ...this.#roster.others()].map(({ address }) => address));
+    this.#join = join;
+    this.#hasChanged = true;
+    for (const address of join) {
+      if (before.delete(address) || live.has(address)) continue;
+      this.#miss(address, "failed");
+      if (isFirst && join.length > 1) this.#untried.add(address);
+    }
+    for (const address of before) {
+      this.#ids.delete(address);
+      if (this.#absent.has(address)) this.#miss(address, "left");
+    }
+  }
+
+  #isMemberAt(address: string): boolean {
+    return (
+      this.#roster.has(this.#ids.get(address) ?? -1) ||
+      this.#roster.others().some((member) => member.address === address)
+    );
+  }
+
   #dialAbsent(): void {
     const now = this.#platform.elapsed();
     const { tick } = this.#platform.timing;
@@ -86,8 +126,8 @@ export class PeerSearch {
     const [first] = due.sort(([, a], [, b]) => a.nextDialAt - b.nextDialAt);
     if (first === undefined) return;
     const [address, absent] = first;
-    absent.nextDialAt = now + Math.min((now - absent.since) / 2 + 2 * tick, longestPause * tick);
-    this.#platform.dial(address);
+    absent.nextDialAt = now + Math.min((now - absent.since) / 10 + 2 * tick, longestPause * tick);
+    if (!this.#isMemberAt(address)) this.#platform.dial(address);
   }
 
   #miss(address: string, reason: keyof typeof patience): void {

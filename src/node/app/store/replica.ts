@@ -1,17 +1,19 @@
-import type { Info } from "../../gossip/info.ts";
-import { later, never } from "../../gossip/stamp.ts";
-import { encodeValue, hasData, valueData } from "../../gossip/wire/checksum.ts";
-import { sumBy } from "../../kernel/sum.ts";
-import { type Duration, hour } from "../../kernel/time.ts";
-import { quoted } from "./keys.ts";
-import { limits } from "./limits.ts";
-import type { Platform } from "./platform.ts";
-import { timeBetween } from "./time.ts";
+import type { Info } from "../../../gossip/info.ts";
+import { later, never, type Stamp } from "../../../gossip/stamp.ts";
+import { encodeValue, hasData, valueData } from "../../../gossip/wire/checksum.ts";
+import { sumBy } from "../../../kernel/sum.ts";
+import { type Duration, hour } from "../../../kernel/time.ts";
+import { isProtocolKey, quoted } from "../keys.ts";
+import { limits } from "../limits.ts";
+import type { Platform } from "../platform.ts";
+import { latest, timeBetween } from "../time.ts";
 
 /** A version of a key. Without data it is a tombstone. */
 export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
 
-/** For how long a tombstone is kept at most. A node that is cut off for longer keeps the removed value. */
+export type Provenance = Pick<Info, "key" | "nodeId" | "originStamp">;
+
+/** The longest time to live of a tombstone. Only legacy members drop it then; others wait for a checkpoint. */
 const longestTombstone: Duration = hour;
 
 /**
@@ -26,8 +28,11 @@ export class Replica {
   /** What is read beside the store: writes that wait for `release`, and after `freeze` everything. */
   #own = new Map<string, KeyVersion>();
   #phase: "holding" | "publishing" | "frozen" = "holding";
-  /** An upper bound on the total size of all infos. */
+  /** Upper bounds of the application's live values. */
   #bytes = 0;
+  #keys = 0;
+  /** The infos that this node has adopted, as they were first published, and the time that it gave them. */
+  readonly #adopted = new Map<string, { readonly original: Provenance; readonly time: Stamp }>();
 
   constructor(platform: Platform) {
     this.#platform = platform;
@@ -35,6 +40,11 @@ export class Replica {
 
   get isHolding(): boolean {
     return this.#phase === "holding";
+  }
+
+  /** What the core holds under the key, expired or not. */
+  stored(key: string): Info | undefined {
+    return this.#platform.gossip.store.peek(key, Number.NEGATIVE_INFINITY);
   }
 
   /** The newest version that has not expired, which may be a tombstone. */
@@ -55,17 +65,29 @@ export class Replica {
     return [...new Set([...stored, ...this.#own.keys()].filter((key) => key.startsWith(prefix)))].sort();
   }
 
-  /** `ttl` 0 is for ever. */
-  write(key: string, data: Uint8Array, ttl: Duration): void {
+  /** `ttl` 0 is for ever. The version gets a later time than `after`. */
+  write(key: string, data: Uint8Array, ttl: Duration, after?: Stamp): void {
     const now = this.#platform.wallTime();
     const bytes = encodeValue(key, data);
-    const old = this.#newest(key)?.value.time;
+    const base = latest(now, this.#newest(key)?.value.time, after);
+    // Nodes that replace the same version from the future start from the same time, however fine their clocks are.
+    const slot = base > now ? this.#platform.id % 65_521 : this.#platform.tieBreaker;
     // The checksum takes part, so that a run's fingerprint, which has the times of values, depends on their content.
-    const offset = 1 + contentSlots * this.#platform.tieBreaker + ((bytes[0] ?? 0) % contentSlots);
-    const time = later(old !== undefined && old > now ? old : now, offset);
-    if (this.#phase === "publishing") this.#platform.publish({ key, data, ttl, time });
-    else this.#own.set(key, { value: { bytes, time }, ttlStamp: ttl === 0 ? never : later(now, ttl) });
+    const offset = contentSlots * (1 + slot) + ((bytes[0] ?? 0) % contentSlots);
+    this.#put(key, { value: { bytes, time: later(base, offset) }, ttlStamp: ttl === 0 ? never : later(now, ttl) });
     this.count(key, bytes);
+  }
+
+  /** Writes a tombstone with exactly this time, unless the key has a later version. */
+  writeMarker(key: string, time: Stamp): void {
+    if (time <= latest(this.#newest(key)?.value.time)) return;
+    const ttlStamp = later(this.#platform.wallTime(), longestTombstone);
+    this.#put(key, { value: { bytes: encodeValue(key, new Uint8Array()), time }, ttlStamp });
+  }
+
+  /** Removes this version, and no later one. */
+  retract({ key, value }: Info): void {
+    this.writeMarker(key, later(value.time, 1));
   }
 
   /** The tombstone outlives the value that it replaces, and a renewal of it that is still under way. */
@@ -80,16 +102,31 @@ export class Replica {
    * Publishes a version once more, under this node's id. It replaces the original everywhere, and no write that was
    * made after that.
    */
-  republish(key: string, { value, ttlStamp }: KeyVersion): void {
-    this.#publish(key, { value: { bytes: value.bytes, time: later(value.time, 1) }, ttlStamp });
+  republish(info: Info): void {
+    // Not 1, which would tie with a retraction of the original.
+    const time = later(info.value.time, 2);
+    this.#adopted.set(info.key, { original: this.originalOf(info), time });
+    this.#put(info.key, { value: { bytes: info.value.bytes, time }, ttlStamp: info.ttlStamp });
   }
 
-  /** Publishes what was written so far, and from now on at once. */
-  release(): void {
+  /** The info as it was before this node adopted it. */
+  originalOf({ key, nodeId, originStamp, value }: Info): Provenance {
+    const adopted = this.#adopted.get(key);
+    return adopted?.time === value.time ? adopted.original : { key, nodeId, originStamp };
+  }
+
+  evict(infos: readonly Info[]): void {
+    this.#platform.gossip.store.evict(infos);
+    for (const [key, { time }] of this.#adopted) if (this.stored(key)?.value.time !== time) this.#adopted.delete(key);
+  }
+
+  /** Publishes what was written so far, and from now on at once. What `first` writes goes ahead of it. */
+  release(first: () => void): void {
     const held = [...this.#own].filter(([key, version]) => this.#newest(key) === version);
     this.#own.clear();
     this.#phase = "publishing";
-    for (const [key, version] of held) this.#publish(key, version);
+    first();
+    for (const [key, version] of held) this.#put(key, version);
   }
 
   /** Keeps what is known now, and never looks at the core again. */
@@ -100,35 +137,39 @@ export class Replica {
 
   /** An info has come, from here or from a peer. */
   count(key: string, bytes: Uint8Array): void {
+    if (isProtocolKey(key) || !hasData(bytes)) return;
+    this.#keys++;
     this.#bytes += 3 * key.length + bytes.length + entryOverhead;
   }
 
   /** @throws RangeError if the cluster has no room for this value */
   checkRoom(key: string, data: Uint8Array): void {
     const { store } = this.#platform.gossip;
-    const old = this.#newest(key);
-    const isFull = () => store.size + this.#own.size >= limits.keys;
+    const old = this.live(key);
+    const isFull = () => old === undefined && Math.min(this.#keys, store.size + this.#own.size) >= limits.keys;
     if (!isFull() && this.#bytes + data.length <= limits.totalBytes) return;
     if (old !== undefined && old.value.bytes.length >= data.length) return;
-    this.#bytes = sumBy(store.infos(), (info) => info.entryLength);
+    const now = this.#platform.wallTime();
+    const live = store.held().filter((info) => !info.isEmpty && !info.isExpired(now) && !isProtocolKey(info.key));
+    this.#keys = live.length;
+    this.#bytes = sumBy(live, (info) => info.entryLength);
     for (const [own, { value }] of this.#own) this.count(own, value.bytes);
     const problem = `no room for ${quoted(key)}: a cluster holds at most`;
-    if (old === undefined && isFull()) throw new RangeError(`${problem} ${limits.keys} keys`);
+    if (isFull()) throw new RangeError(`${problem} ${limits.keys} keys`);
     if (this.#bytes + data.length > limits.totalBytes) throw new RangeError(`${problem} ${limits.totalBytes} bytes`);
   }
 
-  #publish(key: string, { value, ttlStamp }: KeyVersion): void {
-    const left = timeBetween(this.#platform.wallTime(), ttlStamp);
-    if (left <= 0) return;
-    const ttl = Number.isFinite(left) ? left : 0;
-    this.#platform.publish({ key, data: valueData(value.bytes), ttl, time: value.time });
+  #put(key: string, version: KeyVersion): void {
+    const { value, ttlStamp: expiry } = version;
+    if (this.#phase !== "publishing") this.#own.set(key, version);
+    else this.#platform.publish({ key, data: valueData(value.bytes), ttl: 0, time: value.time, expiry });
   }
 
   /** Expired or not: the core compares a write with either. */
   #newest(key: string): KeyVersion | undefined {
     const own = this.#own.get(key);
     if (this.#phase === "frozen") return own;
-    const stored = this.#platform.gossip.store.peek(key, Number.NEGATIVE_INFINITY);
+    const stored = this.stored(key);
     return own !== undefined && (stored === undefined || own.value.time > stored.value.time) ? own : stored;
   }
 }

@@ -1,13 +1,16 @@
-import { sameBytes } from "../../gossip/same-bytes.ts";
-import { never, type Stamp } from "../../gossip/stamp.ts";
-import type { Cancel } from "./interface.ts";
-import type { Platform } from "./platform.ts";
+import { sameBytes } from "../../../gossip/same-bytes.ts";
+import { later, never, type Stamp } from "../../../gossip/stamp.ts";
+import { type Duration, millisecond } from "../../../kernel/time.ts";
+import type { Cancel } from "../interface.ts";
+import type { Platform } from "../platform.ts";
+import { timeBetween } from "../time.ts";
+import type { NodeTimers } from "../timers.ts";
 import type { KeyVersion, Replica } from "./replica.ts";
-import { timeBetween } from "./time.ts";
-import type { NodeTimers } from "./timers.ts";
 
 /** Gets a key's new value with its header; undefined when it has been removed or has expired. It must not throw. */
 type OnChange = (key: string, rawBytes: Uint8Array | undefined) => void;
+
+const leastStep: Duration = 250 * millisecond;
 
 interface Subscription {
   readonly prefix: string;
@@ -28,7 +31,16 @@ export class Subscriptions {
   #sweepAt: Stamp = never;
   #cancelSweep: Cancel = () => {};
 
-  constructor(replica: Replica, platform: Platform, timers: NodeTimers) {
+  /** The wall clock less the monotonic one, when they were last compared. */
+  #clockOffset: Stamp;
+  readonly #clockStepped: () => void;
+
+  constructor(replica: Replica, platform: Platform, timers: NodeTimers, clockStepped: () => void) {
+    this.#clockOffset = later(platform.wallTime(), -platform.elapsed());
+    this.#clockStepped = timers.debounced(() => {
+      this.#refreshAll();
+      clockStepped();
+    });
     this.#replica = replica;
     this.#platform = platform;
     this.#timers = timers;
@@ -38,6 +50,7 @@ export class Subscriptions {
     const subscription = { prefix, onChange, told: new Map() };
     this.#all.add(subscription);
     this.#timers.after(0, () => {
+      this.checkClock();
       for (const key of this.#replica.keys(prefix)) this.#refresh(subscription, key);
     });
     return () => void this.#all.delete(subscription);
@@ -46,10 +59,25 @@ export class Subscriptions {
   /** The key may have a new version. */
   changed(key: string): void {
     let count = this.#all.size;
+    if (count > 0) this.checkClock();
     // Subscriptions that a callback adds come last, and get their first call later.
     for (const subscription of this.#all) {
       if (count-- > 0 && key.startsWith(subscription.prefix)) this.#refresh(subscription, key);
     }
+  }
+
+  /** A step of the wall clock moves every expiry, and may bring back values that only seemed to have expired. */
+  checkClock(): void {
+    const offset = later(this.#platform.wallTime(), -this.#platform.elapsed());
+    if (Math.abs(timeBetween(this.#clockOffset, offset)) < leastStep) return;
+    this.#clockOffset = offset;
+    this.#clockStepped();
+  }
+
+  #refreshAll(): void {
+    this.#sweep();
+    for (const subscription of [...this.#all])
+      for (const key of this.#replica.keys(subscription.prefix)) this.#refresh(subscription, key);
   }
 
   clear(): void {
@@ -81,6 +109,7 @@ export class Subscriptions {
   }
 
   #sweep(): void {
+    this.checkClock();
     this.#sweepAt = never;
     for (const subscription of [...this.#all]) {
       for (const key of subscription.told.keys()) this.#refresh(subscription, key);

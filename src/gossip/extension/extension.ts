@@ -1,0 +1,58 @@
+import type { InfoRecord } from "../info.ts";
+import type { Stamp } from "../stamp.ts";
+
+/** How a library node's store differs from CockroachDB's. Its expiry also follows a wall clock that is set back. */
+export interface ExtensionSettings {
+  /** Tells this process from the node's earlier ones (life.ts). */
+  readonly life: number;
+  /** Whether an info is still held and sent after its expiry, until `InfoStore.evict`. */
+  readonly isRetained: (info: InfoRecord) => boolean;
+}
+
+/** A stream in either direction, as the library sees it. */
+export interface Neighbour {
+  /** 0 until the peer has named itself. */
+  readonly peerId: number;
+  /** The address that this node dialled; null if the peer did. */
+  readonly dialled: string | null;
+  /** The highest stamp of this node that the peer has reported. */
+  readonly confirmed: Stamp;
+  /** Whether parts of a split delta are still to come, in either direction. */
+  readonly isTransferring: boolean;
+  hangUp(reason: string): void;
+}
+
+/** These run in the middle of a message, so they must neither publish nor hang up. */
+export interface ExtensionHooks {
+  /** Null leaves the answer to the sentinel's expiry. */
+  hasSentinel(): boolean | null;
+  /** A peer has this stamp. Called before the message's infos are stored. */
+  heard(origin: number, stamp: Stamp): void;
+  /** A peer has sent the sentinel that the node holds already. */
+  repeatedSentinel(link: Neighbour): void;
+  closed(link: Neighbour, reason: string | null): void;
+}
+
+/**
+ * What the library (src/node) adds to CockroachDB's protocol inside the core. It needs no new message, so extended
+ * nodes work with all others. A simulated CockroachDB node has none.
+ */
+export class Extension {
+  hooks: ExtensionHooks | null = null;
+  readonly links = new Set<Neighbour>();
+  /** `catching up`: the node has only a part of its first peer's infos. `leaving`: it asks peers for receipts. */
+  phase: "empty" | "catching up" | "complete" | "leaving" = "empty";
+  /** When a part of a split delta last came or left, as `Environment.elapsed`. */
+  transferredAt = Number.NEGATIVE_INFINITY;
+
+  isLinked(peerId: number): boolean {
+    for (const link of this.links) if (link.peerId === peerId) return true;
+    return false;
+  }
+
+  /** Whether a large transfer is under way, or was at that time or later. */
+  isBusySince(time: number): boolean {
+    for (const link of this.links) if (link.isTransferring) return true;
+    return this.transferredAt >= time;
+  }
+}

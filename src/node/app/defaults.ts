@@ -1,0 +1,19 @@
+import type { GossipOptions } from "../../gossip/releases/options.ts";
+import { type Release, releases } from "../../gossip/releases/versions.ts";
+import type { Timing } from "./platform.ts";
+
+export const libraryPreset: Release = "cockroach-25.4";
+
+/** The options in which a library node, real or simulated, differs from its preset. */
+export function libraryOptions(release: Release, { tick }: Timing) {
+  const { stallInterval, bootstrapInterval } = releases[release];
+  return {
+    stallInterval: Math.min(stallInterval, tick),
+    bootstrapInterval: Math.min(bootstrapInterval, tick),
+    // A breaker would make the first dial after an outage fail, and the search for lost peers spaces its dials itself.
+    dialBreaker: false,
+    // A wide tree has paths as short as CockroachDB's mesh, with one link per node.
+    incomingSlack: 12,
+    maxHops: 8,
+  } satisfies Partial<GossipOptions>;
+}

@@ -1,0 +1,159 @@
+import type { Info } from "../../../gossip/info.ts";
+import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { busyKey, idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
+import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
+import type { NodeParts } from "../parts.ts";
+import { latest, timeBetween } from "../time.ts";
+import { Deadlines } from "./deadlines.ts";
+import { RollCall } from "./roll-call.ts";
+
+/**
+ * Decides who is a member, by suspicion and refutation as in SWIM (Das, Gupta and Motivala, 2002). The probes are the
+ * pings that connections have anyway: a node that loses a neighbour gossips a suspicion. A suspicion or a roll call
+ * *challenges* all earlier records, and a member fails unless it answers in time with a later one. These times are
+ * Lamport clocks, and deadlines are local, so wall clocks do not matter.
+ *
+ * While the roster needs heartbeats, a member also fails when its record is not renewed.
+ */
+export class FailureDetector {
+  readonly rollCall: RollCall;
+  readonly #parts: NodeParts;
+  readonly #deadlines: Deadlines;
+  /** Renews this node's own record. */
+  readonly #answer: () => void;
+  #expectsHeartbeats = false;
+
+  constructor(parts: NodeParts, answer: () => void) {
+    this.#parts = parts;
+    this.#answer = answer;
+    this.rollCall = new RollCall(parts);
+    this.#deadlines = new Deadlines(parts, (id) => this.#missed(id));
+  }
+
+  /** The time that a record of that node has to exceed. */
+  challengeOf(id: number): Stamp {
+    return latest(this.rollCall.time, this.#timeOf(suspectKey(id)));
+  }
+
+  isChallenged(id: number): boolean {
+    return this.challengeOf(id) >= this.#timeOf(memberKey(id));
+  }
+
+  arrived(info: Info): void {
+    const { platform, roster } = this.#parts;
+    const { suspicion, rollCall } = platform.timing;
+    const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
+    if (member !== null && member !== platform.id) this.#recordArrived(member, info);
+    if (suspect !== null) this.#challenge(suspect, suspicion);
+    if (info.key === busyKey) this.#waitForTransfer();
+    if (info.key !== rollCallKey) return;
+    this.rollCall.arrived();
+    for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
+  }
+
+  /** A connection has ended. Unless it timed out, the peer first gets as long as a timeout would have taken. */
+  lost(id: number, reason: string | null): void {
+    const { platform, extension, replica, roster, timers } = this.#parts;
+    const { failureTimeout } = platform.timing;
+    if (id === 0 || platform.isGuest()) return;
+    timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
+      if (extension.isLinked(id) || roster.get(id) === undefined || roster.isLegacy(id) || this.#isSuspected(id))
+        return;
+      replica.write(suspectKey(id), new Uint8Array(), failureTimeout, this.#timeOf(memberKey(id)));
+      timers.after(platform.timing.tick, () => this.#isSuspected(id) && this.#dial(id));
+    });
+  }
+
+  /** Once a tick. A member whose answer is late may be behind a slow transfer, or in another part of the overlay. */
+  tick(holdsSentinel: boolean): void {
+    const { platform, extension, replica } = this.#parts;
+    const { heartbeat, failureTimeout } = platform.timing;
+    this.#deadlines.tick();
+    this.#followRoster();
+    const late = this.#deadlines.dueWithin(heartbeat);
+    if (late.length === 0 || platform.isGuest()) return;
+    const isBusy = extension.isBusySince(platform.elapsed() - failureTimeout);
+    if (isBusy && late.some((id) => !this.#isSuspected(id))) {
+      this.#waitForTransfer();
+      replica.write(busyKey, new Uint8Array(), failureTimeout);
+    } else if (holdsSentinel) {
+      this.#dial(late[Math.floor(platform.random() * late.length)] ?? 0);
+    }
+  }
+
+  #waitForTransfer(): void {
+    const { rollCall } = this.#parts.platform.timing;
+    for (const id of this.#deadlines.dueWithin(rollCall))
+      if (!this.#isSuspected(id)) this.#deadlines.extend(id, rollCall);
+  }
+
+  #recordArrived(id: number, info: Info): void {
+    const { platform, roster } = this.#parts;
+    const record = parseMemberRecord(info.value.bytes);
+    const known = roster.get(id);
+    this.#deadlines.clear(id);
+    if (known !== undefined && (known.startedAt !== record?.startedAt || known.address !== record.address)) {
+      this.rollCall.request(info.value.time);
+      roster.remove(id, info.isEmpty ? "left" : "failed");
+    }
+    if (record !== null) {
+      roster.foundedAt = Math.min(roster.foundedAt, record.foundedAt ?? record.startedAt);
+      if (!roster.has(id) && this.#isCurrent(id, record, info)) roster.add(id, record);
+    }
+    if (roster.has(id) && roster.needsHeartbeats) this.#deadlines.set(id, this.#lifetimeOf(info));
+    this.#challenge(id, platform.timing.rollCall);
+    this.#followRoster();
+  }
+
+  /** What is left of a heartbeat's life, within bounds that keep a late delivery or a wrong clock from mattering. */
+  #lifetimeOf({ ttlStamp, originStamp }: Info): number {
+    const { platform } = this.#parts;
+    const whole = Math.max(platform.timing.failureTimeout, timeBetween(originStamp, ttlStamp));
+    return Math.min(Math.max(timeBetween(platform.wallTime(), ttlStamp), platform.timing.rollCall), whole);
+  }
+
+  #isCurrent(id: number, { foundedAt }: MemberRecord, info: Info): boolean {
+    const { platform, roster } = this.#parts;
+    const isFresh = !info.isExpired(platform.wallTime());
+    return foundedAt === null ? isFresh : !this.isChallenged(id) && (isFresh || !roster.needsHeartbeats);
+  }
+
+  /** Heartbeats begin when the first legacy member joins, and end when the last one goes. */
+  #followRoster(): void {
+    const { platform, roster } = this.#parts;
+    if (roster.needsHeartbeats === this.#expectsHeartbeats) return;
+    this.#expectsHeartbeats = roster.needsHeartbeats;
+    for (const { id } of roster.others()) {
+      if (this.#expectsHeartbeats) this.#deadlines.set(id, platform.timing.failureTimeout);
+      else if (!this.isChallenged(id)) this.#deadlines.clear(id);
+    }
+    if (this.#expectsHeartbeats) this.#answer();
+    else this.rollCall.request();
+  }
+
+  #challenge(id: number, within: number): void {
+    const { platform, roster } = this.#parts;
+    if (!roster.has(id) || roster.isLegacy(id) || !this.isChallenged(id)) return;
+    if (id === platform.id) this.#answer();
+    else this.#deadlines.set(id, within);
+  }
+
+  #missed(id: number): void {
+    this.rollCall.request(latest(this.#timeOf(memberKey(id)), this.#timeOf(suspectKey(id))));
+    this.#parts.roster.remove(id, "failed");
+    this.#followRoster();
+  }
+
+  #isSuspected(id: number): boolean {
+    return this.#timeOf(suspectKey(id)) > this.#timeOf(memberKey(id));
+  }
+
+  #dial(id: number): void {
+    const member = this.#parts.roster.get(id);
+    if (member !== undefined) this.#parts.platform.dial(member.address);
+  }
+
+  #timeOf(key: string): Stamp {
+    return this.#parts.replica.stored(key)?.value.time ?? unset;
+  }
+}

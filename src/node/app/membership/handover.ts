@@ -1,0 +1,50 @@
+import type { Neighbour } from "../../../gossip/extension/extension.ts";
+import { shuffled } from "../../../gossip/store/shuffle.ts";
+import { type Duration, millisecond, minute, second } from "../../../kernel/time.ts";
+import { memberKey } from "../keys.ts";
+import type { NodeParts } from "../parts.ts";
+
+const pollInterval: Duration = 10 * millisecond;
+const longestSilence: Duration = 5 * second;
+const longestWait: Duration = 5 * minute;
+/** How many members a node without a neighbour that stays dials. */
+const attempts = 8;
+
+/**
+ * Waits until the neighbours that stay have confirmed everything that a leaving node wrote, its goodbye included.
+ * `done` is told whether the node gave up waiting without any confirmation.
+ */
+export function handOver({ platform, extension, replica, roster }: NodeParts, done: (timedOut: boolean) => void): void {
+  const { failureTimeout } = platform.timing;
+  const began = platform.elapsed();
+  const goodbye = platform.gossip.store.highWater.get(platform.id);
+  const stays = (id: number) => id !== platform.id && replica.stored(memberKey(id))?.isEmpty !== true;
+  const hasAll = ({ confirmed, isTransferring }: Neighbour) => confirmed >= goodbye && !isTransferring;
+  let candidates = [...shuffled(roster.others(), { uniform: () => platform.random() })];
+  let dials = 0;
+  let confirmedAfter = Number.POSITIVE_INFINITY;
+
+  const dialAnother = (): boolean => {
+    candidates = candidates.filter(({ id }) => stays(id));
+    const next = dials++ < attempts ? candidates.pop() : undefined;
+    if (next !== undefined) platform.dial(next.address);
+    return next !== undefined;
+  };
+  const poll = (): void => {
+    const now = platform.elapsed();
+    const waited = now - began;
+    const links = [...extension.links].filter(({ peerId, dialled }) =>
+      peerId === 0 ? dialled !== null && roster.others().some(({ id }) => stays(id)) : stays(peerId),
+    );
+    if (links.some(hasAll)) confirmedAfter = Math.min(confirmedAfter, waited);
+    const isConfirmed = confirmedAfter <= waited;
+    const mayWait =
+      waited < Math.min(failureTimeout, longestSilence) || extension.isBusySince(now - 2 * failureTimeout);
+    // Once one neighbour has it all, the others can get it from there.
+    if (isConfirmed && (links.every(hasAll) || waited > confirmedAfter + 20 * pollInterval)) done(false);
+    else if (!mayWait || waited > longestWait) done(!isConfirmed);
+    else if (links.length > 0 || dialAnother()) platform.after(pollInterval, poll);
+    else done(false);
+  };
+  platform.after(platform.gossip.options.batchDelay + pollInterval, poll);
+}

@@ -1,0 +1,73 @@
+import type { Stamp } from "../../../gossip/stamp.ts";
+import { IdCollisionError } from "../collision-error.ts";
+import { memberKey } from "../keys.ts";
+import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
+import type { NodeParts } from "../parts.ts";
+import { timeBetween } from "../time.ts";
+
+interface Rival extends MemberRecord {
+  /** The time of the record by which it was first seen. */
+  readonly time: Stamp;
+  readonly seenAt: number;
+  unchallengedAt: number;
+  isReported: boolean;
+}
+
+/**
+ * Notices another node with this one's id. A record from another address may be left from this node's previous process,
+ * so it takes a sign of life to make a collision.
+ */
+export class IdGuard {
+  readonly #parts: NodeParts;
+  readonly #collided: (error: IdCollisionError) => void;
+  #rival: Rival | null = null;
+
+  constructor(parts: NodeParts, collided: (error: IdCollisionError) => void) {
+    this.#parts = parts;
+    this.#collided = collided;
+  }
+
+  /** For a node that has published nothing yet. `isChallenged`: the record of its id has a challenge to answer. */
+  isFree(isChallenged: boolean): boolean {
+    const { platform, extension, roster } = this.#parts;
+    const { heartbeat, tick, failureTimeout } = platform.timing;
+    const owner = platform.foreignOwner();
+    if (owner !== null) this.#collided(new IdCollisionError(platform.id, owner, true));
+    const seen = this.#look();
+    if (owner !== null || seen === null) return owner === null;
+    const { rival, hasRenewed } = seen;
+    const now = platform.elapsed();
+    if (!isChallenged) rival.unchallengedAt = now;
+    const beats = rival.foundedAt === null || roster.needsHeartbeats;
+    // Nobody has missed it for as long as any failure takes to show.
+    const isUnmissed = !beats && rival.unchallengedAt - rival.seenAt > 1.25 * failureTimeout;
+    if (hasRenewed || isUnmissed || extension.isLinked(platform.id)) {
+      this.#collided(new IdCollisionError(platform.id, rival.address, true));
+      return false;
+    }
+    return beats ? timeBetween(rival.time, platform.wallTime()) > 1.5 * heartbeat : now - rival.unchallengedAt > tick;
+  }
+
+  /** Another process's record has replaced this node's. `renew` answers it, and a live rival will do the same. */
+  contest(renew: () => void): void {
+    const { self } = this.#parts.roster;
+    const seen = this.#look();
+    renew();
+    if (seen === null || !seen.hasRenewed || seen.rival.isReported) return;
+    const { startedAt, address } = seen.rival;
+    seen.rival.isReported = true;
+    const stops = (startedAt - self.startedAt || (address < self.address ? -1 : 1)) < 0;
+    this.#collided(new IdCollisionError(self.id, address, stops));
+  }
+
+  #look(): { readonly rival: Rival; readonly hasRenewed: boolean } | null {
+    const { platform, replica } = this.#parts;
+    const value = replica.stored(memberKey(platform.id))?.value;
+    const record = value === undefined ? null : parseMemberRecord(value.bytes);
+    if (value === undefined || record === null || record.address === platform.address) return null;
+    const now = platform.elapsed();
+    if (this.#rival?.address !== record.address || this.#rival.startedAt !== record.startedAt)
+      this.#rival = { ...record, time: value.time, seenAt: now, unchallengedAt: now, isReported: false };
+    return { rival: this.#rival, hasRenewed: value.time > this.#rival.time };
+  }
+}

@@ -1,0 +1,191 @@
+import type { ExtensionHooks, Neighbour } from "../../../gossip/extension/extension.ts";
+import type { Info } from "../../../gossip/info.ts";
+import { sentinelKey } from "../../../gossip/keys.ts";
+import type { Stamp } from "../../../gossip/stamp.ts";
+import { notNull } from "../../../kernel/assert.ts";
+import { type Duration, hour, millisecond } from "../../../kernel/time.ts";
+import type { IdCollisionError } from "../collision-error.ts";
+import type { Member, NodeEvents } from "../interface.ts";
+import { memberKey, memberPrefix } from "../keys.ts";
+import { encodeMemberRecord, parseMemberRecord } from "../member-record.ts";
+import type { NodeParts } from "../parts.ts";
+import { Orphans } from "../store/orphans.ts";
+import { Tombstones } from "../store/tombstones.ts";
+import { FailureDetector } from "./failure-detector.ts";
+import { handOver } from "./handover.ts";
+import { IdGuard } from "./id-guard.ts";
+import { PeerSearch } from "./peer-search.ts";
+import { Roster } from "./roster.ts";
+import { Seeds } from "./seeds.ts";
+import { Sentinel } from "./sentinel.ts";
+
+export interface PresenceEvents extends Pick<NodeEvents, "join" | "leave"> {
+  /** The node belongs to the cluster, and publishes. */
+  readonly ready: () => void;
+  readonly collided: (error: IdCollisionError) => void;
+  readonly tick: () => void;
+}
+
+const entryPollInterval: Duration = 25 * millisecond;
+
+/**
+ * A node's part in the cluster, from its start until it leaves. It publishes nothing until it has a peer's infos and
+ * has found its id free in them, so a wrong id does no harm. This class passes events on to the parts that act on them.
+ */
+export class NodePresence implements ExtensionHooks {
+  readonly #parts: NodeParts;
+  readonly #events: PresenceEvents;
+  readonly #detector: FailureDetector;
+  readonly #sentinel: Sentinel;
+  readonly #search: PeerSearch;
+  readonly #seeds: Seeds;
+  readonly #idGuard: IdGuard;
+  readonly #orphans: Orphans;
+  readonly #tombstones: Tombstones;
+  readonly #enterSoon: () => void;
+
+  constructor(given: Omit<NodeParts, "roster" | "extension">, events: PresenceEvents) {
+    const { platform, timers } = given;
+    const { gossip, timing } = platform;
+    const roster = new Roster(platform, { join: this.#joined.bind(this), leave: this.#left.bind(this) });
+    const parts = { ...given, roster, extension: notNull(gossip.extension) };
+    this.#parts = parts;
+    this.#events = events;
+    this.#detector = new FailureDetector(parts, timers.debounced(this.#renew.bind(this)));
+    this.#sentinel = new Sentinel(parts, this.#detector.rollCall);
+    this.#search = new PeerSearch(parts);
+    this.#seeds = new Seeds(parts);
+    this.#idGuard = new IdGuard(parts, events.collided);
+    this.#orphans = new Orphans(parts, () => this.reintroduce());
+    this.#tombstones = new Tombstones(parts);
+    this.#enterSoon = timers.debounced(() => this.#tryToEnter());
+    parts.extension.hooks = this;
+    // Infos with stamps from before the start count as those of an earlier process.
+    gossip.store.stampAfter(platform.wallTime());
+    // The descriptors of dead nodes stay for a while, and the most distant of them would be dialled again and again.
+    gossip.avoid((id) => roster.get(id) === undefined && !platform.isGuest());
+    timers.every(timing.tick, () => this.#tick(), Math.round(timing.tick * (1 + platform.random())));
+  }
+
+  members(): Member[] {
+    const { roster } = this.#parts;
+    return [roster.self, ...roster.others()].sort((a, b) => a.id - b.id);
+  }
+
+  /** Enters the cluster as soon as the node may. */
+  start(): void {
+    const { platform, replica, timers } = this.#parts;
+    this.#tryToEnter();
+    const isSearching = platform.founds || platform.isResolving;
+    if (replica.isHolding) timers.after(isSearching ? entryPollInterval : platform.timing.tick / 4, () => this.start());
+  }
+
+  /** An info has entered the store. */
+  arrived(info: Info): void {
+    const { platform, replica, roster } = this.#parts;
+    const { key, nodeId, hops } = info;
+    if (key === sentinelKey) this.#sentinel.arrived(info);
+    this.#detector.arrived(info);
+    this.#orphans.arrived(info);
+    this.#tombstones.arrived(info);
+    if (replica.isHolding) this.#enterSoon();
+    if (!key.startsWith(memberPrefix)) return;
+    const record = parseMemberRecord(info.value.bytes);
+    if (record !== null && !roster.has(nodeId)) this.#search.heardOf(record.address);
+    if (hops > 0 && key === memberKey(platform.id) && !replica.isHolding) this.#idGuard.contest(() => this.#renew());
+  }
+
+  /** Publishes the node's descriptor and record again. */
+  reintroduce(): void {
+    if (!this.#parts.replica.isHolding) this.#parts.platform.describe();
+    this.#renew();
+  }
+
+  leave(): void {
+    const { platform, extension, replica } = this.#parts;
+    this.#search.share();
+    if (replica.isHolding) return;
+    this.#orphans.flush();
+    extension.phase = "leaving";
+    replica.write(memberKey(platform.id), new Uint8Array(), platform.timing.failureTimeout);
+  }
+
+  /** Calls back when the goodbye has arrived, if there was one. */
+  handOver(done: (timedOut: boolean) => void): void {
+    const { platform, extension } = this.#parts;
+    if (extension.phase === "leaving") handOver(this.#parts, done);
+    // The loser of a collision still has to send the record by which the winner learns of it.
+    else platform.after(platform.gossip.options.batchDelay + entryPollInterval, () => done(false));
+  }
+
+  // For the core.
+
+  hasSentinel(): boolean | null {
+    return this.#parts.platform.isGuest() ? null : this.#sentinel.isPresent;
+  }
+
+  heard(origin: number, stamp: Stamp): void {
+    this.#orphans.heard(origin, stamp);
+  }
+
+  repeatedSentinel(link: Neighbour): void {
+    this.#sentinel.repeated(link);
+  }
+
+  closed(link: Neighbour, reason: string | null): void {
+    this.#search.identify(link);
+    this.#sentinel.lost(link.peerId, reason);
+    this.#detector.lost(link.peerId, reason);
+  }
+
+  #tryToEnter(): void {
+    const { platform, extension, replica } = this.#parts;
+    // The roster has to be up to date with the store.
+    if (!replica.isHolding || (extension.phase === "complete" && platform.gossip.hasCallbacksWaiting)) return;
+    if (this.#seeds.isSettled() && this.#idGuard.isFree(this.#detector.isChallenged(platform.id))) this.#enter();
+  }
+
+  #enter(): void {
+    const { platform, extension, replica, roster, timers } = this.#parts;
+    const { heartbeat } = platform.timing;
+    extension.phase = "complete";
+    platform.admitted();
+    replica.release(() => this.#renew());
+    const phase = Math.round(heartbeat * (1 - platform.random()));
+    timers.every(heartbeat, () => roster.needsHeartbeats && this.#renew(), phase);
+    timers.every(Math.round(platform.gossip.options.descriptorTtl / 2.5), () => platform.describe());
+    // In case a member has died that nobody was watching.
+    timers.every(hour, () => this.#sentinel.isHeld && this.#detector.rollCall.request());
+    this.#sentinel.start();
+    this.#events.ready();
+  }
+
+  #renew(): void {
+    const { platform, replica, roster } = this.#parts;
+    if (replica.isHolding) return;
+    const record = encodeMemberRecord({ ...roster.self, foundedAt: platform.isLegacy ? null : roster.foundedAt });
+    replica.write(
+      memberKey(platform.id),
+      record,
+      platform.timing.failureTimeout,
+      this.#detector.challengeOf(platform.id),
+    );
+  }
+
+  #tick(): void {
+    this.#events.tick();
+    this.#detector.tick(this.#sentinel.isHeld);
+    if (!this.#parts.replica.isHolding) this.#search.tick(this.#sentinel.isHeld);
+  }
+
+  #joined(member: Member): void {
+    this.#search.joined(member);
+    this.#events.join(member);
+  }
+
+  #left(member: Member, reason: "left" | "failed"): void {
+    this.#search.left(member, reason);
+    if (reason === "left") this.#sentinel.memberLeft(member.id);
+    this.#events.leave(member, reason);
+  }
+}

@@ -1,0 +1,55 @@
+import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { memberPrefix, rollCallKey } from "../keys.ts";
+import type { NodeParts } from "../parts.ts";
+import { latest } from "../time.ts";
+
+/**
+ * Asks all members to renew their records once. A member that goes may have been the only neighbour of others, or the
+ * first sign of a partition, so every departure is followed by a roll call.
+ */
+export class RollCall {
+  readonly #parts: NodeParts;
+  readonly #callSoon: () => void;
+  /** A call with a later time than this is needed. */
+  #neededAfter: Stamp = unset;
+  #heardAt = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+    this.#callSoon = parts.timers.debounced(
+      () => this.#call(),
+      () => this.#wait(),
+    );
+  }
+
+  /** Records up to this time have not answered the latest call. */
+  get time(): Stamp {
+    return this.#parts.replica.stored(rollCallKey)?.value.time ?? unset;
+  }
+
+  arrived(): void {
+    this.#heardAt = this.#parts.platform.elapsed();
+  }
+
+  /** Calls the roll soon, unless somebody has done so after that time. */
+  request(after: Stamp = this.time): void {
+    this.#neededAfter = latest(this.#neededAfter, after);
+    if (this.time <= after && !this.#parts.platform.isGuest()) this.#callSoon();
+  }
+
+  /** Usually only the first member calls. Calls are a heartbeat apart, so churn costs no more than heartbeats would. */
+  #wait(): number {
+    const { platform, roster } = this.#parts;
+    const { tick, heartbeat } = platform.timing;
+    const ticks = roster.rank() === 0 ? 1 : 1.5 + 1.5 * platform.random();
+    return Math.max(0, this.#heardAt + heartbeat - tick - platform.elapsed()) + Math.round(ticks * tick);
+  }
+
+  #call(): void {
+    const { replica } = this.#parts;
+    if (this.time > this.#neededAfter) return;
+    let after = this.#neededAfter;
+    for (const key of replica.keys(memberPrefix)) after = latest(after, replica.stored(key)?.value.time);
+    replica.write(rollCallKey, new Uint8Array(), 0, after);
+  }
+}

@@ -1,0 +1,62 @@
+import { shuffled } from "../../../gossip/store/shuffle.ts";
+import { type Duration, second } from "../../../kernel/time.ts";
+import type { NodeParts } from "../parts.ts";
+
+/** A starting node that has met this many others like itself stops dialling: together they try every address. */
+const enoughPeers = 8;
+const longestSearch: Duration = 6 * second;
+
+/** Tries a starting node's addresses, so that it founds a cluster only if it finds none. */
+export class Seeds {
+  readonly #parts: NodeParts;
+  /** When each address was dialled, as `Platform.elapsed`. */
+  readonly #tried = new Map<string, number>();
+  #since: number | null = null;
+  #lastDialAt = Number.NEGATIVE_INFINITY;
+  #hasPeerSince: number | null = null;
+
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+  }
+
+  /** Whether the node has all infos of a peer, or has given up on finding any. To be asked often, since it dials. */
+  isSettled(): boolean {
+    const { platform, extension } = this.#parts;
+    const { tick, failureTimeout } = platform.timing;
+    const now = platform.elapsed();
+    if (extension.phase === "complete" || (platform.founds && platform.isGuest())) return true;
+    if (extension.isBusySince(now - failureTimeout) || platform.isResolving) return false;
+    if (platform.founds) return this.#hasSearched(now);
+    // Nodes that all wait for each other have no infos to send.
+    this.#hasPeerSince = this.#peers() > 0 ? (this.#hasPeerSince ?? now) : null;
+    return now - (this.#hasPeerSince ?? now) > 2 * tick && this.#hasSearched(now);
+  }
+
+  #peers(): number {
+    const { platform, extension } = this.#parts;
+    return [...extension.links].filter(({ peerId }) => peerId !== 0 && peerId !== platform.id).length;
+  }
+
+  #hasSearched(now: number): boolean {
+    const { platform, extension } = this.#parts;
+    const patience = Math.min(platform.timing.failureTimeout / 2, longestSearch);
+    const all = [...platform.join, ...platform.remembered];
+    for (const { dialled } of extension.links) {
+      if (dialled === null || this.#tried.has(dialled)) continue;
+      this.#tried.set(dialled, now);
+      this.#lastDialAt = now;
+    }
+    const untried = all.filter((address) => address !== platform.address && !this.#tried.has(address));
+    const isWaiting = [...extension.links].some(
+      ({ dialled, peerId }) => dialled !== null && peerId === 0 && now - (this.#tried.get(dialled) ?? now) < patience,
+    );
+    this.#since ??= now;
+    const [next] = shuffled(untried, { uniform: () => platform.random() });
+    if (next === undefined || this.#peers() >= enoughPeers || now - this.#since > patience) return !isWaiting;
+    if (isWaiting && now - this.#lastDialAt < patience / Math.max(20, 2 * all.length)) return false;
+    this.#tried.set(next, now);
+    this.#lastDialAt = now;
+    platform.dial(next);
+    return false;
+  }
+}

@@ -1,0 +1,156 @@
+import type { Info } from "../../../gossip/info.ts";
+import { sentinelKey } from "../../../gossip/keys.ts";
+import { later, never, type Stamp, unset } from "../../../gossip/stamp.ts";
+import { sumBy } from "../../../kernel/sum.ts";
+import { type Duration, hour, minute } from "../../../kernel/time.ts";
+import { checkpointPrefix, idAfter, memberPrefix, rollCallKey } from "../keys.ts";
+import type { NodeParts } from "../parts.ts";
+import { earliest, latest, stampOfUnixTime, timeBetween } from "../time.ts";
+import { type Checkpoint, encodeCheckpoint, keyHash, parseCheckpoint } from "./checkpoint.ts";
+import type { Provenance } from "./replica.ts";
+import { isRetained, isShared } from "./retention.ts";
+
+/** Tombstones are kept for at least this long, unless they exceed the budget. */
+const retention: Duration = hour;
+const budget = 8 * 1024 * 1024;
+/** The least share of the budget: it holds 20,000 tombstones, or the records of 1,000 former members. */
+const weights = { key: budget / 20_000, member: budget / 1000 };
+const reviewInterval: Duration = 10 * minute;
+/** A checkpoint covers the origins that have infos, and this many of the latest others. */
+const formerOrigins = 5000;
+
+/**
+ * Discards tombstones: removed and expired values, and the records of former members. One node publishes a checkpoint
+ * in their place. Every node drops what that rules out, even one that returns after any length of time.
+ */
+export class Tombstones {
+  readonly #parts: NodeParts;
+  readonly #checkpoints = new Map<string, Checkpoint>();
+  /** When each key's version dies, as `Platform.elapsed`, so that a step of the wall clock discards nothing. */
+  readonly #deaths = new Map<string, number>();
+  /** A node that is not the first member waits this much longer, in case the first one does not do it. */
+  readonly #patience: number;
+  readonly #reviewSoon: () => void;
+  #arrivedWeight = 0;
+
+  constructor(parts: NodeParts) {
+    const { platform, timers } = parts;
+    this.#parts = parts;
+    this.#patience = 2 + platform.random();
+    this.#reviewSoon = timers.debounced(() => this.#review());
+    timers.every(reviewInterval, () => this.#review());
+  }
+
+  arrived(info: Info): void {
+    const { platform } = this.#parts;
+    const { key, ttlStamp } = info;
+    if (!isDiscardable(info) || ttlStamp === never) {
+      this.#deaths.delete(key);
+    } else {
+      const left = info.isEmpty ? 0 : Math.max(0, timeBetween(platform.wallTime(), ttlStamp));
+      this.#deaths.set(key, platform.elapsed() + left);
+      if (!this.#isOfMember(info)) this.#arrivedWeight += weightOf(info);
+      if (this.#arrivedWeight > budget / 2) this.#reviewSoon();
+    }
+    if (key.startsWith(checkpointPrefix)) this.#adopt(info);
+    else if (this.#checkpoints.size > 0) this.#removeIfStale(info);
+  }
+
+  #adopt({ key, value }: Info): void {
+    const { gossip, id } = this.#parts.platform;
+    const checkpoint = parseCheckpoint(value.bytes);
+    this.#checkpoints.delete(key);
+    if (checkpoint === null) return;
+    this.#checkpoints.set(key, checkpoint);
+    gossip.store.stampAfter(checkpoint.covered.get(id) ?? unset);
+    for (const info of gossip.store.held()) this.#removeIfStale(info);
+    this.#evict();
+  }
+
+  /** A new tombstone also reaches the nodes that got the value from this one. */
+  #removeIfStale(info: Info): void {
+    if (info.isEmpty || !isShared(info.record) || !isDiscardable(info) || this.#isDead(info)) return;
+    const { replica } = this.#parts;
+    const original = replica.originalOf(info);
+    for (const checkpoint of this.#checkpoints.values())
+      if (original.originStamp >= checkpoint.from && rulesOut(checkpoint, original)) replica.retract(info);
+  }
+
+  #evict(): void {
+    const { platform, replica } = this.#parts;
+    const checkpoints = [...this.#checkpoints.values()];
+    const gone = this.#dead().filter((info) => checkpoints.some((checkpoint) => rulesOut(checkpoint, info)));
+    for (const { key } of gone) this.#deaths.delete(key);
+    replica.evict(gone);
+    platform.gossip.forgetUnusedIds();
+  }
+
+  #review(): void {
+    const { platform, replica, roster } = this.#parts;
+    this.#arrivedWeight = 0;
+    if (replica.isHolding) return;
+    this.#evict();
+    const ageOf = ({ key }: Info) => platform.elapsed() - (this.#deaths.get(key) ?? 0);
+    const dead = this.#dead().filter((info) => ageOf(info) >= 0);
+    const patience = roster.rank() === 0 ? 1 : this.#patience;
+    if (sumBy(dead, weightOf) > patience * budget) this.#discard(dead, 0);
+    else if (dead.some((info) => ageOf(info) > 2 * patience * retention))
+      this.#discard(
+        dead.filter((info) => ageOf(info) > retention),
+        retention / 2,
+      );
+  }
+
+  /** Infos of the last `margin` stay uncovered where possible, since a restart may still hide some (orphans.ts). */
+  #discard(dead: readonly Info[], margin: Duration): void {
+    const { platform, replica, roster } = this.#parts;
+    const keys = new Set(platform.gossip.store.held().map(({ key }) => key));
+    for (const { key } of dead) keys.delete(key);
+    const checkpoint = {
+      from: stampOfUnixTime(roster.foundedAt),
+      covered: this.#coverage(dead, later(platform.wallTime(), -margin)),
+      keys: new Set([...keys].map(keyHash)),
+    };
+    const own = `${checkpointPrefix}${platform.id}:${roster.self.startedAt}`;
+    replica.write(own, encodeCheckpoint(checkpoint), 0);
+    for (const key of this.#checkpoints.keys()) if (key !== own) replica.remove(key);
+  }
+
+  #coverage(dead: readonly Info[], until: Stamp): Map<number, Stamp> {
+    const stamps = new Map(this.#parts.platform.gossip.store.highWater.entries());
+    const covered = new Map<number, Stamp>();
+    const raise = (origin: number, stamp: Stamp) => covered.set(origin, latest(covered.get(origin), stamp));
+    for (const earlier of this.#checkpoints.values()) for (const entry of earlier.covered) raise(...entry);
+    for (const [origin, stamp] of stamps) raise(origin, earliest(stamp, until));
+    for (const { nodeId, originStamp } of dead) raise(nodeId, originStamp);
+    const former = [...covered].filter(([origin]) => !stamps.has(origin)).sort(([, a], [, b]) => (a < b ? 1 : -1));
+    for (const [origin] of former.slice(formerOrigins)) covered.delete(origin);
+    return covered;
+  }
+
+  #dead(): Info[] {
+    const infos = [...this.#deaths.keys()].flatMap((key) => this.#parts.replica.stored(key) ?? []);
+    return infos.filter((info) => this.#isDead(info));
+  }
+
+  #isDead(info: Info): boolean {
+    return (info.isEmpty || info.isExpired(this.#parts.platform.wallTime())) && !this.#isOfMember(info);
+  }
+
+  #isOfMember({ key }: Info): boolean {
+    const id = idAfter(memberPrefix, key);
+    return id !== null && this.#parts.roster.has(id);
+  }
+}
+
+function isDiscardable({ key, record }: Info): boolean {
+  return key !== sentinelKey && key !== rollCallKey && isRetained(record);
+}
+
+function rulesOut({ covered, keys }: Checkpoint, { key, nodeId, originStamp }: Provenance): boolean {
+  return originStamp <= (covered.get(nodeId) ?? unset) && !keys.has(keyHash(key));
+}
+
+function weightOf({ key, entryLength }: Info): number {
+  return Math.max(entryLength, key.startsWith(memberPrefix) ? weights.member : weights.key);
+}

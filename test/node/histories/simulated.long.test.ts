@@ -1,0 +1,16 @@
+import { expect, test } from "vitest";
+import fc from "../../property.ts";
+import { histories, problemsOf } from "./history.ts";
+
+// HISTORIES=20000 PROPERTY_SEED=7 tries more and others. A failure is shrunk, and printed as a history.
+const count = Number(process.env.HISTORIES ?? (process.env.TEST_FULL === "1" ? 5000 : 150));
+
+test("random histories keep the contract", { timeout: 3_600_000 }, () => {
+  const property = fc.property(histories, (history) => void expect(problemsOf(history)).toEqual([]));
+  fc.assert(property, { numRuns: count });
+});
+
+test("random histories meet expect.invariants, with every message encoded", { timeout: 3_600_000 }, () => {
+  const property = fc.property(histories, (history) => void expect(problemsOf(history, true)).toEqual([]));
+  fc.assert(property, { numRuns: Math.ceil(count / 25) });
+});
