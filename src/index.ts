@@ -48,6 +48,7 @@ export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric
 export type { App, AppHost, GossipNode } from "./node/app/interface.ts";
 export type * from "./node/app/policy-types.ts";
 export type { OptionSpec } from "./protocols/options.ts";
+export type { Program, ProgramHost, ProgramNode } from "./protocols/program.ts";
 export type {
   Host as ProtocolHost,
   Item,

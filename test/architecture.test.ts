@@ -27,7 +27,7 @@ const packagesOf: Record<string, readonly string[]> = {
     "hyparquet-writer",
   ],
   cockroach: ["fflate", "zod"],
-  runner: ["sucrase", "piscina", "crc-32", "yauzl", "zod", "bullmq", "ioredis"],
+  runner: ["sucrase", "import-meta-resolve", "piscina", "crc-32", "yauzl", "zod", "bullmq", "ioredis"],
   studies: ["zod"],
   library: [],
   cli: ["fflate", "yaml", "yargs", "zod"],

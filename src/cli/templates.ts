@@ -35,7 +35,7 @@ export function fromTemplate(template: string, name: string, schema: string): st
 
 /** The example protocol that the template runs, which belongs beside the scenario; null for none. */
 export function moduleOfTemplate(template: string): { readonly name: string; readonly text: string } | null {
-  const name = /^ +module: \.\/(\S+)/m.exec(readTemplate(template))?.[1];
+  const name = /^ +(?:module|program): \.\/(\S+)/m.exec(readTemplate(template))?.[1];
   return name === undefined
     ? null
     : { name, text: readFileSync(join(packageFolder, "examples/protocols", name), "utf8") };

@@ -6,9 +6,9 @@ import type { GossipNode } from "../node/app/interface.ts";
 import { buildReport, type Report } from "../report/run/report.ts";
 import type { GivenCode } from "../runner/code/user-code.ts";
 import { RequestQueue } from "../runner/stepping/request-queue.ts";
-import type { StoppedRun, Stepper } from "../runner/stepping/requests.ts";
+import type { Stepper, StoppedRun } from "../runner/stepping/requests.ts";
 import { SteppedRun } from "../runner/stepping/stepped-run.ts";
-import { isCockroach } from "../scenario/protocol/settings.ts";
+import { isCockroach, isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
@@ -71,7 +71,9 @@ export class Simulation<Node = GossipNode> {
       stop: null,
     };
     const job = { scenario, seed, wire: "counted", isRecorded: true } as const;
-    const stepper = new SteppedRun({ ...job, given: { app, protocol, policy } as GivenCode });
+    const stepper = isProgram(scenario.protocol)
+      ? (await import("../runner/programs/launch.ts")).programStepper(job)
+      : new SteppedRun({ ...job, given: { app, protocol, policy } as GivenCode });
     const simulation = new Simulation<Node>(scenario, stepper, callTimeout);
     await simulation.advance("0 s");
     return simulation;

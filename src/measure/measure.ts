@@ -1,6 +1,7 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
+import { isProgram } from "../scenario/protocol/settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -165,7 +166,7 @@ export function measure(driver: Driver): {
         infos: { sent, ...windowed.counts.received() },
         callbacks: windowed.counts.callbacks(),
         callbackQueues: windowed.callbackQueues.measurement(),
-        hops: dissemination.hops(),
+        hops: isProgram(scenario.protocol) ? [] : dissemination.hops(),
         connections: { ...connectivity.measurement(), ...windowed.connectivity.counts() },
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),

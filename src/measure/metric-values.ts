@@ -58,7 +58,10 @@ export function metricValues(measurements: Omit<Measurements, "expected">): Metr
   if (protocol === undefined)
     return { ...valuesOf(metrics, valuesIn(measurements)), ...(appErrors && { "app.errors": appErrors.count }) };
   const { views } = protocol;
-  const context = { cluster: { descriptors: views !== null }, protocol: { options: {} } };
+  const context = {
+    cluster: { descriptors: views !== null },
+    protocol: { options: {}, ...(protocol.isOpaque && { isProgram: true }) },
+  };
   const meant = listedMetrics.filter(({ name }) => isApplicable(name, context));
   const ofViews = views === null ? {} : { ...viewValues(views), ...statisticsOf("detection.dead", views.dead) };
   // Its own kinds may be called like any other metric of bytes.

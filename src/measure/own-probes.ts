@@ -1,3 +1,4 @@
+import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -31,7 +32,11 @@ export function ownProbes({ cluster }: Scenario, driver: Driver, window: Part): 
     views: descriptors ? views : null,
     measurement: (isSplit) => ({
       detection: views.detection(isSplit),
-      protocol: { ...counts.measurement(), views: descriptors ? { ...views.counts(), dead: views.dead() } : null },
+      protocol: {
+        ...counts.measurement(),
+        ...(isProgram(driver.scenario.protocol) && { isOpaque: true as const }),
+        views: descriptors ? { ...views.counts(), dead: views.dead() } : null,
+      },
     }),
     least: () => views.detection(true),
   };

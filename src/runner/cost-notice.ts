@@ -1,3 +1,4 @@
+import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { extrapolate, type RunMoment } from "./extrapolate.ts";
 import { formatCost, type TimeCost, untriedCost } from "./run-cost.ts";
@@ -13,6 +14,8 @@ const long = 60_000;
  * the trial, so that short runs pay nothing for it; clusters that are too large for a trial are estimated at once.
  */
 export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estimate: string) => void): OnProgress {
+  // The first seconds of a program go into loading its packages, and say nothing about the rest.
+  if (isProgram(scenario.protocol)) return () => {};
   const judge = (cost: TimeCost): void => {
     if (cost.milliseconds > long) tell(formatCost(scenario, cost));
   };

@@ -3,7 +3,7 @@ import { cockroachCode } from "../cockroach/protocol.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { createDriver, type Driver } from "../simulation/driver.ts";
-import { type GivenCode, loadApplication, loadPolicy, loadProtocol } from "./code/user-code.ts";
+import { type GivenCode, loadApplication, loadPolicy, loadProgram, loadProtocol } from "./code/user-code.ts";
 import { shippedCode } from "./shipped-driver.ts";
 
 /**
@@ -18,6 +18,6 @@ export function driverOf(scenario: Scenario, given: GivenCode = {}, outside?: Ou
         app: loadApplication(scenario, given.app, given.onAppError),
         outside,
       })
-    : (loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));
+    : (loadProgram(scenario) ?? loadProtocol(scenario, given.protocol) ?? shippedCode(scenario, settings.options));
   return createDriver(scenario, code);
 }

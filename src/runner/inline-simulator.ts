@@ -11,8 +11,8 @@ export function createInlineSimulator(): Simulator {
         ]);
         return runSeedForReal(job, onProgress, inlineGrpcThreads());
       }
-      const { simulateJob } = await import("./simulate-job.ts");
-      return simulateJob(job, onProgress);
+      const { prepareJob } = await import("./simulate-job.ts");
+      return (await prepareJob(job, onProgress))();
     },
     async summarize(job, onProgress) {
       const { summarizeRun } = await import("./simulate.ts");

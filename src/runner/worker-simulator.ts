@@ -4,9 +4,10 @@ import { Piscina } from "piscina";
 import type { ReplayedWindow } from "../measure/event-window.ts";
 import { heapLimit } from "./heap-limit.ts";
 import { outOfMemory } from "./out-of-memory.ts";
-import type { WorkerProgress, WorkerTask } from "./simulation-worker.ts";
+import type { WorkerProgress } from "./simulation-worker.ts";
 import type { OnProgress, RunEstimate, RunSummary, SimulationResult, Simulator, Threads } from "./simulator.ts";
 import { fromThread } from "./thread-error.ts";
+import type { WorkerTask } from "./worker-task.ts";
 
 /**
  * Simulates in a pool of worker threads, so that this thread can react to an interrupt. When a thread dies, only its

@@ -24,14 +24,20 @@ function codeOf(at: FieldPath, readFileAt: ReadFileAt): ModuleCode {
   const { file, text } = readFileAt(at);
   const entry = file.slice(file.lastIndexOf("/") + 1);
   const texts = new Map([[entry, text]]);
+  const isProgram = at.at(-1) === "program";
+  const add = (path: string): boolean => {
+    try {
+      if (!texts.has(path)) texts.set(path, readFileAt(at, path).text);
+      return true;
+    } catch {
+      return false;
+    }
+  };
   for (const [importer, source] of texts) {
-    for (const [, specifier = ""] of source.matchAll(relativeImport)) {
+    for (const [, specifier = ""] of source.matchAll(isProgram ? anyRelativeImport : relativeImport)) {
+      // An import without a file may stand in a comment. If not, it fails when it is loaded, with its place.
       const path = resolvePath(importer, specifier);
-      try {
-        if (!texts.has(path)) texts.set(path, readFileAt(at, path).text);
-      } catch {
-        // It may stand in a comment. If not, the module fails when it is loaded, with the place of the import.
-      }
+      (isProgram ? filesMeantBy(path) : [path]).some(add);
     }
   }
   // A checkout on Windows is the same scenario.
@@ -40,3 +46,12 @@ function codeOf(at: FieldPath, readFileAt: ReadFileAt): ModuleCode {
 }
 
 const relativeImport = /\b(?:from|import|require\s*\()\s*["'](\.\.?\/[^"'\n]*)["']/g;
+
+/** Programs can also await `import()`. */
+const anyRelativeImport = /\b(?:from|import|require)[\s(]*["'](\.\.?\/[^"'\n]*)["']/g;
+
+/** A program's imports follow Node's rules and TypeScript's. An add-on is no text, and is refused when it is loaded. */
+function filesMeantBy(path: string): string[] {
+  if (path.endsWith(".node")) return [];
+  return [...["", ".js", ".json", ".ts", "/index.js"].map((ending) => path + ending), path.replace(/js$/, "ts")];
+}

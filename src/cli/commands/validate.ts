@@ -5,7 +5,7 @@ import { exitCode } from "../../runner/exit-code.ts";
 import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
 import type { Io } from "../../runner/io.ts";
 import type { ScenarioSource } from "../../scenario/layers.ts";
-import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
+import { isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import type { Command } from "../command.ts";
@@ -112,7 +112,8 @@ async function check(
   let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
   const error = errorOf(file, () => {
     load(scenario);
-    if (runsCode || protocolModuleOf(scenario) === null) {
+    if (isProgram(scenario.protocol)) cost = "the program was not run, so its cost is unknown; try a few nodes first";
+    else if (runsCode || protocolModuleOf(scenario) === null) {
       cost = formatCost(scenario, triedCost(scenario, trialTime));
       checkTuning?.(source());
     }

@@ -3,7 +3,7 @@ import { formatCount, formatDuration, formatPercent } from "../../kernel/units.t
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
-import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { formatShortfall } from "../delivery.ts";
 import { countOf, formatMetric } from "../format.ts";
 import { causesOf, whyUnconverged } from "./causes.ts";
@@ -37,6 +37,7 @@ function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
     const kinds = Object.keys(runs[0]?.measurements.bytes.byKind ?? {});
     const bytesOf = (kind: string) => sum(({ byKind }) => byKind[kind]?.bytes ?? 0);
     const most = kinds.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
+    if (isProgram(protocol)) return [`${formatPercent(bytesOf(most) / total)} of the payload bytes went over ${most.toUpperCase()}.`];
     const ofKind =
       kinds.length > 1 ? `, and ${formatPercent(bytesOf(most) / total)} are in messages of kind \`${most}\`` : "";
     return [

@@ -97,7 +97,7 @@ function runLines(report: Report, width: number): string[] {
     ["components", components(m)],
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
-    ["redundancy", redundancy(m)],
+    ...(m.protocol?.isOpaque ? [] : [["redundancy", redundancy(m)] as const]),
     ...(isCockroachRun(m) ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
     ...billRows(report),

@@ -38,8 +38,7 @@ export interface LoadedCode<Value> {
 export function loadCode<Value>(kind: CodeKind<Value>, source: CodeSource<Value>): LoadedCode<Value> {
   const { name, module, isStrict = false, given } = source;
   const place = given === undefined ? (module ?? name) : name;
-  const failure: LoadedCode<Value>["failure"] = (cause, at) =>
-    Object.assign(new UserError(describedError(asError(cause), at, place)), { cause });
+  const failure = failureIn(place);
   if (given !== undefined) return { load: () => given, failure };
   if (module == null) throw failure(new Error(kind.missing), null);
   const graph = new ModuleGraph(module);
@@ -47,6 +46,11 @@ export function loadCode<Value>(kind: CodeKind<Value>, source: CodeSource<Value>
     load: (fail = rethrow) => kind.exportOf(graph.evaluate(guardedGlobals(fail, isStrict, kind.substitutes))),
     failure,
   };
+}
+
+/** Describes errors of a module, or of the code of that name. */
+export function failureIn(place: ModuleCode | string): LoadedCode<unknown>["failure"] {
+  return (cause, at) => Object.assign(new UserError(describedError(asError(cause), at, place)), { cause });
 }
 
 function rethrow(error: Error): never {
@@ -65,13 +69,14 @@ function describedError(
   return `${typeof source === "string" ? source : lineIn(source, error)}: ${moment}${kind}${message}`;
 }
 
-/** The innermost line of the module in the stack; its entry if there is none. */
+/** The innermost line of the module in the stack; failing that, its entry and the innermost line of a package. */
 function lineIn({ folder, files }: ModuleCode, { stack = "" }: Error): string {
   const names = files.map(({ path }) => resolvePath(folder, path));
   for (const frame of stack.split("\n")) {
     const [, head = "", line] = /^(.*?):(\d+)(?::\d+\)?)?$/.exec(frame) ?? [];
-    const name = names.find((own) => head === own || head.endsWith(`at ${own}`) || head.endsWith(`(${own}`));
+    const name = names.find((own) => head === own || head.endsWith(` ${own}`) || head.endsWith(`(${own}`));
     if (name !== undefined) return `${name}:${line}`;
   }
-  return String(names[0]);
+  const [, inPackage] = /^ +at .*node_modules[\\/](?!gossipsim\b|piscina\b)(.*?:\d+)/m.exec(stack) ?? [];
+  return inPackage === undefined ? String(names[0]) : `${names[0]} (in ${inPackage})`;
 }

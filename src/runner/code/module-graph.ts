@@ -1,84 +1,203 @@
-import { createRequire } from "node:module";
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import { compileFunction } from "node:vm";
+import { createRequire, isBuiltin } from "node:module";
+import { dirname, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { assertDefined } from "../../kernel/assert.ts";
 import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
+import { type CompiledFile, compileFile } from "./compile.ts";
 
 /** Values that stand in for the global ones of these names. */
 export type Globals = Readonly<Record<string, unknown>>;
 
-type Compiled = (...values: unknown[]) => () => void;
+/** Where a program's files come from, beyond those in its scenario. */
+export interface PackageSource {
+  /** Returns an absolute path, or throws. */
+  resolve(specifier: string, importer: string, isImport: boolean): string;
+  read(file: string): string;
+}
+
+interface LoadedModule {
+  exports: unknown;
+  /** The body's promise, if it has a top-level `await`. */
+  done?: unknown;
+}
+
+/** The modules of one process, by their absolute paths. */
+interface Evaluation {
+  readonly modules: Record<string, LoadedModule>;
+  readonly globals: Globals;
+}
 
 /**
- * The files of an application, which can be evaluated any number of times: each simulated process gets module variables
- * of its own, as a real one has. `import` could not do that, nor would it ever free a module, nor take it from a
- * queue's message. So the files are rewritten as functions, line for line. Packages are loaded by Node.js, once.
+ * A user's files, which can be evaluated any number of times: each simulated process gets module variables of its own,
+ * as a real one has. `import` could not do that, nor would it ever free a module, nor take it from a queue's message.
+ * So the files are compiled as functions, once. With `packages` that includes all that they import; without, Node.js
+ * loads packages, and all processes share them.
  */
 export class ModuleGraph {
-  readonly #code: ModuleCode;
-  readonly #compiled = new Map<string, Compiled>();
+  readonly #own: ReadonlyMap<string, { readonly name: string; readonly text: string }>;
+  readonly #entry: string;
+  readonly #packages: PackageSource | undefined;
+  readonly #compiled = new Map<string, CompiledFile>();
+  readonly #resolved = new Map<string, string | null>();
 
-  constructor(code: ModuleCode) {
-    this.#code = code;
+  constructor({ folder, files }: ModuleCode, packages?: PackageSource) {
+    this.#own = new Map(
+      files.map(({ path, text }) => [resolve(folder, path), { name: resolvePath(folder, path), text }]),
+    );
+    this.#entry = resolve(folder, assertDefined(files[0]).path);
+    this.#packages = packages;
   }
 
   /** The exports of the entry. Every call must name the same `globals`. */
   evaluate(globals: Globals): unknown {
-    const modules = new Map<string, { exports: unknown }>();
-    const load = (path: string, text: string): unknown => {
-      let module = modules.get(path);
-      if (module !== undefined) return module.exports;
-      module = { exports: path.endsWith(".json") ? JSON.parse(text) : {} };
-      modules.set(path, module);
-      if (path.endsWith(".json")) return module.exports;
-      const require = (specifier: string) => this.#require(path, specifier, load);
-      const meta = { url: pathToFileURL(this.#fileOf(path)).href };
-      this.#compile(path, text, Object.keys(globals))(
-        module,
-        module.exports,
-        require,
-        meta,
-        ...Object.values(globals),
-      )();
-      return module.exports;
-    };
-    const [entry] = this.#code.files;
-    return entry === undefined ? undefined : load(entry.path, entry.text);
+    return this.#load({ modules: {}, globals }, this.#entry).exports;
   }
 
-  #require(importer: string, specifier: string, load: (path: string, text: string) => unknown): unknown {
+  /** Evaluates the entry with the thread's own globals, and allows top-level `await`. */
+  async evaluateAsync(): Promise<{ readonly exports: unknown }> {
+    const evaluation = { modules: {}, globals: {} };
+    await this.#awaitImports(evaluation, this.#entry);
+    return this.#load(evaluation, this.#entry);
+  }
+
+  /** Static imports become synchronous calls, so the modules with a top-level `await` are evaluated ahead of them. */
+  async #awaitImports(evaluation: Evaluation, root: string): Promise<void> {
+    const seen = new Set<string>();
+    const visit = (file: string | null): string[] => {
+      if (file === null || seen.has(file)) return [];
+      seen.add(file);
+      const { imports, isAsync } = this.#compile(evaluation, file);
+      return [...imports.flatMap((specifier) => visit(this.#tryResolve(specifier, file))), ...(isAsync ? [file] : [])];
+    };
+    for (const file of visit(root)) {
+      // A module that awaits a dynamic import of its own importer would wait for itself.
+      if (file === root || !(file in evaluation.modules)) await this.#load(evaluation, file).done;
+    }
+  }
+
+  #load(evaluation: Evaluation, file: string): LoadedModule {
+    const { modules, globals } = evaluation;
+    if (modules[file] !== undefined) return modules[file];
+    const { bind, isModule } = this.#compile(evaluation, file);
+    const [exports, require, folder] = [{}, this.#requireFor(evaluation, file), dirname(file)];
+    // Older packages take a module without a parent for the main program.
+    const module = { exports, require, id: file, filename: file, parent: {}, paths: [], children: [] };
+    const imports = this.#importsFor(evaluation, file);
+    modules[file] = module;
+    try {
+      const body = bind(module, exports, require, file, folder, exports, ...imports, ...Object.values(globals));
+      return Object.assign(module, { done: body.call(isModule ? undefined : exports) });
+    } catch (error) {
+      delete modules[file];
+      throw error;
+    }
+  }
+
+  #requireFor(evaluation: Evaluation, file: string): (specifier: string) => unknown {
+    return Object.assign((specifier: string) => this.#exportsOf(evaluation, specifier, file, false), {
+      resolve: (specifier: string, options?: { paths?: string[] }) => createRequire(file).resolve(specifier, options),
+      cache: evaluation.modules,
+      extensions: {},
+    });
+  }
+
+  /** What stands for a file's static imports, `import()` and `import.meta`. */
+  #importsFor(evaluation: Evaluation, file: string): unknown[] {
+    const importNow = (specifier: string) => {
+      const exports = this.#exportsOf(evaluation, specifier, file, true);
+      if (!Object(exports).__esModule || this.#packages === undefined || /\.[cm]?ts$/.test(file)) return exports;
+      // To Node.js, the default export of CommonJS is `module.exports`, even where a compiler has marked another.
+      return this.#compiled.get(this.#resolve(specifier, file, true) ?? "")?.isModule ? exports : namespaceOf(exports);
+    };
+    const importLater = async (given: unknown) => {
+      const specifier = String(given);
+      const target = this.#resolve(specifier, file, true);
+      if (target !== null) await this.#awaitImports(evaluation, target);
+      const exports = importNow(specifier);
+      return Object(exports).__esModule ? exports : namespaceOf(exports);
+    };
+    const urlOf = (specifier: string) => {
+      const target = this.#resolve(specifier, file, true);
+      return target === null ? specifier : pathToFileURL(target).href;
+    };
+    return [importNow, importLater, new ImportMeta(file, urlOf)];
+  }
+
+  #exportsOf(evaluation: Evaluation, specifier: string, importer: string, isImport: boolean): unknown {
+    const file = this.#resolve(specifier, importer, isImport);
+    if (file !== null) return this.#load(evaluation, file).exports;
     if (specifier === "gossipsim/gossip") return gossipModule;
-    if (!/^\.\.?\//.test(specifier)) return createRequire(this.#fileOf(importer))(specifier);
-    const wanted = resolvePath(importer, specifier);
-    const file = this.#code.files.find(({ path }) => path === wanted);
-    if (file !== undefined) return load(file.path, file.text);
+    const shared = createRequire(importer)(specifier);
+    if (this.#packages === undefined || !/^(?:node:)?module$/.test(specifier)) return shared;
+    const own = (from: string | URL) =>
+      this.#requireFor(evaluation, String(from).startsWith("file:") ? fileURLToPath(from) : String(from));
+    return new Proxy(shared, { get: (_, name) => (name === "createRequire" ? own : shared[name]) });
+  }
+
+  /** Null for what all processes share. */
+  #resolve(specifier: string, importer: string, isImport: boolean): string | null {
+    const key = `${importer} ${isImport} ${specifier}`;
+    if (!this.#resolved.has(key)) this.#resolved.set(key, this.#find(specifier, importer, isImport));
+    return this.#resolved.get(key) ?? null;
+  }
+
+  #find(specifier: string, importer: string, isImport: boolean): string | null {
+    if (specifier === "gossipsim/gossip" || isBuiltin(specifier)) return null;
+    const relative = /^\.\.?\//.test(specifier) ? resolve(dirname(importer), specifier) : null;
+    if (relative !== null && this.#own.has(relative)) return relative;
+    if (this.#packages !== undefined) return this.#packages.resolve(specifier, importer, isImport);
+    if (relative === null) return null;
     throw new Error(`cannot import ${specifier}: expected the name of a file that can be read, with its extension`);
   }
 
-  #compile(path: string, text: string, globals: readonly string[]): Compiled {
-    let compiled = this.#compiled.get(path);
+  #tryResolve(specifier: string, importer: string): string | null {
+    try {
+      // An add-on is refused when it is resolved.
+      return specifier.endsWith(".node") ? null : this.#resolve(specifier, importer, true);
+    } catch {
+      // The import fails again when it is evaluated, and then with its line.
+      return null;
+    }
+  }
+
+  #compile({ globals }: Evaluation, file: string): CompiledFile {
+    let compiled = this.#compiled.get(file);
     if (compiled === undefined) {
-      const filename = resolvePath(this.#code.folder, path);
-      // The inner function lets the file declare any name. Its head has a line of its own, so that lines and columns
-      // stay.
-      const body = `return function () {\n${commonJs(filename, text)}\n};`;
-      const names = ["module", "exports", "require", metaName, ...globals];
-      compiled = compileFunction(body, names, { filename, lineOffset: -1 }) as Compiled;
-      this.#compiled.set(path, compiled);
+      const { name, text } = this.#own.get(file) ?? { name: file, text: assertDefined(this.#packages).read(file) };
+      compiled = compileFile(name, text, { globals: Object.keys(globals), isProgram: this.#packages !== undefined });
+      this.#compiled.set(file, compiled);
     }
     return compiled;
   }
+}
 
-  #fileOf(path: string): string {
-    return resolve(this.#code.folder, path);
+/** Computed on demand, since a cluster may have a hundred thousand modules. */
+class ImportMeta {
+  readonly filename: string;
+  readonly resolve: (specifier: string) => string;
+
+  constructor(filename: string, resolve: (specifier: string) => string) {
+    this.filename = filename;
+    this.resolve = resolve;
+  }
+
+  get url(): string {
+    return pathToFileURL(this.filename).href;
+  }
+
+  get dirname(): string {
+    return dirname(this.filename);
   }
 }
 
-/** As long as `import.meta`. */
-const metaName = "import$meta";
+function namespaceOf(exports: unknown): object {
+  return Object.defineProperty({ ...Object(exports), default: exports }, "__esModule", {
+    value: true,
+    enumerable: false,
+  });
+}
 
 const gossipModule = {
   ...gossipExports,
@@ -88,41 +207,3 @@ const gossipModule = {
     },
   },
 };
-
-/** Throws a `SyntaxError` with `loc`. */
-function commonJs(file: string, text: string): string {
-  // Only scenarios with a module pay for loading it.
-  const { transform } = createRequire(import.meta.url)("sucrase") as typeof import("sucrase");
-  const source = text.replace(/^\uFEFF/, "").replace(/^#!.*/, "");
-  const isTypeScript = /\.[cm]?ts$/.test(file);
-  const transforms = isTypeScript ? (["typescript", "imports"] as const) : (["imports"] as const);
-  try {
-    return transform(withMetaRenamed(source, isTypeScript), { transforms: [...transforms], disableESTransforms: true })
-      .code;
-  } catch (cause) {
-    const { message, loc } = cause as Error & { loc?: { line: number; column: number } };
-    const error = new SyntaxError(message.replace(/ \(\d+:\d+\)$/, ""), { cause });
-    throw Object.assign(error, { stack: `${error}\n    at ${file}:${loc?.line ?? 1}:${loc?.column ?? 1}` });
-  }
-}
-
-/** A function cannot use `import.meta`. It is found among the tokens, so that strings and comments stay as they are. */
-function withMetaRenamed(source: string, isTypeScript: boolean): string {
-  if (!/\bmeta\b/.test(source)) return source;
-  const { parse } = createRequire(import.meta.url)("sucrase/dist/parser") as SucraseParser;
-  const { tokens } = parse(source, false, isTypeScript, false);
-  const textAt = (index: number) => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
-  let renamed = "";
-  let copied = 0;
-  for (const [index, { start }] of tokens.entries()) {
-    if (textAt(index) !== "import" || textAt(index + 1) !== "." || textAt(index + 2) !== "meta") continue;
-    // A property that happens to be called `import`.
-    if ([".", "?.", "#"].includes(textAt(index - 1))) continue;
-    const { end } = assertDefined(tokens[index + 2]);
-    renamed += source.slice(copied, start) + metaName + source.slice(start, end).replace(/[^\n]/g, "");
-    copied = end;
-  }
-  return renamed + source.slice(copied);
-}
-
-type SucraseParser = typeof import("sucrase/dist/types/parser/index.js");

@@ -4,14 +4,14 @@ import type { AppCode } from "../../cockroach/workload/applications.ts";
 import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts";
 import type { App } from "../../node/app/interface.ts";
 import { checkedProtocol, ownMetricsOf } from "../../protocols/declarations.ts";
-import type { Protocol } from "../../protocols/protocol.ts";
+import type { Protocol, ProtocolDeclarations } from "../../protocols/protocol.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import { readOptions } from "../../scenario/protocol/read-options.ts";
-import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { ProtocolCode } from "../../simulation/code.ts";
-import { type CodeKind, loadCode } from "./loader.ts";
+import { type CodeKind, failureIn, loadCode } from "./loader.ts";
 import { thrownAt } from "./thrown-at.ts";
 
 /** Code that a program passes in place of the scenario's modules. It cannot be sent to another thread. */
@@ -100,7 +100,7 @@ export function loadProtocol(
   given?: Protocol,
 ): (ProtocolCode & { readonly protocol: Protocol }) | undefined {
   const settings = scenario.protocol;
-  if (isCockroach(settings) || settings.module === undefined) return undefined;
+  if (isCockroach(settings) || settings.module === undefined || isProgram(settings)) return undefined;
   const { load, failure } = loadCode(protocols, { ...settings, name: settings.preset, given });
   try {
     const protocol = load();
@@ -114,8 +114,31 @@ export function loadProtocol(
   }
 }
 
+let programRuntime: ((scenario: Scenario) => ProtocolCode) | undefined;
+
+/** Lets this thread run programs. Their runtime patches the whole thread, so no other thread loads it. */
+export function provideProgramRuntime(runtime: (scenario: Scenario) => ProtocolCode): void {
+  programRuntime = runtime;
+}
+
+export function programDeclarations({ cluster }: Scenario): ProtocolDeclarations {
+  return { name: "program", kinds: ["tcp", "udp"], membership: cluster.descriptors };
+}
+
+/** The scenario's program, if it has one. Throws `UserError` outside a program's thread. */
+export function loadProgram(scenario: Scenario): ProtocolCode | undefined {
+  if (!isProgram(scenario.protocol)) return undefined;
+  try {
+    checkFit(programDeclarations(scenario), scenario);
+    if (programRuntime !== undefined) return programRuntime(scenario);
+    throw new Error("a program needs a thread of its own: use simulateAll or Simulation in place of simulate");
+  } catch (error) {
+    throw failureIn(scenario.protocol.preset)(error, null);
+  }
+}
+
 /** What a scenario cannot check before the code is loaded. */
-function checkFit(protocol: Protocol, { cluster, expect, invariants }: Scenario): void {
+function checkFit(protocol: ProtocolDeclarations, { cluster, expect, invariants }: Scenario): void {
   if (cluster.descriptors && !protocol.membership)
     throw new Error("the scenario has `protocol.membership`, and the protocol does not declare `membership: true`");
   if (invariants === "hold" && Object.keys(protocol.invariants ?? {}).length === 0)

@@ -26,8 +26,8 @@ export class RequestQueue {
   ask<Value>(request: StepRequest): Promise<Value> {
     return new Promise((resolve, reject) => {
       if (this.#end !== null) throw this.#end.error;
-      this.#pending.set(++this.#lastId, { resolve, reject });
-      this.#unsent.set(this.#lastId, request);
+      this.#unsent.set(++this.#lastId, this.#stepper.accept?.(request) ?? request);
+      this.#pending.set(this.#lastId, { resolve, reject });
       if (!this.#isStepping) this.#step().catch((error) => this.close(error));
     });
   }

@@ -36,6 +36,8 @@ export interface StoppedRun extends SimulationResult {
 }
 
 export interface Stepper {
+  /** Returns the request to pass to `step`; throws if it cannot take this one. */
+  accept?(request: StepRequest): StepRequest;
   /** Begins the requests, and runs until any request is done, or for a while. Throws what ends the run. */
   step(requests: ReadonlyMap<number, StepRequest>): StepResult | Promise<StepResult>;
   close?(): void;

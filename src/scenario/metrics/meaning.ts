@@ -1,5 +1,5 @@
 import { cockroachKinds, cockroachMetrics } from "../cockroach/metrics.ts";
-import { isCockroach } from "../protocol/settings.ts";
+import { isCockroach, isProgram } from "../protocol/settings.ts";
 import { metrics } from "./catalog.ts";
 
 /** What decides which metrics the runs of a scenario have. */
@@ -17,6 +17,7 @@ const ofOthers = /^(?:protocol\.|membership\.(?:suspicions|false)|detection\.dea
 const ofMembership = /^(?:membership|coldStart)\./;
 /** Without lasting connections, views are what settles, and what detects a failure. */
 const ofViews = /^(?:settled\.|detection\.|recovery\.(?:membership|connections))/;
+const ofContents = /^(?:infos\.|redundancy|hops\.|bytes\.(?:infos|envelope))/;
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
 export function whyNotApplicable(name: string, { cluster, protocol, workload }: MetricContext): string | null {
@@ -29,6 +30,7 @@ export function whyNotApplicable(name: string, { cluster, protocol, workload }: 
       : "has no meaning where nodes publish no descriptors (cluster.descriptors: false)";
   }
   if (isListedOwn(name) || ofOverlay.test(name)) return "has a meaning for CockroachDB's protocol only";
+  if (isProgram(protocol) && ofContents.test(name)) return "cannot be known for a program, whose messages are opaque";
   return cluster.descriptors || !(ofMembership.test(name) || ofViews.test(name))
     ? null
     : "has no meaning where membership is not measured (protocol.membership, cluster.descriptors)";

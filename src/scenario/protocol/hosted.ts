@@ -82,10 +82,18 @@ export function chooseHosted(
 /** Fills in the options that the scenario leaves to its preset, or reads the module. */
 function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: ScenarioReading): HostedChoice {
   const { problems, remarks } = context;
-  if ("module" in declared) {
-    const named = { at: ["protocol", "module"], name: declared.module, example: "./push.mjs" };
+  if (!("shipped" in declared)) {
+    const named =
+      "program" in declared
+        ? { at: ["protocol", "program"], name: declared.program, example: "./node.mjs" }
+        : { at: ["protocol", "module"], name: declared.module, example: "./push.mjs" };
     const module = problems.attempt(() => moduleAt(named, readFileAt, context), null);
-    const settings = { preset: module?.files[0]?.path ?? "", options: declared.options ?? {}, module };
+    const settings = {
+      preset: module?.files[0]?.path ?? "",
+      options: declared.options ?? {},
+      module,
+      ...("program" in declared && { isProgram: true as const }),
+    };
     return { settings, hasMembership: declared.membership ?? false };
   }
   const shipped = assertDefined(shippedWith(declared.shipped));
@@ -132,7 +140,7 @@ export function cockroachOnlyIn({ workload, faults, cluster }: Scenario): (reado
  * count.
  */
 function ignoredFields(
-  { cluster, network, host, workload = [], faults }: Declared,
+  { cluster, network, host, workload = [], faults, protocol }: Declared,
   tree: WrittenMapping,
   preset: string,
 ): string[] {
@@ -151,7 +159,7 @@ function ignoredFields(
     "TLS and snappy in `network.transport`": kind === "grpc-tls" || compression !== "none",
     "`host.callbacks`": (host.callbacks?.length ?? 0) > 0,
     "`host.processing.stream` and `wakeDelay`": host.processing.stream > 0 || host.processing.wakeDelay > 0,
-    "a `clock` fault": faults.some((fault) => "clock" in fault),
+    "a `clock` fault": !("program" in protocol) && faults.some((fault) => "clock" in fault),
   };
   const fields = Object.entries(isSet).flatMap(([field, is]) => (is ? [field] : []));
   return fields.length === 0 ? [] : [`only for CockroachDB, and without effect on ${preset}: ${fields.join("; ")}`];

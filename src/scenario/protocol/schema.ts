@@ -58,6 +58,25 @@ const moduleSchema = mapping(
   new Map([["preset", 'expected either "preset" or "module", found both; an empty "preset:" removes that of a base']]),
 );
 
+/** `protocol` with a user's program. */
+const programSchema = mapping(
+  {
+    program: filePath("a JavaScript or TypeScript file").describe(
+      "Experimental. File, relative to this one, whose default export starts one node with ordinary Node.js code and npm packages (programs.md). It runs only with `--allow-code`.",
+    ),
+    options: moduleOptions().exactOptional().describe("The program's `host.options`."),
+    membership: boolean()
+      .exactOptional()
+      .describe("Measures membership and failure detection, which the program must report. By default false."),
+  },
+  new Map(
+    ["preset", "module"].map((key) => [
+      key,
+      `expected either "${key}" or "program", found both; an empty "${key}:" removes that of a base`,
+    ]),
+  ),
+);
+
 /** By the protocol's name, which the type does not know. */
 const shippedSchemas = Object.fromEntries(
   shippedProtocols.flatMap((shipped) =>
@@ -66,14 +85,18 @@ const shippedSchemas = Object.fromEntries(
 ) as Record<"shipped", ReturnType<typeof shippedSchema>>;
 
 /** `protocol`. */
-export const protocolSchema = oneOf({ release: releaseSchema, ...shippedSchemas, module: moduleSchema }, (value) => {
-  if (hasKey(value, "module")) return "module";
-  const { preset } = Object(value);
-  // A misspelt preset still tells which protocol was meant, whose message will then name its presets.
-  const meant = typeof preset === "string" ? nearestPreset(preset) : undefined;
-  const shipped = shippedWith(meant);
-  return shipped === undefined || shipped.rules !== undefined ? "release" : (shipped.protocol.name as "shipped");
-});
+export const protocolSchema = oneOf(
+  { release: releaseSchema, ...shippedSchemas, module: moduleSchema, program: programSchema },
+  (value) => {
+    if (hasKey(value, "program")) return "program";
+    if (hasKey(value, "module")) return "module";
+    const { preset } = Object(value);
+    // A misspelt preset still tells which protocol was meant, whose message will then name its presets.
+    const meant = typeof preset === "string" ? nearestPreset(preset) : undefined;
+    const shipped = shippedWith(meant);
+    return shipped === undefined || shipped.rules !== undefined ? "release" : (shipped.protocol.name as "shipped");
+  },
+);
 
 function nearestPreset(preset: string): string | undefined {
   const names = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));

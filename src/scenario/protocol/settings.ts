@@ -13,6 +13,8 @@ export interface HostedSettings {
   readonly options: Readonly<Record<string, OptionValue>>;
   /** Absent from a shipped protocol. Null: the caller of `simulate` gives it. */
   readonly module?: ModuleCode | null;
+  /** The module is ordinary Node.js code, with sockets of its own. */
+  readonly isProgram?: true;
   /** For `verify`: reading the real clock or random numbers ends the run. */
   readonly isStrict?: true;
 }
@@ -29,6 +31,11 @@ export interface CustomPolicy {
 /** Whether these are the settings of a CockroachDB release, whose options are fields of the scenario format. */
 export function isCockroach(protocol: object): protocol is ProtocolSettings {
   return !("options" in protocol);
+}
+
+/** Whether the nodes run a program, of whose messages only the lengths are known. */
+export function isProgram(protocol: object): boolean {
+  return "isProgram" in protocol;
 }
 
 /** Whether infos travel over lasting connections. Otherwise any node may send to any other, and nodes keep views. */

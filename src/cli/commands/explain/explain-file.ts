@@ -1,3 +1,4 @@
+import { isProgram } from "../../../scenario/protocol/settings.ts";
 import { resolve } from "node:path";
 import { formatDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
@@ -53,6 +54,8 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
   refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
+  if (isProgram(scenario.protocol) && (question.about !== "metric" || /^(?:dissemination|bound|age)\./.test(question.metric)))
+    throw new UserError("explain: a program's messages are opaque, so the way that a value took cannot be known");
   if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
   for (const node of nodes) if (node !== null) checkNode(node, scenario);
   if (question.about === "key" && question.at !== null && question.at > scenario.duration) {

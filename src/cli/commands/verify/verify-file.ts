@@ -18,7 +18,7 @@ import { warnIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
-import { isCockroach, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
+import { isCockroach, isProgram, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mapApplication } from "../../../scenario/workload/settings.ts";
 import { runUnder } from "./other-node.ts";
@@ -144,14 +144,22 @@ async function checkApplication(
   const strict = isProtocol
     ? { ...scenario, protocol: { ...scenario.protocol, isStrict: true as const } }
     : mapApplication(withPolicy, (item) => ({ ...item, isStrict: true }));
-  const code = isProtocol ? "protocol" : customPolicy ? "policy" : "application";
+  const code = isProgram(scenario.protocol)
+    ? "program"
+    : isProtocol
+      ? "protocol"
+      : customPolicy
+        ? "policy"
+        : "application";
   if (strict === scenario) return true;
   try {
     await simulator.explain(
       { scenario: strict, seed, question: { about: "events", wire: "counted", isMeasured: false } },
       () => {},
     );
-    io.out(`  ${code}: reads no real clock and no unseeded random numbers\n`);
+    const finding =
+      code === "program" ? "sends the same bytes in two runs" : "reads no real clock and no unseeded random numbers";
+    io.out(`  ${code}: ${finding}\n`);
     return true;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

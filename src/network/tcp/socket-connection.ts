@@ -1,0 +1,69 @@
+import type { Endpoint } from "../endpoint.ts";
+import { Connection } from "./connection.ts";
+import type { PacketCost } from "./overhead.ts";
+import { ControlPacket } from "./packet.ts";
+import type { Side } from "./stream.ts";
+import type { Transport } from "./transport.ts";
+
+const free: PacketCost = { content: 0, tls: 0, headers: 0 };
+
+/** A TCP connection between two sockets of programs: a closed port refuses it, and each direction ends by itself. */
+export class SocketConnection extends Connection {
+  readonly #network: Transport;
+  readonly #isPortOpen: () => boolean;
+  #finsArrived = 0;
+
+  constructor(network: Transport, dialer: Endpoint, target: Endpoint, isPortOpen: () => boolean) {
+    super(network, dialer, target);
+    this.#network = network;
+    this.#isPortOpen = isPortOpen;
+  }
+
+  override get isShared(): boolean {
+    return false;
+  }
+
+  protected override isListening(): boolean {
+    return super.isListening() && this.#isPortOpen();
+  }
+
+  protected override keepAlive(): void {}
+
+  override watch(): void {}
+
+  /** News that travels in an acknowledgement, whose bytes are counted already. */
+  notify(side: Side, onArrival: () => void): void {
+    if (this.from(side).isAlive) this.transmit(side, free, onArrival);
+  }
+
+  /** A keepalive probe, or its answer. */
+  probe(side: Side, onArrival: () => void): void {
+    const carrier = this.from(side);
+    const cost = { ...free, content: this.#network.overhead.acknowledgement };
+    if (carrier.isAlive) carrier.transmit(new ControlPacket({ carrier, cost, component: "heartbeat", onArrival }));
+  }
+
+  /** Sends this side's FIN. When both have arrived, the connection ends with the reason "closed". */
+  shutDown(side: Side, onArrival: () => void): void {
+    if (!this.from(side).isAlive) return;
+    this.transmit(side, this.#network.overhead.endStream, () => {
+      onArrival();
+      if (++this.#finsArrived < 2) return;
+      this.fail(0, "closed");
+      this.fail(1, "closed");
+    });
+  }
+
+  /** Drops what this side has not sent, and resets the other. */
+  abort(side: Side): void {
+    if (!this.from(side).isAlive) return;
+    this.fail(side, "closed");
+    if (this.isUp) this.reset(side);
+  }
+
+  override fail(side: Side, reason: string): void {
+    super.fail(side, reason);
+    // No process has accepted it, so none would ever close the other side.
+    if (side === 0 && !this.isUp) super.fail(1, reason);
+  }
+}

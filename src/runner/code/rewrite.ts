@@ -1,0 +1,66 @@
+// Rewrites ES modules and TypeScript as the bodies of functions, line for line.
+
+import { createRequire } from "node:module";
+import { assertDefined } from "../../kernel/assert.ts";
+
+/** What rewritten code calls its exports, static imports, `import()` and `import.meta`. */
+export const rewrittenNames = ["import$exports", "import$static", "import$", "import$meta"] as const;
+
+type SucraseParser = typeof import("sucrase/dist/types/parser/index.js");
+
+/** Only scenarios with a module pay for loading sucrase. */
+const load = (name: string): unknown => createRequire(import.meta.url)(name);
+
+export function isTypeScriptFile(file: string): boolean {
+  return /\.[cm]?ts$/.test(file);
+}
+
+/** Marks the source's own `require` and `exports`, which a module may declare, while sucrase adds others. */
+const mask = "_0wn_";
+
+/** Throws a `SyntaxError` whose stack has the place. */
+export function rewriteModule(file: string, source: string): string {
+  const { transform } = load("sucrase") as typeof import("sucrase");
+  const isTypeScript = isTypeScriptFile(file);
+  try {
+    // TypeScript's `import a = require(…)` is syntax, and must stay.
+    const masked = renameImportKeywords(source, isTypeScript).replace(
+      /\bexports\b|\brequire\b(?<!\bimport \w+ = require)/g,
+      `$&${mask}`,
+    );
+    return transform(masked, {
+      transforms: isTypeScript ? ["typescript", "imports"] : ["imports"],
+      disableESTransforms: true,
+    })
+      .code.replace(/\brequire\b(?<!\bimport \w+ = require)/g, () => "import$static")
+      .replace(/\bexports\b(?<!\bmodule\.exports)/g, () => "import$exports")
+      .replaceAll(mask, "");
+  } catch (cause) {
+    const { message, loc } = cause as Error & { loc?: { line: number; column: number } };
+    const error = new SyntaxError(message.replace(/ \(\d+:\d+\)$/, ""), { cause });
+    throw Object.assign(error, { stack: `${error}\n    at ${file}:${loc?.line ?? 1}:${loc?.column ?? 1}` });
+  }
+}
+
+export function staticImportsOf(rewritten: string): string[] {
+  return [...rewritten.matchAll(/import\$static\('([^']+)'\)/g)].map(([, specifier]) => assertDefined(specifier));
+}
+
+/** Renames `import.meta` and `import()`. They are found among the tokens, so strings and comments stay as they are. */
+export function renameImportKeywords(source: string, isTypeScript: boolean): string {
+  if (!/\bimport\s*[.(/]/.test(source)) return source;
+  const { tokens } = (load("sucrase/dist/parser") as SucraseParser).parse(source, false, isTypeScript, false);
+  const textAt = (index: number) => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
+  let renamed = "";
+  let copied = 0;
+  for (const [index, { start, isType, contextId }] of tokens.entries()) {
+    // A property or a method may be called `import`.
+    if (textAt(index) !== "import" || isType || [".", "?.", "#"].includes(textAt(index - 1))) continue;
+    const isMeta = textAt(index + 1) === "." && textAt(index + 2) === "meta";
+    if (!isMeta && (textAt(index + 1) !== "(" || contextId !== null)) continue;
+    const { end } = assertDefined(tokens[isMeta ? index + 2 : index]);
+    renamed += `${source.slice(copied, start)}import$${isMeta ? "meta" : ""}${source.slice(start, end).replace(/[^\n]/g, "")}`;
+    copied = end;
+  }
+  return renamed + source.slice(copied);
+}

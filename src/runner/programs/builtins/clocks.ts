@@ -1,0 +1,30 @@
+import os from "node:os";
+import { millisecond, second } from "../../../kernel/time.ts";
+import type { Life } from "../life.ts";
+import { virtualize, virtualizeValue } from "../patch.ts";
+
+const epoch = Date.UTC(2025, 0, 1);
+
+function wallClock(life: Life): number {
+  const now = life.readClock();
+  return epoch + Math.floor((now + (life.host.clock?.errorAt(now) ?? 0)) / millisecond);
+}
+
+export function virtualizeClocks(): void {
+  virtualize(Date, "now", wallClock);
+  globalThis.Date = new Proxy(Date, {
+    construct: (Real, values, target) => Reflect.construct(Real, values.length > 0 ? values : [Real.now()], target),
+    apply: (Real) => new Real(Real.now()).toString(),
+  });
+  // Serializers test `value.constructor === Date`.
+  Date.prototype.constructor = Date;
+  virtualize(performance, "now", (life) => (life.readClock() - life.startedAt) / millisecond);
+  virtualizeValue(performance, "timeOrigin", (life) => epoch + life.startedAt / millisecond);
+  virtualize(process, "uptime", (life) => (life.readClock() - life.startedAt) / second);
+  virtualize(os, "uptime", (life) => life.readClock() / second);
+  virtualize(process.hrtime, "bigint", (life) => BigInt(life.readClock()));
+  virtualize(process, "hrtime", (life, [seconds, nanoseconds]: [number, number] = [0, 0]) => {
+    const time = life.readClock() - seconds * second - nanoseconds;
+    return [Math.floor(time / second), time % second];
+  });
+}

@@ -1,0 +1,71 @@
+import { EventEmitter } from "node:events";
+import os from "node:os";
+import { millisecond } from "../../../kernel/time.ts";
+import { deepError, exitSignal, lifeInTurn } from "../life.ts";
+import { type Callback, virtualize, virtualizeValue } from "../patch.ts";
+
+const memory = 2 ** 32;
+
+/** What programs read about their machine often ends up on the wire, so it must be the same everywhere. */
+export function virtualizeMachine(): void {
+  const card = (address: string, internal: boolean) => [
+    { address, netmask: "255.255.0.0", family: "IPv4", mac: "02:00:00:00:00:00", internal, cidr: `${address}/16` },
+  ];
+  virtualize(os, "hostname", ({ host }) => `node-${host.id}`);
+  virtualize(os, "networkInterfaces", ({ address }) => ({ lo: card("127.0.0.1", true), eth0: card(address, false) }));
+  virtualize(os, "cpus", ({ host }) => {
+    const times = { user: 0, nice: 0, sys: 0, idle: Math.floor(host.now() / millisecond), irq: 0 };
+    return [{ model: "simulated", speed: 1000, times }];
+  });
+  virtualize(os, "availableParallelism", () => 1);
+  virtualize(os, "loadavg", () => [0, 0, 0]);
+  virtualize(os, "totalmem", () => memory);
+  virtualize(os, "freemem", () => memory / 2);
+  virtualize(process, "cpuUsage", () => ({ user: 0, system: 0 }));
+  virtualize(process.memoryUsage, "rss", () => 2 ** 26);
+  virtualize(process, "memoryUsage", () => ({
+    rss: 2 ** 26,
+    heapTotal: 2 ** 25,
+    heapUsed: 2 ** 24,
+    external: 0,
+    arrayBuffers: 0,
+  }));
+  virtualizeValue(process, "pid", ({ host }) => 1000 + host.id + (host.life - 1) * host.nodes);
+  virtualizeValue(process, "env", () => ({}));
+  virtualizeValue(process, "argv", () => ["node", "program"]);
+}
+
+/** Gives each life its own uncaught errors, listeners on `process`, and exit. */
+export function virtualizeProcess(): void {
+  process.on("unhandledRejection", (error) => lifeInTurn()?.uncaught(error, "unhandledRejection"));
+  for (const name of [
+    "on",
+    "once",
+    "off",
+    "addListener",
+    "prependListener",
+    "prependOnceListener",
+    "removeListener",
+    "removeAllListeners",
+  ] as const) {
+    virtualize(
+      process,
+      name,
+      ({ events }, ...values) => Reflect.apply(EventEmitter.prototype[name], events, values) && process,
+    );
+  }
+  // An exception that left the drain would corrupt Node's stack of async ids.
+  for (const [owner, name] of [
+    [process, "nextTick"],
+    [globalThis, "queueMicrotask"],
+  ] as const) {
+    const real: Callback = virtualize(owner, name, (life, callback: Callback, ...values: unknown[]) =>
+      real(() => life.guard(() => callback(...values))),
+    );
+  }
+  virtualize(process, "exit", (life, code = 0) => {
+    if (life.isStopping) life.afterTurn(() => life.host.exit());
+    else life.fail(deepError(`the program called process.exit(${code}); only faults may end a node`));
+    throw exitSignal;
+  });
+}

@@ -1,0 +1,66 @@
+import dns from "node:dns";
+import http from "node:http";
+import net from "node:net";
+import { ipOfNode, nodeInText } from "../addresses.ts";
+import { type Life, lifeInTurn, perLife, refuseUse } from "../life.ts";
+import { blockNativeHandles, type HandleFactory, replaceDateHeader, replaceHandles } from "../node-internals.ts";
+import { type Callback, virtualize } from "../patch.ts";
+import { selfTestHandles, testInternals } from "../self-test.ts";
+import { ListenerHandle } from "../sockets/listener-handle.ts";
+import { errno } from "../sockets/ports.ts";
+import { TcpHandle } from "../sockets/tcp-handle.ts";
+import { UdpHandle } from "../sockets/udp-handle.ts";
+import { completeLater, promiseLater } from "./thread-pool.ts";
+import { VirtualTimer } from "./timers.ts";
+
+const owner = (): Life => lifeInTurn() ?? refuseUse("a socket outside a node");
+
+const virtualHandles: HandleFactory = {
+  tcp: () => new TcpHandle(owner()),
+  listener: (address, port) => new ListenerHandle(owner(), { address, port }),
+  udp: () => new UdpHandle(owner()),
+  pipe: () => refuseUse("a Unix socket", "use a TCP port"),
+  idleTimer: (milliseconds, fire) => new VirtualTimer(owner(), fire, { milliseconds }),
+};
+
+/** For the rest of the thread's life, so that a callback that outlives the run finds no network either. */
+export function virtualizeNetwork(): void {
+  blockNativeHandles(refuseUse);
+  const factory = { ...virtualHandles, ...selfTestHandles };
+  replaceHandles(factory);
+  testInternals();
+  Object.assign(factory, virtualHandles);
+  // Trying several addresses would make native handles.
+  net.setDefaultAutoSelectFamily(false);
+  virtualizeLookup();
+  virtualizeHttp();
+}
+
+function virtualizeLookup(): void {
+  const real: Callback = virtualize(dns, "lookup", (life, name: string, ...rest: unknown[]) => {
+    // Node.js answers for an address by itself, in the next tick.
+    if (!name || net.isIP(name)) return real(name, ...rest);
+    const found = () => (Object(rest[0]).all ? [[lookUp(life, name)]] : Object.values(lookUp(life, name)));
+    return completeLater(life, found, rest.at(-1) as Callback);
+  });
+  virtualize(dns.promises, "lookup", (life, name: string, options?: dns.LookupOptions) =>
+    promiseLater(life, () => (options?.all ? [lookUp(life, name)] : lookUp(life, name))),
+  );
+}
+
+function lookUp({ host }: Life, hostname: string): dns.LookupAddress {
+  const id = /^node-\d+$/.test(hostname) ? nodeInText(hostname, host.nodes) : undefined;
+  const address = id !== undefined ? ipOfNode(id) : hostname === "localhost" ? "127.0.0.1" : hostname;
+  if (net.isIP(address)) return { address, family: net.isIP(address) };
+  const details = { errno: errno.EAI_NONAME, code: "ENOTFOUND", syscall: "getaddrinfo", hostname };
+  throw Object.assign(new Error(`getaddrinfo ENOTFOUND ${hostname}`), details);
+}
+
+function virtualizeHttp(): void {
+  // Each process has its own pool of connections.
+  const agentOf = perLife(() => new http.Agent({ keepAlive: true, scheduling: "lifo", timeout: 5000 }));
+  for (const name of ["addRequest", "destroy"]) {
+    const real: Callback = virtualize(http.globalAgent, name, (life, ...values) => real.apply(agentOf(life), values));
+  }
+  replaceDateHeader(() => new Date().toUTCString());
+}

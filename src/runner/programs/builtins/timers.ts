@@ -1,0 +1,170 @@
+import { AsyncResource } from "node:async_hooks";
+import timers from "node:timers";
+import promised from "node:timers/promises";
+import { type Duration, microsecond, millisecond, type Time } from "../../../kernel/time.ts";
+import type { Cancellable } from "../../../protocols/protocol.ts";
+import { type Life, perLife } from "../life.ts";
+import { type Callback, virtualize } from "../patch.ts";
+
+/** Without `milliseconds` it is an immediate. */
+interface TimerOptions {
+  readonly milliseconds?: unknown;
+  readonly repeats?: boolean;
+  readonly values?: readonly unknown[];
+}
+
+/** The timers that a program has turned into numbers. */
+const numberedOf = perLife(() => ({ last: 0, timers: new Map<number, VirtualTimer>() }));
+
+/** What `setTimeout`, `setInterval` and `setImmediate` return. */
+export class VirtualTimer {
+  readonly #life: Life;
+  readonly #callback: Callback;
+  readonly #options: TimerOptions;
+  readonly #delay: Duration;
+  /** Carries `AsyncLocalStorage` over to the callback. */
+  readonly #context = new AsyncResource("Timeout");
+  #due: Time = 0;
+  #pending: Cancellable | null = null;
+  #id = 0;
+  #isClosed = false;
+  #hasRef = true;
+
+  constructor(life: Life, callback: Callback, options: TimerOptions) {
+    if (typeof callback !== "function")
+      throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
+        code: "ERR_INVALID_ARG_TYPE",
+      });
+    const given = Number(options.milliseconds);
+    const milliseconds = given >= 1 && given < 2 ** 31 ? Math.trunc(given) : 1;
+    this.#life = life;
+    this.#callback = callback;
+    this.#options = options;
+    this.#delay = "milliseconds" in options ? milliseconds * millisecond : microsecond;
+    this.refresh();
+  }
+
+  /** Sockets refresh their timers all the time, so a pending event stays, and finds out later that it is early. */
+  refresh(): this {
+    this.#due = this.#life.host.now() + this.#delay;
+    if (!this.#isClosed && this.#pending === null) this.#wait();
+    return this;
+  }
+
+  #wait(): void {
+    const life = this.#life;
+    this.#pending = life.after(this.#due - life.host.now(), () => {
+      this.#pending = null;
+      if (life.host.now() < this.#due) return this.#wait();
+      if (this.#options.repeats) this.refresh();
+      else this.#forget();
+      this.#context.runInAsyncScope(this.#callback, this, ...(this.#options.values ?? []));
+    });
+  }
+
+  #forget(): void {
+    if (this.#id !== 0) numberedOf(this.#life).timers.delete(this.#id);
+  }
+
+  close(): this {
+    this.#isClosed = true;
+    this.#pending?.cancel();
+    this.#forget();
+    return this;
+  }
+
+  ref(): this {
+    this.#hasRef = true;
+    return this;
+  }
+
+  unref(): this {
+    this.#hasRef = false;
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this.#hasRef;
+  }
+
+  [Symbol.toPrimitive](): number {
+    const numbered = numberedOf(this.#life);
+    this.#id ||= ++numbered.last;
+    numbered.timers.set(this.#id, this);
+    return this.#id;
+  }
+}
+
+interface Abortable {
+  readonly signal?: AbortSignal;
+}
+
+function sleep(life: Life, timing: TimerOptions, value?: unknown, { signal }: Abortable = {}): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const abort = () => {
+      timer.close();
+      reject(
+        Object.assign(new Error("The operation was aborted", { cause: signal?.reason }), {
+          name: "AbortError",
+          code: "ABORT_ERR",
+        }),
+      );
+    };
+    const wake = () => {
+      signal?.removeEventListener("abort", abort);
+      resolve(value);
+    };
+    const timer = new VirtualTimer(life, wake, timing);
+    if (signal?.aborted) abort();
+    else signal?.addEventListener("abort", abort);
+  });
+}
+
+/** Keeps its rhythm however long the loop's body takes. */
+async function* ticks(life: Life, interval: number, value: unknown, options?: Abortable): AsyncGenerator<unknown> {
+  const now = () => life.host.now() / millisecond;
+  for (let due = now() + interval; ; due += interval)
+    yield await sleep(life, { milliseconds: Math.round(due - now()) }, value, options);
+}
+
+export function virtualizeTimers(): void {
+  // First, since `util.promisify(setTimeout)` leads to these.
+  virtualize(promised, "setTimeout", (life, milliseconds, value, options?: Abortable) =>
+    sleep(life, { milliseconds }, value, options),
+  );
+  virtualize(promised, "setImmediate", (life, value, options?: Abortable) => sleep(life, {}, value, options));
+  virtualize(promised, "setInterval", ticks);
+  virtualize(promised.scheduler, "wait", (life, milliseconds, options?: Abortable) =>
+    sleep(life, { milliseconds }, undefined, options),
+  );
+  virtualize(promised.scheduler, "yield", (life) => sleep(life, {}));
+  for (const owner of [globalThis, timers]) virtualizeCallbackTimers(owner);
+  virtualize(AbortSignal, "timeout", (life, milliseconds) => {
+    const controller = new AbortController();
+    const abort = () => controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
+    new VirtualTimer(life, abort, { milliseconds });
+    return controller.signal;
+  });
+}
+
+function virtualizeCallbackTimers(owner: object): void {
+  for (const name of ["setTimeout", "setInterval"]) {
+    const repeats = name === "setInterval";
+    virtualize(
+      owner,
+      name,
+      (life, callback: Callback, milliseconds: unknown, ...values: unknown[]) =>
+        new VirtualTimer(life, callback, { milliseconds, repeats, values }),
+    );
+  }
+  virtualize(
+    owner,
+    "setImmediate",
+    (life, callback: Callback, ...values: unknown[]) => new VirtualTimer(life, callback, { values }),
+  );
+  for (const name of ["clearTimeout", "clearInterval", "clearImmediate"]) {
+    virtualize(owner, name, (life, timer) => {
+      (timer instanceof VirtualTimer ? timer : numberedOf(life).timers.get(Number(timer)))?.close();
+    });
+  }
+}

@@ -1,0 +1,93 @@
+// The outside of a program's thread. It loads none of the runtime.
+
+import { MessageChannel, type MessagePort, resourceLimits, Worker } from "node:worker_threads";
+import type { CallReply } from "../../simulation/system.ts";
+import { outOfMemory } from "../out-of-memory.ts";
+import type { OnProgress, SimulationJob } from "../simulator.ts";
+import type { StepOutcome, Stepper, StepRequest, StepResult } from "../stepping/requests.ts";
+import { fromThread } from "../thread-error.ts";
+import type { WorkerTask } from "../worker-task.ts";
+import type { ProgramMessage, ProgramOrder, ProgramTaskResult, SentCallError } from "./thread-messages.ts";
+
+class ProgramThread {
+  readonly #worker: Worker;
+  #reply: CallReply | undefined;
+  #end: { readonly error: unknown } | undefined;
+
+  constructor(order: ProgramOrder, onProgress?: OnProgress) {
+    const { scenario } = "task" in order ? order.task.job : order.job;
+    const transferList: MessagePort[] = "port" in order ? [order.port] : [];
+    // In the bundle, all files are in one folder. A test runner's flags and loaders stay out of the thread.
+    this.#worker = new Worker(new URL("./simulation-worker.js", import.meta.url), {
+      workerData: { programOrder: order },
+      transferList,
+      execArgv: [],
+      resourceLimits,
+    })
+      .on("message", (message: ProgramMessage) => {
+        if ("progress" in message) onProgress?.(...message.progress);
+        else if ("error" in message) this.#fail(fromThread(message.error));
+        else this.#reply?.resolve(message.value);
+      })
+      .on("error", (error) =>
+        this.#fail(Object(error).code === "ERR_WORKER_OUT_OF_MEMORY" ? outOfMemory(scenario) : error),
+      )
+      .on("exit", () => this.#fail(new Error("the program's thread has exited")));
+  }
+
+  /** Only a thread that is waited for keeps the process alive, so a test that forgets `stop` still ends. */
+  answer<Value>(): Promise<Value> {
+    this.#worker.ref();
+    return new Promise<Value>((resolve, reject) => {
+      this.#reply = { resolve, reject };
+      if (this.#end !== undefined) reject(this.#end.error);
+    }).finally(() => this.#worker.unref());
+  }
+
+  close(): Promise<unknown> {
+    return this.#worker.terminate();
+  }
+
+  #fail(error: unknown): void {
+    this.#end ??= { error };
+    this.#reply?.reject(error);
+  }
+}
+
+/** A strict scenario runs twice, and the second run fails at the first bytes that differ. */
+export async function performProgramTask(task: WorkerTask, onProgress: OnProgress): Promise<unknown> {
+  const perform = (order: ProgramOrder) => {
+    const thread = new ProgramThread(order, onProgress);
+    return thread.answer<ProgramTaskResult>().finally(() => thread.close());
+  };
+  const { result, checksums } = await perform({ task });
+  if ("isStrict" in task.job.scenario.protocol) await perform({ task, expected: checksums });
+  return result;
+}
+
+export function programStepper(job: SimulationJob): Stepper {
+  const { port1, port2 } = new MessageChannel();
+  const posted = new Int32Array(new SharedArrayBuffer(4));
+  const thread = new ProgramThread({ job, port: port2, posted });
+  return {
+    accept: cloned,
+    async step(requests) {
+      port1.postMessage(requests);
+      Atomics.add(posted, 0, 1);
+      Atomics.notify(posted, 0);
+      const result = await thread.answer<StepResult>();
+      for (const outcome of result.outcomes.values() as Iterable<StepOutcome | SentCallError>)
+        if ("fields" in outcome) Object.assign(outcome.error as Error, outcome.fields);
+      return result;
+    },
+    close: () => void thread.close(),
+  };
+}
+
+function cloned(request: StepRequest): StepRequest {
+  try {
+    return structuredClone(request);
+  } catch (cause) {
+    throw new TypeError("a program runs in another thread, so its methods take data, and no functions", { cause });
+  }
+}

@@ -1,0 +1,76 @@
+import { second } from "../../kernel/time.ts";
+import { assertDefined } from "../../kernel/assert.ts";
+import { formatDuration } from "../../kernel/units.ts";
+import type { Program } from "../../protocols/program.ts";
+import { resolvePath } from "../../scenario/file-path.ts";
+import { protocolModuleOf, writtenOptionsOf } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { ModuleCode } from "../../scenario/workload/settings.ts";
+import type { ProtocolCode, SystemRun } from "../../simulation/code.ts";
+import type { HostedProcess } from "../../simulation/hosted/process.ts";
+import type { SystemProtocol } from "../../simulation/system.ts";
+import { failureIn } from "../code/loader.ts";
+import { ModuleGraph } from "../code/module-graph.ts";
+import { programDeclarations } from "../code/user-code.ts";
+import { Life, type ProgramCluster } from "./life.ts";
+import { installedPackages } from "./packages.ts";
+import { PublishedValues } from "./published-values.ts";
+import { RunningProgram } from "./running-program.ts";
+
+/** A scenario's program as a protocol. The thread's built-ins must have been virtualized. */
+export function programCode(scenario: Scenario, onSend: ProgramCluster["onSend"]): ProtocolCode {
+  const module = assertDefined(protocolModuleOf(scenario) ?? undefined);
+  const graph = new ModuleGraph(module, installedPackages);
+  const load = async (): Promise<Program> => {
+    const { exports } = await graph.evaluateAsync();
+    const program = typeof exports === "function" ? exports : Object(exports).default;
+    if (typeof program === "function") return program;
+    throw new TypeError("expected a program as the default export: export default async function (host) { … }");
+  };
+  return {
+    protocol: programDeclarations(scenario),
+    options: writtenOptionsOf(scenario),
+    failure: failureIn(module),
+    load: (run) => programProtocol({ run, onSend }, module, load),
+  };
+}
+
+function programProtocol(
+  shared: Omit<ProgramCluster, "lives">,
+  module: ModuleCode,
+  load: () => Promise<Program>,
+): SystemProtocol {
+  const { scenario } = shared.run;
+  const cluster = { ...shared, lives: new Map<number, Life>() };
+  const programs = new Map<number, RunningProgram>();
+  const context = { options: writtenOptionsOf(scenario), values: new PublishedValues(), hasCalls: false };
+  return {
+    ...programDeclarations(scenario),
+    start(host) {
+      const life = new Life(host as HostedProcess, cluster);
+      cluster.lives.set(host.id, life);
+      life.host.onExit = () => {
+        cluster.lives.delete(host.id);
+        programs.delete(host.id);
+      };
+      const program = new RunningProgram(life, context, load);
+      programs.set(host.id, program);
+      return program;
+    },
+    call: (node, ...call) => assertDefined(programs.get(node)).call(...call),
+    finish: () => checkStarts(shared.run, [...programs.values()], module),
+  };
+}
+
+/** A node that was restarted near the end may still be starting; one that took half the run, or a minute, is stuck. */
+function checkStarts({ scheduler: { now } }: SystemRun, programs: readonly RunningProgram[], module: ModuleCode): void {
+  const stuck = programs.find(({ hasStarted, life }) => !hasStarted && !life.host.isPaused && life.startedAt < Math.max(now / 2, now - 60 * second));
+  if (stuck === undefined) return;
+  const { path, text } = assertDefined(module.files[0]);
+  const line = 1 + text.split("\n").findIndex((one) => /^\s*(?:export default|module\.exports)\b/.test(one));
+  const error = new Error(
+    `the start never settled: its promise has been pending since ${formatDuration(stuck.life.startedAt)}`,
+  );
+  error.stack = `${resolvePath(module.folder, path)}:${line || 1}`;
+  throw failureIn(module)(error, { node: stuck.life.host.id, time: now });
+}

@@ -1,0 +1,34 @@
+import type { MessagePort } from "node:worker_threads";
+import type { SimulationJob } from "../simulator.ts";
+import type { WorkerTask } from "../worker-task.ts";
+
+/** What a program's thread is started for: one task, or one stepped run. */
+export type ProgramOrder =
+  | {
+      readonly task: WorkerTask;
+      /** The checksums of all that an earlier run sent, which this one must repeat. */
+      readonly expected?: readonly number[];
+    }
+  | {
+      readonly job: SimulationJob;
+      /** Carries the requests; `posted` counts them, for a thread that waits without its event loop. */
+      readonly port: MessagePort;
+      readonly posted: Int32Array;
+    };
+
+export type ProgramMessage =
+  | { readonly progress: readonly [time: number, membership: number] }
+  | { readonly value: unknown }
+  | { readonly error: unknown };
+
+export interface ProgramTaskResult {
+  readonly result: unknown;
+  /** Empty unless the scenario is strict. */
+  readonly checksums: readonly number[];
+}
+
+/** Cloning an error loses its name and its own fields, such as `code`. */
+export interface SentCallError {
+  readonly error: unknown;
+  readonly fields: object;
+}

@@ -1,0 +1,51 @@
+import type { ReplayJob } from "../measure/event-window.ts";
+import type { ExplainJob } from "./explain.ts";
+import { summarizeRun } from "./simulate.ts";
+import { prepareJob } from "./simulate-job.ts";
+import type { OnProgress, SimulationJob } from "./simulator.ts";
+
+/** A task for a worker thread. */
+export type WorkerTask =
+  | { readonly kind: "simulate"; readonly id: number; readonly job: SimulationJob }
+  | { readonly kind: "summarize"; readonly id: number; readonly job: SimulationJob }
+  | { readonly kind: "estimate"; readonly id: number; readonly job: SimulationJob; readonly timeoutMs: number }
+  | { readonly kind: "replay"; readonly id: number; readonly job: ReplayJob }
+  | { readonly kind: "explain"; readonly id: number; readonly job: ExplainJob };
+
+/** Loads only the code that the task needs, and returns a function that performs it. */
+export async function prepareTask(task: WorkerTask, onProgress: OnProgress): Promise<() => unknown> {
+  switch (task.kind) {
+    case "simulate": {
+      if (!task.job.isReal) return prepareJob(task.job, onProgress);
+      const { runSeedForReal } = await import("./real/run-seed.ts");
+      return () => runSeedForReal(task.job, onProgress);
+    }
+    case "summarize":
+      return () => summarizeRun(task.job, onProgress);
+    case "estimate": {
+      const { estimate } = await import("./cost-trial.ts");
+      return () => estimate(task.job, task.timeoutMs);
+    }
+    case "explain": {
+      const { explain } = await import("./explain.ts");
+      return () => explain(task.job, onProgress);
+    }
+    case "replay": {
+      const { replayWindow } = await import("./replay-window.ts");
+      const { scenario, seed, wire, from, to } = task.job;
+      return () => replayWindow(scenario, seed, wire, { from, to });
+    }
+  }
+}
+
+/** Milliseconds between progress messages. */
+const progressInterval = 100;
+
+export function throttled(onProgress: OnProgress): OnProgress {
+  let reportedAt = performance.now();
+  return (time, membership) => {
+    if (performance.now() - reportedAt < progressInterval) return;
+    reportedAt = performance.now();
+    onProgress(time, membership);
+  };
+}

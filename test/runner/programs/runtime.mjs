@@ -1,0 +1,136 @@
+// For node:test and the built package, so that each supported version of Node.js can run it (test/node-versions.sh).
+import assert from "node:assert/strict";
+import dgram from "node:dgram";
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import net from "node:net";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { metricOf, Simulation } from "gossipsim";
+import { cases } from "./cases.mjs";
+
+const root = mkdtempSync(join(tmpdir(), "gossipsim-programs-"));
+process.on("exit", () => rmSync(root, { recursive: true }));
+
+const simulationOf = (program, seed = 1) =>
+  Simulation.start({ protocol: { program }, cluster: { nodes: 2 }, network: { sites: { latency: "5 ms" } } }, { allowCode: true, seed });
+
+function start(source, others = {}, seed = 1) {
+  const folder = mkdtempSync(join(root, "p"));
+  for (const [name, text] of Object.entries({ "node.mjs": source, ...others })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return simulationOf(join(folder, "node.mjs"), seed);
+}
+
+test("real and simulated sockets agree", async (t) => {
+  const sim = await simulationOf(fileURLToPath(new URL("cases.mjs", import.meta.url)));
+  for (const [name, real] of Object.entries(cases)) await t.test(name, async () => assert.deepEqual(await sim.node(1)[name](), await real()));
+  await sim.stop();
+});
+
+test("each life has its own modules, however they are loaded", async () => {
+  const sim = await start(
+    `import { createRequire } from "node:module";
+     import { next } from "modern";
+     import compiled from "old";
+     const require = createRequire(import.meta.url);
+     export default () => ({ count: async () => [next(), compiled.default(), require("old").default(), await compiled.later(), (await import("./own.ts")).word] });`,
+    {
+      "own.ts": `import os = require("os"); const o = { import(a: string) { return a; } }; export const word: string = o.import("require exports import(") + os.hostname();`,
+      "node_modules/modern/package.json": '{ "type": "module", "exports": { "import": "./a.js" } }',
+      "node_modules/modern/a.js": "let n = await new Promise((r) => setTimeout(r, 5, 0)); export const next = () => ++n;",
+      "node_modules/old/index.js": `try { require("./fast.node"); } catch {} var n = 010; exports.__esModule = true; exports.default = () => ++n; exports.later = async () => (await import("modern")).next();`,
+      "node_modules/old/fast.node": "",
+    },
+  );
+  const fresh = (id) => [1, 9, 10, 2, `require exports import(node-${id}`];
+  assert.deepEqual([await sim.node(1).count(), await sim.node(2).count()], [fresh(1), fresh(2)]);
+  await sim.restart(1);
+  assert.deepEqual(await sim.node(1).count(), fresh(1));
+  await sim.stop();
+});
+
+const talker = `import net from "node:net"; import crypto from "node:crypto"; import { once } from "node:events";
+  export default (host) => {
+    let received = 0;
+    net.createServer((socket) => socket.on("error", () => {}).on("data", (data) => { received += data.length; host.deliver(data); })).listen(80);
+    const dial = () => net.connect({ port: 80, host: "node-" + (3 - host.id), keepAlive: true, keepAliveInitialDelay: 2000 });
+    return {
+      watch: () => once(dial(), "close"),
+      publish: (key, value) => void dial().end(value),
+      bomb: () => new Promise((resolve) => setTimeout(resolve, 1000)).then(() => process.exit(1)),
+      received: () => received,
+      draw: () => [Math.random(), crypto.randomUUID(), crypto.getRandomValues(new Uint32Array(1))[0], crypto.randomInt(1e9)],
+      date: () => new Date().toISOString(),
+    };
+  };`;
+
+test("faults reach sockets with Node's error codes, and a crashed process never runs again", async () => {
+  const sim = await start(talker);
+  await sim.advance("1 s");
+  const during = (fault, ...expectations) => Promise.all([...expectations, sim.advance("500 ms").then(() => sim.fault(fault))]);
+  await during({ crash: 2 }, assert.rejects(sim.node(1).watch(), { code: "ECONNRESET" }), assert.rejects(sim.node(2).bomb(), /went down/));
+  await assert.rejects(sim.node(1).watch(), { message: "connect ECONNREFUSED 127.1.0.2:80" });
+  await sim.restart(2);
+  await during({ stop: 2 }, sim.node(1).watch());
+  await sim.restart(2);
+  await during({ powerOff: 2 }, assert.rejects(sim.node(1).watch(), { code: "ETIMEDOUT" }));
+  await sim.restart(2);
+  await sim.node(1).publish("a", "hello");
+  await sim.fault({ degrade: { nodes: 1, loss: "5 %", rate: "10 Mbit/s" } });
+  await sim.node(1).publish("b", "x".repeat(2e6));
+  await sim.until(async () => (await sim.node(2).received()) === 2e6 + 5, { interval: "1 s" });
+  await sim.fault({ clock: { node: 1, offset: "1 h" } });
+  assert.match(await sim.node(1).date(), /^2025-01-01T01:0/);
+  await assert.rejects(sim.node(1).date(() => {}), /no functions/);
+  const run = await sim.stop();
+  assert.deepEqual([metricOf(run, "bytes.total"), metricOf(run, "dissemination.complete")], [2e6 + 5, 1]);
+});
+
+test("randomness follows the seed, in simulations that run at once", async () => {
+  const [a, b, c] = await Promise.all([1, 1, 2].map(async (seed) => (await start(talker, {}, seed)).node(1).draw()));
+  assert.deepEqual(a, b);
+  assert.ok(a.every((value, index) => value !== c[index]));
+});
+
+test("what cannot be simulated is refused by name, and the test's own servers hear nothing", async (t) => {
+  let heard = 0;
+  const tcp = net.createServer((socket) => socket.destroy(void heard++)).listen(0, "127.0.0.1");
+  const udp = dgram.createSocket("udp4", () => heard++).bind(0, "127.0.0.1");
+  t.after(() => [tcp.close(), udp.close()]);
+  await Promise.all([once(tcp, "listening"), once(udp, "listening")]);
+  const [{ port }, file] = [tcp.address(), JSON.stringify(join(root, "written"))];
+  const attempts = {
+    TLS: `require("tls").connect(${port}, "127.0.0.1")`,
+    "HTTP/2": `require("http2").connect("http://127.0.0.1:${port}")`,
+    "the global fetch": `fetch("http://127.0.0.1:${port}")`,
+    "a native TCP handle": `new (process.binding("tcp_wrap").TCP)(0).connect({}, "127.0.0.1", ${port})`,
+    "a DNS query": `const r = new (require("dns").Resolver)(); r.setServers(["127.0.0.1:${udp.address().port}"]); r.resolve4("a.test", () => {})`,
+    "a child process": `require("child_process").execFile(process.execPath, ["-v"])`,
+    "a native add-on": `require("./a.node")`,
+    "writing a file": `require("fs/promises").writeFile(${file}, "")`,
+    "a MessageChannel": "new MessageChannel().port1.postMessage(1)",
+  };
+  for (const [name, code] of Object.entries(attempts)) {
+    const sim = await start(`export default () => ({ go() {\n try { ${code}; } catch {} } });`, { "a.node": "" });
+    await assert.rejects(sim.node(1).go(), new RegExp(`node.mjs:2: node 1 at .*: ${name}.* cannot be simulated`));
+  }
+  const sim = await start(`export default () => ({ go() {
+    require("dgram").createSocket("udp4").send("x", ${udp.address().port}, "127.0.0.1");
+    return require("events").once(require("http").get("http://127.0.0.1:${port}"), "response"); } });`);
+  await assert.rejects(sim.node(1).go(), { code: "ECONNREFUSED" });
+  await sim.stop();
+  assert.deepEqual([heard, existsSync(JSON.parse(file))], [0, false]);
+});
+
+test("uncaught errors and a start that never settles name their line", async () => {
+  const failing = await start("export default () => {\n setTimeout(async () => null.a, 1000); };");
+  await assert.rejects(failing.advance("5 s"), /node.mjs:2: node \d at 1.*TypeError/);
+  const stuck = await start("\n\nexport default () => new Promise(() => {});");
+  await stuck.advance("5 s");
+  await assert.rejects(stuck.stop(), /node.mjs:3: .*the start never settled/);
+});
