@@ -38,7 +38,11 @@ const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-programs-"));
 process.on("exit", () => rmSync(folder, { recursive: true }));
 for (const source of ["../examples/gossipsub", "programs"]) cpSync(here(source), folder, { recursive: true });
-execFileSync("npm", ["install", "--ignore-scripts", "--prefer-offline", "--no-audit", "--silent", "happn-swim@1.0.3", "ws@8.23.4"], { cwd: folder });
+execFileSync(
+  "npm",
+  ["install", "--ignore-scripts", "--prefer-offline", "--no-audit", "--silent", "happn-swim@1.0.3", "ws@8.23.4"],
+  { cwd: folder },
+);
 
 for (const [name, subject] of Object.entries(subjects).filter(([one]) => names.includes(one))) {
   if (parts.includes("fidelity")) compare(name, subject);
@@ -61,7 +65,9 @@ function time(name, subject) {
   const profiled = { file: "profiled.mjs", options: { D: 6, seconds }, publishFrom: 10.5 };
   const nodes = name === "gossipsub" ? 8 : 200;
   const cost = simulated(name === "gossipsub" ? profiled : subject, nodes, "20 ms", 1);
-  console.log(`${name}, ${nodes} nodes for ${seconds} s: ${cost.seconds.toFixed(1)} s of processor time, ${cost.mebibytes.toFixed()} MiB`);
+  console.log(
+    `${name}, ${nodes} nodes for ${seconds} s: ${cost.seconds.toFixed(1)} s of processor time, ${cost.mebibytes.toFixed()} MiB`,
+  );
 }
 
 /** @type {(subject: Subject, nodes: number, latency: string, seed: number) => Result} */
@@ -80,6 +86,12 @@ function simulated({ file, options, publishFrom }, nodes, latency, seed) {
 
 /** @type {(subject: Subject) => Result} */
 function real({ file, ...rest }) {
-  const command = [process.execPath, here("programs/real.mjs"), JSON.stringify({ program: join(folder, file), seconds, ...rest })];
-  return JSON.parse(String(execFileSync("unshare", ["-rn", "sh", "-c", 'ip link set lo up && exec "$@"', "sh", ...command])));
+  const command = [
+    process.execPath,
+    here("programs/real.mjs"),
+    JSON.stringify({ program: join(folder, file), seconds, ...rest }),
+  ];
+  return JSON.parse(
+    String(execFileSync("unshare", ["-rn", "sh", "-c", 'ip link set lo up && exec "$@"', "sh", ...command])),
+  );
 }

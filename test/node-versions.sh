@@ -31,6 +31,8 @@ for version in here $others; do
     micromamba create -y -p "$work/node$version" --override-channels -c conda-forge "nodejs=$version" > "$work/install.log" 2>&1 ||
       { cat "$work/install.log"; exit 1; }
     node="$work/node$version/bin/node"
+    # Programs rely on internals of Node.js. This machine's version runs the same file with the other tests.
+    "$node" test/runner/programs/runtime.mjs > "$work/programs.log" || { cat "$work/programs.log"; failed=1; }
   fi
   for run in "${runs[@]}"; do
     read -r name options <<< "$run"

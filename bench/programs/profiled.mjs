@@ -8,7 +8,8 @@ export default async function start(host) {
     session.connect();
     session.post("Profiler.enable");
     session.post("Profiler.start");
-    const print = (_, { profile }) => console.log(`${(100 * shareOf(profile)).toFixed(1)} % of the samples are the simulator's`);
+    const print = (_, { profile }) =>
+      console.log(`${(100 * shareOf(profile)).toFixed(1)} % of the samples are the simulator's`);
     setTimeout(() => session.post("Profiler.stop", print), (Number(host.options.seconds) - 1) * 1000);
   }
   return (await import("./node.mjs")).default(host);

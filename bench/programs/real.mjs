@@ -24,7 +24,10 @@ async function launch() {
   await answers();
   for (const [index, child] of children.entries()) child.send({ id: index + 1, zero: Date.now() + 200 });
   const payload = (await answers()).reduce((sum, bytes) => sum + bytes);
-  const [names = [], values = []] = readFileSync("/proc/net/netstat", "utf8").match(/^IpExt.*/gm)?.map((line) => line.split(" ")) ?? [];
+  const [names = [], values = []] =
+    readFileSync("/proc/net/netstat", "utf8")
+      .match(/^IpExt.*/gm)
+      ?.map((line) => line.split(" ")) ?? [];
   console.log(JSON.stringify({ payload, wire: Number(values[names.indexOf("OutOctets")]) }));
   process.exit();
 }
@@ -41,7 +44,18 @@ async function runNode() {
   until(seconds).then(() => process.send?.(sent()));
   await until(Math.random());
   const seeds = id === 1 ? [] : [addressOf(1)];
-  const node = await start({ id, nodes, life: 1, address: addressOf(id), seeds, options, addressOf, idOf, sees() {}, deliver() {} });
+  const node = await start({
+    id,
+    nodes,
+    life: 1,
+    address: addressOf(id),
+    seeds,
+    options,
+    addressOf,
+    idOf,
+    sees() {},
+    deliver() {},
+  });
   for (let at = publishFrom; id === 1 && at < seconds; at++) {
     await until(at);
     await node.publish("news", randomBytes(768).toString("base64url"));
@@ -68,7 +82,11 @@ function watchSockets(address) {
     Object(values.flat()[0]).localAddress = address;
     return values;
   });
-  wrap(dgram.Socket.prototype, "bind", (values) => [values[0], address, values.find((one) => typeof one === "function")]);
+  wrap(dgram.Socket.prototype, "bind", (values) => [
+    values[0],
+    address,
+    values.find((one) => typeof one === "function"),
+  ]);
   wrap(dgram.Socket.prototype, "send", (values) => {
     datagramBytes += typeof values[2] === "number" ? values[2] : Object(values[0]).length;
     return values;

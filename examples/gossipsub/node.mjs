@@ -25,14 +25,18 @@ export default async function start(host) {
     transports: [tcp()],
     connectionEncrypters: [noise()],
     streamMuxers: [yamux()],
-    services: { identify: identify(), pubsub: gossipsub({ ...mesh, allowPublishToZeroTopicPeers: true, ...host.options }) },
+    services: {
+      identify: identify(),
+      pubsub: gossipsub({ ...mesh, allowPublishToZeroTopicPeers: true, ...host.options }),
+    },
   });
   const { pubsub } = node.services;
   pubsub.addEventListener("message", ({ detail }) => host.deliver(detail.data));
   pubsub.subscribe("news");
 
   /** @type {(id: number) => unknown} */
-  const dial = (id) => node.dial(multiaddr(`/ip4/${host.addressOf(id)}/tcp/4001`)).catch(() => setTimeout(dial, 1000, id));
+  const dial = (id) =>
+    node.dial(multiaddr(`/ip4/${host.addressOf(id)}/tcp/4001`)).catch(() => setTimeout(dial, 1000, id));
   // In place of peer discovery: up to seven of the nodes before this one.
   const earlier = Array.from({ length: host.id - 1 }, (_, index) => index + 1);
   while (earlier.length > 7) earlier.splice(Math.floor(Math.random() * earlier.length), 1);

@@ -24,7 +24,9 @@ export default async function start(host) {
     peers.add(socket);
     socket.on("error", () => {}).on("close", () => peers.delete(socket));
     // A read may hold half a value, or several.
-    createInterface({ input: socket }).on("error", () => {}).on("line", (line) => flood(line, socket));
+    createInterface({ input: socket })
+      .on("error", () => {})
+      .on("line", (line) => flood(line, socket));
   };
 
   /** @param {string} address */

@@ -207,6 +207,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       "least-bandwidth",
       "multi-region",
       "partition",
+      "program",
       "protocol",
       "restarts",
       "study",

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
+import { describePrograms } from "./programs.ts";
 import { filesUnder, install, namedBlocks, pack, run } from "./support.ts";
 
 /**
@@ -129,6 +130,7 @@ describe("examples in the documentation", () => {
 });
 
 describeApplications(project);
+describePrograms(project);
 
 describe("the library", () => {
   const forever = `

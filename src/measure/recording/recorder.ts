@@ -1,4 +1,5 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
+import { isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
@@ -51,6 +52,7 @@ export function recorder(
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
   const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };
+  const knowsHops = !isProgram(scenario.protocol);
   const faults = new Map<FaultEffect, { readonly from: Time; to: Time | null }>();
   const formatFault = faultWords(scenario);
   let endTime: Time = 0;
@@ -80,7 +82,7 @@ export function recorder(
       const subject = info.record.key.nodeId;
       if (subject !== null) knowledge?.stored(time, node, info, subject);
       arriving.stored(time, node, info);
-      if (info.hops > 0) traffic.arrived(time, info.hops);
+      if (info.hops > 0 && knowsHops) traffic.arrived(time, info.hops);
     },
     viewChanged: (time, node, peer, state) =>
       knowledge?.knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time),

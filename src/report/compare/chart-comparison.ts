@@ -114,7 +114,10 @@ const allParts: readonly { readonly name: string; readonly of: (bytes: Measureme
 function componentPanel(sides: readonly Side[], span: string): Panel {
   // Protocols with parts of their own have neither stamps nor identity.
   const hasOwnParts = sides.every(({ runs }) => !runs.some(isCockroachRun));
-  const parts = allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
+  const isOpaque = sides.some(({ runs }) => runs.some(({ protocol }) => protocol?.isOpaque));
+  const parts: typeof allParts = isOpaque
+    ? [{ name: "payload", of: ({ total }) => total }, ...allParts.slice(-1)]
+    : allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
   const bars = sides.map(({ label, runs, look }): Curve => {
     const mean = (of: (typeof parts)[number]["of"]) => meanBy(runs, ({ bytes }) => of(bytes));
     return { label, points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })), kind: "bars", look, width: 0 };

@@ -37,7 +37,8 @@ function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
     const kinds = Object.keys(runs[0]?.measurements.bytes.byKind ?? {});
     const bytesOf = (kind: string) => sum(({ byKind }) => byKind[kind]?.bytes ?? 0);
     const most = kinds.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
-    if (isProgram(protocol)) return [`${formatPercent(bytesOf(most) / total)} of the payload bytes went over ${most.toUpperCase()}.`];
+    if (isProgram(protocol))
+      return [`${formatPercent(bytesOf(most) / total)} of the payload bytes went over ${most.toUpperCase()}.`];
     const ofKind =
       kinds.length > 1 ? `, and ${formatPercent(bytesOf(most) / total)} are in messages of kind \`${most}\`` : "";
     return [

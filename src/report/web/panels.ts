@@ -74,13 +74,15 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       format: formatDuration,
       series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),
     },
-    {
-      title: "Hops",
-      about: "over how many nodes fresh infos had come, on average",
-      look: "steps",
-      format: (hops) => hops.toFixed(1),
-      series: each(hopSeries, "mean"),
-    },
+    models.every((model) => hopSeries(model).times.length === 0)
+      ? null
+      : {
+          title: "Hops",
+          about: "over how many nodes fresh infos had come, on average",
+          look: "steps",
+          format: (hops) => hops.toFixed(1),
+          series: each(hopSeries, "mean"),
+        },
     {
       title: "Age",
       about: "how old what nodes hold is, on average",
@@ -108,6 +110,9 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
 }
 
 function componentSeries(model: ReportedModel): Series[] {
+  // Nothing is known of what a program's messages hold.
+  if (model.run.header.kinds?.join() === "tcp,udp" && hopSeries(model).times.length === 0)
+    return [{ label: "payload", colour: 0, points: () => trafficSeries(model, ["infos", "envelope"]) }];
   const shown = components.filter((name) => model.run.hasOverlay || name === "infos" || name === "envelope");
   const labels: Record<string, string> = model.run.hasOverlay
     ? { stamps: "high-water stamps" }

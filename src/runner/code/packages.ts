@@ -9,16 +9,36 @@ import type { ModuleCode } from "../../scenario/workload/settings.ts";
  * code and of the versions of all its dependencies. The code counts because a workspace's package changes without a new
  * version. Runs nothing.
  */
-export function packagesOf({ folder, files }: ModuleCode, cwd: string): Record<string, string> {
+export function packagesOf(module: ModuleCode, cwd: string): Record<string, string> {
+  return Object.fromEntries(importedRoots(module, cwd).map(([name, root]) => [name, identityOf(root)]));
+}
+
+/** By folder. A sweep asks once for each point; a worker that lives longer must see later changes. */
+const recentDigests = new Map<string, string>();
+
+/** A digest of the code and data of every package that a module can load, however indirectly. */
+export function installedCodeDigest(module: ModuleCode, cwd: string): string {
+  const roots = withDependencies(importedRoots(module, cwd).map(([, root]) => root));
+  queueMicrotask(() => recentDigests.clear());
+  for (const root of roots.filter((one) => !recentDigests.has(one))) {
+    const hash = createHash("sha256");
+    for (const file of codeFiles(root, /(?<!\.d)\.(?:[cm]?[jt]s|json|wasm|proto)$/)) hash.update(readFileSync(file));
+    recentDigests.set(root, hash.digest("hex"));
+  }
+  return [...new Set(roots.map((root) => recentDigests.get(root)))].sort().join();
+}
+
+/** The name and folder of each package that the module's files import. */
+function importedRoots({ folder, files }: ModuleCode, cwd: string): [string, string][] {
   const found = new Map<string, string>();
   for (const { path, text } of files) {
     for (const [, name = ""] of text.matchAll(packageImport)) {
       if (found.has(name) || isBuiltin(name) || name === "gossipsim") continue;
       const root = installedAt(name, dirname(resolve(cwd, folder, path)));
-      if (root !== null) found.set(name, identityOf(root));
+      if (root !== null) found.set(name, root);
     }
   }
-  return Object.fromEntries([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return [...found].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 const packageImport = /\b(?:from|import|(?:import|require)\s*\()\s*["']((?:@[\w.-]+\/)?\w[\w.-]*)["'/]/g;
@@ -42,25 +62,34 @@ function identityOf(root: string): string {
 }
 
 function dependencyVersions(root: string): string[] {
-  const roots = new Set([root]);
-  const versions = new Set<string>();
-  for (const folder of roots) {
-    const { name, version, dependencies, peerDependencies } = manifestOf(folder);
-    versions.add(`${name}@${version}`);
-    for (const dependency of Object.keys({ ...dependencies, ...peerDependencies }))
-      roots.add(installedAt(dependency, folder) ?? root);
-  }
-  return [...versions].sort();
+  const versions = withDependencies([root])
+    .map(manifestOf)
+    .map(({ name, version }) => `${name}@${version}`);
+  return [...new Set(versions)].sort();
 }
 
-function codeFiles(folder: string): string[] {
+function withDependencies(packages: readonly string[]): string[] {
+  const roots = new Set(packages);
+  for (const folder of roots) {
+    try {
+      const { dependencies, peerDependencies } = manifestOf(folder);
+      for (const name of Object.keys({ ...dependencies, ...peerDependencies }))
+        roots.add(installedAt(name, folder) ?? folder);
+    } catch {
+      // If a damaged package.json matters, the run reports it.
+    }
+  }
+  return [...roots];
+}
+
+function codeFiles(folder: string, pattern = /(?<!\.d)\.[cm]?[jt]s$/): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => name !== "node_modules" && !name.startsWith("."))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return codeFiles(path);
-      return entry.isFile() && /(?<!\.d)\.[cm]?[jt]s$/.test(entry.name) ? [path] : [];
+      if (entry.isDirectory()) return codeFiles(path, pattern);
+      return entry.isFile() && pattern.test(entry.name) ? [path] : [];
     });
 }
 

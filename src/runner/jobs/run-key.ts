@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
-import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
+import { isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ModuleCode, mapApplication } from "../../scenario/workload/settings.ts";
+import { installedCodeDigest } from "../code/packages.ts";
 import { engineVersion } from "./engine-version.ts";
 import { measuredExpectations } from "./run-expectations.ts";
 
@@ -15,6 +16,7 @@ export function runKeys(scenario: Scenario): (seed: number) => string {
   // These do not affect a run, but for some expectations. Nor does the folder of a module.
   const { name, description, seeds, expect, tolerances, gate, remarks, ...settings } = anywhere;
   const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
+  if (module !== null && isProgram(protocol)) whole.update(installedCodeDigest(module, process.cwd()));
   const measured = measuredExpectations(scenario);
   if (measured.length > 0) whole.update(writeJson(measured));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);

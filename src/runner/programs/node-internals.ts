@@ -147,7 +147,9 @@ export function replaceHandles(factory: HandleFactory): void {
   const owner = symbolOn(sample, "owner_symbol");
   replaceClientHandles(factory, socket, (self) => ({ [owner]: self, onread: sample.onread }));
   // `resetAndDestroy` takes nothing but a TCP handle.
-  Object.defineProperty(hidden.binding("tcp_wrap").TCP, Symbol.hasInstance, { value: (handle: unknown) => handle instanceof StreamHandle });
+  Object.defineProperty(hidden.binding("tcp_wrap").TCP, Symbol.hasInstance, {
+    value: (handle: unknown) => handle instanceof StreamHandle,
+  });
   replaceIdleTimers(factory, symbolOn(socket, "timeout"));
   intercept(net.Server.prototype, "_listen2", (server, [address, port, family, , fd]) => {
     if (family === -1 || typeof fd === "number") factory.pipe();

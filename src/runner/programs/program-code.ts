@@ -1,5 +1,5 @@
-import { second } from "../../kernel/time.ts";
 import { assertDefined } from "../../kernel/assert.ts";
+import { second } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Program } from "../../protocols/program.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
@@ -64,7 +64,10 @@ function programProtocol(
 
 /** A node that was restarted near the end may still be starting; one that took half the run, or a minute, is stuck. */
 function checkStarts({ scheduler: { now } }: SystemRun, programs: readonly RunningProgram[], module: ModuleCode): void {
-  const stuck = programs.find(({ hasStarted, life }) => !hasStarted && !life.host.isPaused && life.startedAt < Math.max(now / 2, now - 60 * second));
+  const stuck = programs.find(
+    ({ hasStarted, life }) =>
+      !hasStarted && !life.host.isPaused && life.startedAt < Math.max(now / 2, now - 60 * second),
+  );
   if (stuck === undefined) return;
   const { path, text } = assertDefined(module.files[0]);
   const line = 1 + text.split("\n").findIndex((one) => /^\s*(?:export default|module\.exports)\b/.test(one));

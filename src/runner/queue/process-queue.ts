@@ -4,6 +4,7 @@ import type { Job, Worker } from "bullmq";
 import { formatDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { countOf } from "../../report/format.ts";
+import { isProgram } from "../../scenario/protocol/settings.ts";
 import type { Io } from "../io.ts";
 import { engineVersion } from "../jobs/engine-version.ts";
 import { runKeys } from "../jobs/run-key.ts";
@@ -106,7 +107,9 @@ async function answer(job: Job, { scenarios, simulator, signer, maxRunTime }: Wo
   const scenario = await scenarios.get(hash);
   if (scenario === null) return { kind: "gone" };
   // A result must not be stored under the key of another run.
-  if (jobIdOf(runKeys(scenario)(seed)) !== job.id) throw new UserError("the job in the queue does not match its id");
+  const cause = isProgram(scenario.protocol) ? "; a program needs the same packages on every worker" : "";
+  if (jobIdOf(runKeys(scenario)(seed)) !== job.id)
+    throw new UserError(`the job in the queue does not match its id${cause}`);
   const limit = AbortSignal.timeout(maxRunTime);
   try {
     const summary = await simulator.summarize({ scenario, seed, wire: "counted" }, progressOf(job), limit);

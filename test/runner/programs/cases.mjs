@@ -39,7 +39,8 @@ export const cases = {
   async "the server speaks first"() {
     const client = net.connect(await listening(net.createServer((socket) => socket.end("héllo"))), host);
     const events = [];
-    for (const name of ["connect", "ready", "data", "end", "finish", "close"]) client.on(name, (value) => events.push(`${name} ${value}`));
+    for (const name of ["connect", "ready", "data", "end", "finish", "close"])
+      client.on(name, (value) => events.push(`${name} ${value}`));
     await once(client, "close");
     return [events, client.bytesRead];
   },
@@ -56,7 +57,9 @@ export const cases = {
     const [client, server] = await pair();
     const data = Buffer.alloc(24 << 20, "abcdefg");
     let isWritten = false;
-    const hasRoom = client.write(data, () => { isWritten = true; });
+    const hasRoom = client.write(data, () => {
+      isWritten = true;
+    });
     await sleep(200);
     const before = isWritten;
     client.once("drain", () => client.end());
@@ -95,7 +98,9 @@ export const cases = {
     return [client.destroyed, client.destroy().destroyed];
   },
   async "an old-style subclass that connects twice"() {
-    function Client() { net.Socket.call(this); }
+    function Client() {
+      net.Socket.call(this);
+    }
     inherits(Client, net.Socket);
     const port = await listening(net.createServer((socket) => socket.pipe(socket)));
     const heard = [];
@@ -111,12 +116,21 @@ export const cases = {
     const tooLong = await new Promise((resolve) => a.send(Buffer.alloc(70_000), port, host, resolve));
     a.connect(port, host, () => a.send(["x", "y"]));
     const [second] = await once(b, "message");
-    const result = [`${message} ${second}`, { ...from, port: from.port === a.address().port }, tooLong.code, await failure(c.bind(port, host))];
+    const result = [
+      `${message} ${second}`,
+      { ...from, port: from.port === a.address().port },
+      tooLong.code,
+      await failure(c.bind(port, host)),
+    ];
     for (const socket of [a, b, c]) socket.close();
     return result;
   },
   async "HTTP with a connection that is used again"() {
-    const heads = [(out) => out.setHeader("A", ["1", "2"]), (out) => out.writeHead(201, { B: 1 }), (out) => out.writeHead(202, ["C", "1"])];
+    const heads = [
+      (out) => out.setHeader("A", ["1", "2"]),
+      (out) => out.writeHead(201, { B: 1 }),
+      (out) => out.writeHead(202, ["C", "1"]),
+    ];
     const server = http.createServer((request, response) => request.pipe(heads.shift()(response)));
     const port = await listening(server);
     const results = [];
@@ -124,7 +138,13 @@ export const cases = {
       const request = http.request({ host, port, method: "POST" }).end("x".repeat(100_000));
       const [response] = await once(request, "response");
       const isToday = Math.abs(Date.parse(response.headers.date) - Date.now()) < 3_600_000;
-      results.push([response.statusCode, response.rawHeaders.filter((one) => !one.endsWith("GMT")), isToday, digest(await buffer(response)), request.reusedSocket]);
+      results.push([
+        response.statusCode,
+        response.rawHeaders.filter((one) => !one.endsWith("GMT")),
+        isToday,
+        digest(await buffer(response)),
+        request.reusedSocket,
+      ]);
       await sleep(5);
     }
     await once(server.close(), "close");
@@ -138,7 +158,11 @@ export const cases = {
     queueMicrotask(() => order.push("microtask"));
     await promisify(setTimeout)(20);
     storage.disable();
-    return [order, await sleep(1e6, 0, { signal: AbortSignal.timeout(5) }).catch(({ code }) => code), new Date().constructor === Date];
+    return [
+      order,
+      await sleep(1e6, 0, { signal: AbortSignal.timeout(5) }).catch(({ code }) => code),
+      new Date().constructor === Date,
+    ];
   },
   async "the thread pool"() {
     const file = new URL(import.meta.url);

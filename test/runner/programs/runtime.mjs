@@ -15,7 +15,10 @@ const root = mkdtempSync(join(tmpdir(), "gossipsim-programs-"));
 process.on("exit", () => rmSync(root, { recursive: true }));
 
 const simulationOf = (program, seed = 1) =>
-  Simulation.start({ protocol: { program }, cluster: { nodes: 2 }, network: { sites: { latency: "5 ms" } } }, { allowCode: true, seed });
+  Simulation.start(
+    { protocol: { program }, cluster: { nodes: 2 }, network: { sites: { latency: "5 ms" } } },
+    { allowCode: true, seed },
+  );
 
 function start(source, others = {}, seed = 1) {
   const folder = mkdtempSync(join(root, "p"));
@@ -28,7 +31,8 @@ function start(source, others = {}, seed = 1) {
 
 test("real and simulated sockets agree", async (t) => {
   const sim = await simulationOf(fileURLToPath(new URL("cases.mjs", import.meta.url)));
-  for (const [name, real] of Object.entries(cases)) await t.test(name, async () => assert.deepEqual(await sim.node(1)[name](), await real()));
+  for (const [name, real] of Object.entries(cases))
+    await t.test(name, async () => assert.deepEqual(await sim.node(1)[name](), await real()));
   await sim.stop();
 });
 
@@ -42,7 +46,8 @@ test("each life has its own modules, however they are loaded", async () => {
     {
       "own.ts": `import os = require("os"); const o = { import(a: string) { return a; } }; export const word: string = o.import("require exports import(") + os.hostname();`,
       "node_modules/modern/package.json": '{ "type": "module", "exports": { "import": "./a.js" } }',
-      "node_modules/modern/a.js": "let n = await new Promise((r) => setTimeout(r, 5, 0)); export const next = () => ++n;",
+      "node_modules/modern/a.js":
+        "let n = await new Promise((r) => setTimeout(r, 5, 0)); export const next = () => ++n;",
       "node_modules/old/index.js": `try { require("./fast.node"); } catch {} var n = 010; exports.__esModule = true; exports.default = () => ++n; exports.later = async () => (await import("modern")).next();`,
       "node_modules/old/fast.node": "",
     },
@@ -72,8 +77,13 @@ const talker = `import net from "node:net"; import crypto from "node:crypto"; im
 test("faults reach sockets with Node's error codes, and a crashed process never runs again", async () => {
   const sim = await start(talker);
   await sim.advance("1 s");
-  const during = (fault, ...expectations) => Promise.all([...expectations, sim.advance("500 ms").then(() => sim.fault(fault))]);
-  await during({ crash: 2 }, assert.rejects(sim.node(1).watch(), { code: "ECONNRESET" }), assert.rejects(sim.node(2).bomb(), /went down/));
+  const during = (fault, ...expectations) =>
+    Promise.all([...expectations, sim.advance("500 ms").then(() => sim.fault(fault))]);
+  await during(
+    { crash: 2 },
+    assert.rejects(sim.node(1).watch(), { code: "ECONNRESET" }),
+    assert.rejects(sim.node(2).bomb(), /went down/),
+  );
   await assert.rejects(sim.node(1).watch(), { message: "connect ECONNREFUSED 127.1.0.2:80" });
   await sim.restart(2);
   await during({ stop: 2 }, sim.node(1).watch());
@@ -86,7 +96,10 @@ test("faults reach sockets with Node's error codes, and a crashed process never 
   await sim.until(async () => (await sim.node(2).received()) === 2e6 + 5, { interval: "1 s" });
   await sim.fault({ clock: { node: 1, offset: "1 h" } });
   assert.match(await sim.node(1).date(), /^2025-01-01T01:0/);
-  await assert.rejects(sim.node(1).date(() => {}), /no functions/);
+  await assert.rejects(
+    sim.node(1).date(() => {}),
+    /no functions/,
+  );
   const run = await sim.stop();
   assert.deepEqual([metricOf(run, "bytes.total"), metricOf(run, "dissemination.complete")], [2e6 + 5, 1]);
 });

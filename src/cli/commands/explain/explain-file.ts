@@ -1,4 +1,3 @@
-import { isProgram } from "../../../scenario/protocol/settings.ts";
 import { resolve } from "node:path";
 import { formatDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
@@ -21,7 +20,7 @@ import type { Simulator } from "../../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
-import { hasOverlay } from "../../../scenario/protocol/settings.ts";
+import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
@@ -54,7 +53,10 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
   refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
-  if (isProgram(scenario.protocol) && (question.about !== "metric" || /^(?:dissemination|bound|age)\./.test(question.metric)))
+  if (
+    isProgram(scenario.protocol) &&
+    (question.about !== "metric" || /^(?:dissemination|bound|age)\./.test(question.metric))
+  )
     throw new UserError("explain: a program's messages are opaque, so the way that a value took cannot be known");
   if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
   for (const node of nodes) if (node !== null) checkNode(node, scenario);

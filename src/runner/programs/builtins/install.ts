@@ -9,7 +9,7 @@ import tls from "node:tls";
 import threads from "node:worker_threads";
 import { UserError } from "../../../kernel/user-error.ts";
 import { refuseUse } from "../life.ts";
-import { forbid, virtualizeValue } from "../patch.ts";
+import { forbid, virtualize, virtualizeValue } from "../patch.ts";
 import { virtualizeClocks } from "./clocks.ts";
 import { virtualizeFiles } from "./files.ts";
 import { virtualizeMachine, virtualizeProcess } from "./machine.ts";
@@ -50,7 +50,15 @@ function forbidTheRest(): void {
   forbid(process, ["dlopen"], "a native add-on (process.dlopen)");
   forbid(process, ["kill", "abort", "chdir"], "process.*");
   forbid(threads, ["Worker"], "a worker thread");
-  forbid(threads.MessagePort.prototype, ["postMessage"], "a MessageChannel");
+  // Packages make channels that they never use, and the simulator's own must keep working.
+  const { MessageChannel } = threads;
+  for (const owner of [threads, globalThis]) {
+    virtualize(owner, "MessageChannel", () => {
+      const channel = new MessageChannel();
+      for (const port of [channel.port1, channel.port2]) forbid(port, ["postMessage"], "a MessageChannel");
+      return channel;
+    });
+  }
   forbid(threads.BroadcastChannel.prototype, ["postMessage"], "a BroadcastChannel");
   forbid(Atomics, ["wait", "waitAsync"], "Atomics.*");
   forbid(dgram.Socket.prototype, ["addMembership", "addSourceSpecificMembership"], "multicast (*)", "use host.seeds");

@@ -1,0 +1,25 @@
+import { cpSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { namedBlocks, run } from "./support.ts";
+
+/** Tests `Simulation` and the gossipsub example in `project`, where the package is installed. */
+export function describePrograms(project: string): void {
+  describe("tests and programs", () => {
+    test("the manual's test passes", async () => {
+      writeFileSync(join(project, "crash.test.mjs"), namedBlocks("docs/programs.md").get("crash.test.mjs")!);
+      expect(await run(project, "node", ["crash.test.mjs"])).toMatchObject({ code: 0, err: "" });
+    });
+
+    test("the gate catches a larger D in js-libp2p's gossipsub", async () => {
+      const example = join(project, "gossipsub");
+      cpSync(join(project, "node_modules/gossipsim/examples/gossipsub"), example, { recursive: true });
+      const npm = (...args: string[]) => run(example, "npm", args);
+      expect(await npm("ci", "--ignore-scripts", "--prefer-offline", "--no-audit")).toMatchObject({ code: 0 });
+      const small = ["--", "--set", "cluster.nodes=6", "--set", "duration=9s"];
+      expect(await npm("run", "record", ...small)).toMatchObject({ code: 0 });
+      const larger = await npm("test", ...small, "--set", "protocol.options.D=6");
+      expect(larger).toMatchObject({ code: 1, out: expect.stringMatching(/bytes.*\+\d+/) });
+    });
+  });
+}

@@ -1,0 +1,70 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { loadScenario, simulate } from "../../../src/index.ts";
+import { runKeys } from "../../../src/runner/jobs/run-key.ts";
+import { folderWith, repository } from "../../cli/support.ts";
+import { run } from "../../package/support.ts";
+
+// A program needs a thread, and so the built package.
+const command = (folder, line, variables = {}) =>
+  run(folder, "node", [join(repository, "dist/bundle/gossipsim.js"), ...line.split(" ")], variables);
+const scenario =
+  "{ name: p, duration: 1 s, protocol: { program: ./node.cjs }, cluster: { nodes: 2 }, network: { sites: { latency: 1 ms } } }";
+
+test("the runtime passes its suite under node:test", async () => {
+  const { code, out } = await run(repository, "node", ["test/runner/programs/runtime.mjs"]);
+  expect(code, out).toBe(0);
+});
+
+test("the template runs only with permission, and has no metrics that cannot be known", async () => {
+  const folder = folderWith();
+  await command(folder, "init --template program");
+  expect(await command(folder, "run scenario.yaml")).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("--allow-code"),
+  });
+  expect(await command(folder, "run scenario.yaml --allow-code --no-charts")).toMatchObject({ code: 0 });
+  const [{ metrics }] = JSON.parse(readFileSync(join(folder, "reports/program/report.json"), "utf8")).runs;
+  expect(metrics["dissemination.delivered"]).toBe(1);
+  expect(Object.keys(metrics).filter((name) => /hops|infos|redundancy/.test(name))).toEqual([]);
+});
+
+test("verify finds randomness that changes no length", async () => {
+  const send = `require("dgram").createSocket("udp4").send(require("crypto").createECDH("prime256v1").generateKeys(), 9, "node-1");`;
+  const folder = folderWith({ "p.yaml": scenario, "node.cjs": `module.exports = () => {\n${send} };` });
+  expect(await command(folder, "verify p.yaml --allow-code")).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/node.cjs.*differ between two runs/),
+  });
+});
+
+test("a Node.js whose internals have changed is refused", async () => {
+  const folder = folderWith({
+    "p.yaml": scenario,
+    "node.cjs": "module.exports = () => {};",
+    "other.cjs": "process._tickCallback = () => {};",
+  });
+  const { code, err } = await command(folder, "run p.yaml --allow-code", { NODE_OPTIONS: "--require ./other.cjs" });
+  expect([code, err]).toEqual([2, expect.stringContaining("failed the self-test (microtasks cannot be drained)")]);
+});
+
+test("a run's key follows every file that the program loads, and simulate refuses to block on it", async () => {
+  const folder = folderWith({
+    "p.yaml": scenario,
+    "node.cjs": 'require("./own");',
+    "own.js": 'require("a");',
+  });
+  for (const name of ["a", "b"]) {
+    mkdirSync(join(folder, "node_modules", name), { recursive: true });
+    writeFileSync(join(folder, "node_modules", name, "package.json"), '{ "dependencies": { "b": "1" } }');
+  }
+  const load = () => loadScenario(join(folder, "p.yaml"));
+  const keys = [];
+  for (const file of ["unused.js", "unused.json", "node_modules/b/index.js", "own.js"]) {
+    writeFileSync(join(folder, file), 'require("a"); // changed');
+    keys.push(await runKeys(load())(1));
+  }
+  expect(keys.map((key) => keys.indexOf(key))).toEqual([0, 0, 2, 3]);
+  expect(() => simulate(load(), { allowCode: true })).toThrow("use simulateAll or Simulation");
+});
