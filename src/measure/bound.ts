@@ -2,10 +2,35 @@ import { assertDefined } from "../kernel/assert.ts";
 import type { Duration } from "../kernel/time.ts";
 import { leastLatencies } from "../scenario/network/least-latencies.ts";
 import type { FixedConnection } from "../scenario/overlay/settings.ts";
+import { hasOverlay } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { Probe } from "../simulation/trace.ts";
 
 /** The least time in which any protocol could bring an info from one node to another. */
 export type PathBound = (from: number, to: number) => Duration;
+
+/**
+ * A bound that holds for the run so far. Only CockroachDB's protocol is held to a fixed overlay, so the bound of any
+ * other follows the overlay until a node sends past its neighbours.
+ */
+export function boundProbe(scenario: Scenario): Probe & { readonly bound: PathBound; hasLeftOverlay(): boolean } {
+  const { overlay, ...cluster } = scenario.cluster;
+  let bound = pathBound(scenario);
+  if (overlay === undefined || hasOverlay(scenario.protocol)) return { bound, hasLeftOverlay: () => false };
+  const pairOf = (a: number, b: number) => Math.min(a, b) * (cluster.nodes.length + 1) + Math.max(a, b);
+  const edges = new Set(overlay.connections.map(([a, b]) => pairOf(a, b)));
+  let hasLeft = false;
+  return {
+    borrowsMessages: true,
+    messageSent(_, from, __, to) {
+      if (hasLeft || from === to || edges.has(pairOf(from, to))) return;
+      hasLeft = true;
+      bound = pathBound({ ...scenario, cluster });
+    },
+    bound: (from, to) => bound(from, to),
+    hasLeftOverlay: () => hasLeft,
+  };
+}
 
 /**
  * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the

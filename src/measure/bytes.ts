@@ -1,13 +1,15 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { sum, sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
-import type { NodePlace } from "../scenario/cluster/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { hostRates } from "../simulation/network.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
 import { LinkBytes } from "./link-bytes.ts";
 import type { BytesMeasurement } from "./measurements.ts";
 import { NodeSums } from "./node-sums.ts";
 import { summarize, summarizeTally } from "./statistics.ts";
+import { UplinkBacklog } from "./uplinks.ts";
 
 /** The traffic up to a moment. */
 export interface BytesSoFar {
@@ -29,7 +31,7 @@ type Measured = Omit<BytesMeasurement, "coldStart" | "steady" | "steadyBeforeFau
 
 /** Counts every byte at its sender: by kind of message, by component, by key, by node, over time. */
 export function bytesProbe(options: {
-  places: readonly NodePlace[];
+  scenario: Scenario;
   kinds: readonly string[];
   bin: Duration;
   /** Where the bins begin and end, if not with the run. */
@@ -44,8 +46,11 @@ export function bytesProbe(options: {
   between(from: Time, to: Time): Traffic;
   measurement(): Measured;
 } {
-  const { places, kinds, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
+  const { scenario, kinds, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
+  const places = scenario.cluster.nodes;
   const nodes = places.length;
+  const rates = places.map((place) => hostRates(scenario, place).up);
+  const uplinks = rates.some(Number.isFinite) ? new UplinkBacklog(rates, bin) : null;
   const byKind = kinds.map((): Counter => ({ messages: 0, bytes: 0, infos: 0 }));
   const groups = new KeyGroups((key) => ({ key, bytes: 0, infos: 0 }));
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
@@ -72,6 +77,7 @@ export function bytesProbe(options: {
   const addWire = (time: Time, from: number, to: number, bytes: number) => {
     const sums = series.at(time - start);
     sums.wire += bytes;
+    if (uplinks !== null && from !== to) uplinks.add(time - start, from, bytes);
     if (hasSites && sites[from - 1] !== sites[to - 1]) sums.crossSiteWire += bytes;
   };
 
@@ -120,6 +126,9 @@ export function bytesProbe(options: {
       const length = Math.max(0, Math.min(time, end) - start);
       series.extendTo(length);
       wholeBins = Math.floor(length / bin);
+      const backlogs = uplinks?.finish(length) ?? [];
+      postpone(backlogs, (index) => series.at(index * bin));
+      takeOff(wire, backlogs.at(-1) ?? 0);
     },
     soFar(now) {
       const moment = { time: now, total: total(), wire: wireTotal() };
@@ -173,6 +182,27 @@ export function bytesProbe(options: {
       };
     },
   };
+}
+
+/** Moves the wire bytes that still wait at the end of a bin into the next one. */
+function postpone(backlogs: readonly number[], binAt: (index: number) => Sums): void {
+  let waiting = { wire: 0, crossSiteWire: 0 };
+  for (const [index, backlog] of backlogs.entries()) {
+    const sums = binAt(index);
+    const [offered, crossSite] = [sums.wire + waiting.wire, sums.crossSiteWire + waiting.crossSiteWire];
+    waiting = { wire: backlog, crossSiteWire: offered === 0 ? 0 : Math.round((crossSite * backlog) / offered) };
+    sums.wire = offered - backlog;
+    sums.crossSiteWire = crossSite - waiting.crossSiteWire;
+  }
+}
+
+/** Takes the bytes that never left off all parts in proportion, so that these still add up. */
+function takeOff(parts: ReturnType<typeof noWireBytes>, unsent: number): void {
+  if (unsent === 0) return;
+  const sent = sum(Object.values(parts)) - unsent;
+  for (const name of Object.keys(parts) as (keyof typeof parts)[])
+    parts[name] = Math.trunc((parts[name] * sent) / (sent + unsent));
+  parts.protobuf += sent - sum(Object.values(parts));
 }
 
 interface Counter {

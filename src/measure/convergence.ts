@@ -10,14 +10,26 @@ const seriesStep = 0.005;
 const maxPoints = 50_000;
 
 /** When every live node held the `node:` info of every live node. */
-export function membershipProbe(options: { nodes: number; onFirstComplete: (time: Time) => void }): Probe & {
+export function membershipProbe(options: {
+  nodes: number;
+  /** How long a node may take to be known again after a restart. */
+  rejoin: Duration;
+  onFirstComplete: (time: Time) => void;
+}): Probe & {
   measurement(): MembershipMeasurement;
 } {
   const membership = new Membership(options.nodes);
-  const changes: { time: Time; complete: boolean }[] = [];
+  const changes: { time: Time; complete: boolean; planned?: true }[] = [];
   let series: { time: Time; share: number }[] = [];
   let first: Time | null = null;
   let complete = false;
+  let setbacks = 0;
+
+  /** A gap that only announced restarts have caused is no loss. */
+  const excuseGap = () => {
+    const gap = changes.at(-1);
+    if (gap !== undefined && membership.setbacks === setbacks) gap.planned = true;
+  };
 
   const record = (time: Time) => {
     // Several changes of one moment are one point.
@@ -33,23 +45,28 @@ export function membershipProbe(options: { nodes: number; onFirstComplete: (time
         first = time;
         options.onFirstComplete(time);
       } else {
+        if (complete) excuseGap();
         changes.push({ time, complete });
       }
       record(time);
     } else if (Math.abs(membership.share - (series.at(-1)?.share ?? -1)) >= seriesStep) {
       record(time);
     }
+    if (isComplete) setbacks = membership.setbacks;
   });
 
   return {
     membership,
     nodeUp: (time, node) => membership.nodeUp(time, node),
+    leaving: (time, node) => membership.leaving(time, node),
+    resumed: (time, node) => membership.resumed(time, node),
     startsOver: (time) => membership.startsOver(time),
     nodeDown: (time, node) => membership.nodeDown(time, node),
     stored: (time, node, info) => membership.stored(time, node, info),
     viewChanged: (time, node, peer, state) => membership.viewChanged(time, node, peer, state),
     ended(time) {
       membership.ended(time);
+      if (!complete && time - (changes.at(-1)?.time ?? 0) <= options.rejoin) excuseGap();
       record(time);
     },
     measurement: () => ({ time: first, complete, changes, series, down: options.nodes - membership.live }),

@@ -1,11 +1,8 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedInfo, TracedVersion } from "../simulation/traced.ts";
+import type { Wait, Waits } from "./detection-account.ts";
 import type { Case } from "./explain/case.ts";
-import type { DetectionMeasurement } from "./measurements.ts";
-import { Sample } from "./sample.ts";
-import { leastPatience, margin } from "./spread/overdue.ts";
-import { type Summary, summarize } from "./statistics.ts";
 
 /**
  * A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5
@@ -34,15 +31,11 @@ export interface DetectionHooks {
   readonly onReturned?: (found: Case) => void;
 }
 
-/**
- * How long it takes until a dead node is detected, and until a returned node is known to all. A node that returns
- * before it was detected counts as neither.
- */
+/** How long it takes until a dead node is detected, and until a returned node is known to all. */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
-  /** `isSplit`: whether the live nodes are at the end. */
-  measurement(isSplit?: boolean): DetectionMeasurement;
-  /** A lower bound: the measurement as if every pending detection had happened at the last moment. */
-  least(): DetectionMeasurement;
+  waits(): Waits;
+  /** Outages and returns that not all had noticed, in either way. */
+  undetected(): number;
 } {
   const live = new Set<number>();
   /** The latest start of every node that ever ran. */
@@ -53,14 +46,12 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   let renewalInterval: Duration = Number.POSITIVE_INFINITY;
   const outages = new Map<number, Outage>();
   const returns = new Map<number, Return>();
-  const byConnections: Duration[] = [];
-  const byLiveness: Duration[] = [];
-  const returned: Duration[] = [];
+  const byConnections: Wait[] = [];
+  const byLiveness: Wait[] = [];
+  const returned: Wait[] = [];
   /** When infos were published, as far as somebody asks. */
   const published = new WeakMap<TracedVersion, Time>();
   let undetected = 0;
-  /** For how long outages and returns had gone unnoticed when the run ended, or the returned node went down again. */
-  const awaited = { connections: [] as Duration[], returned: [] as Duration[] };
 
   const peersOf = (node: number) => {
     const found = peers.get(node) ?? new Map<number, number>();
@@ -80,7 +71,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     if (outage === undefined || peersOf(node).has(peer)) return;
     if (!outage.connected.delete(node) || outage.connected.size > 0) return;
     const took = time - outage.since;
-    byConnections.push(took);
+    byConnections.push({ time: took, end: "noticed" });
     onMissed?.({ time, took, what: { type: "connection", nodes: [node, peer] } });
   };
   /** `info` is null for a node that went down instead. */
@@ -88,7 +79,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     const back = returns.get(subject);
     if (back === undefined || !back.unaware.delete(node) || back.unaware.size > 0) return;
     const took = time - back.since;
-    returned.push(took);
+    returned.push({ time: took, end: "noticed" });
     returns.delete(subject);
     if (info === null || onReturned === undefined) return;
     const publishedAt = published.get(info.record) ?? time;
@@ -100,9 +91,11 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     if (last === undefined || renewalInterval === Number.POSITIVE_INFINITY) return null;
     return Math.max(0, last + 2 * renewalInterval - since);
   };
-  const endOutage = (time: Time, node: number, outage: Outage) => {
+  const endOutage = (time: Time, node: number, outage: Outage, end: Wait["end"]) => {
     const lapse = livenessOver(node, outage);
-    if (lapse !== null && outage.since + lapse <= time) byLiveness.push(lapse);
+    const unnoticed = { time: time - outage.since, end };
+    if (lapse !== null) byLiveness.push(lapse <= unnoticed.time ? { time: lapse, end: "noticed" } : unnoticed);
+    if (outage.connected.size > 0) byConnections.push(unnoticed);
     if (outage.connected.size > 0 || (lapse !== null && outage.since + lapse > time)) undetected++;
     outages.delete(node);
   };
@@ -110,7 +103,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   return {
     nodeUp(time, node) {
       const outage = outages.get(node);
-      if (outage !== undefined) endOutage(time, node, outage);
+      if (outage !== undefined) endOutage(time, node, outage, "reversed");
       if (upSince.has(node) && live.size > 0) returns.set(node, { since: time, unaware: new Set(live) });
       upSince.set(node, time);
       live.add(node);
@@ -118,14 +111,17 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     nodeDown(time, node) {
       live.delete(node);
       const back = returns.get(node);
-      if (back !== undefined) awaited.returned.push(time - back.since);
+      if (back !== undefined) returned.push({ time: time - back.since, end: "reversed" });
       returns.delete(node);
       for (const subject of returns.keys()) arrived(time, node, subject, null);
       const connected = new Set([...live].filter((other) => peers.get(other)?.has(node)));
-      for (const outage of outages.values()) outage.connected.delete(node);
+      for (const outage of outages.values()) {
+        if (outage.connected.delete(node) && outage.connected.size === 0)
+          byConnections.push({ time: time - outage.since, end: "noticed" });
+      }
       outages.set(node, { since: time, connected });
       peers.delete(node);
-      if (connected.size === 0) byConnections.push(0);
+      if (connected.size === 0) byConnections.push({ time: 0, end: "noticed" });
     },
     connection(time, node, event) {
       if (event.type === "accepted") {
@@ -150,38 +146,10 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       if (back !== undefined && Number(info.record.time) >= back.since) arrived(time, node, info.nodeId, info);
     },
     ended(time) {
-      for (const { since, connected } of outages.values())
-        if (connected.size > 0) awaited.connections.push(time - since);
-      for (const { since } of returns.values()) awaited.returned.push(time - since);
-      for (const [node, outage] of outages) endOutage(time, node, outage);
+      for (const { since } of returns.values()) returned.push({ time: time - since, end: "open" });
+      for (const [node, outage] of outages) endOutage(time, node, outage, "open");
     },
-    measurement: (isSplit = false) => ({
-      connections: withOverdue(byConnections, awaited.connections, false),
-      liveness: summarize(byLiveness),
-      returned: withOverdue(returned, awaited.returned, isSplit),
-      undetected: undetected + returns.size,
-    }),
-    least: () => ({
-      connections: summarize([...byConnections, ...awaited.connections]),
-      liveness: summarize(byLiveness),
-      returned: summarize([...returned, ...awaited.returned]),
-      undetected: undetected + returns.size,
-    }),
+    waits: () => ({ connections: byConnections, liveness: byLiveness, dead: [], returned }),
+    undetected: () => undetected + returns.size,
   };
-}
-
-/**
- * What has been awaited for much longer than the others took, or in vain, is a censored sample. The rest is merely
- * under way.
- */
-export function withOverdue(
-  known: readonly Duration[],
-  awaited: readonly Duration[],
-  isInVain: boolean,
-): Summary<Duration> {
-  const sample = new Sample();
-  for (const took of known) sample.add(took);
-  const patience = Math.max(leastPatience, isInVain ? 0 : margin * (sample.summary().max ?? 0));
-  for (const waited of awaited) if (waited > patience) sample.addCensored(waited);
-  return sample.summary();
 }

@@ -6,13 +6,14 @@ import { metricByName } from "../scenario/metrics/catalog.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
-import type { PathBound } from "./bound.ts";
 import { bytesProbe } from "./bytes.ts";
 import { callbackQueuesProbe } from "./callback-queues.ts";
+import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { countsProbe } from "./counts.ts";
+import { noteOn } from "./expectation-notes.ts";
 import { infosProbe } from "./infos.ts";
-import type { ExpectedValue, Measurements, SteadyTraffic } from "./measurements.ts";
+import type { ExpectedValue, Measurements } from "./measurements.ts";
 import {
   ageValues,
   boundValues,
@@ -34,19 +35,20 @@ import {
   viewValues,
 } from "./metric-values.ts";
 import { type Part, partOf, within } from "./part.ts";
+import type { Span } from "./phases.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
-import type { Reach } from "./reach.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import type { SpreadSamples } from "./spread/samples.ts";
-import type { Span } from "./steady.ts";
+import type { SteadyState } from "./steady.ts";
 import { ViewsProbe } from "./views.ts";
 
 /** What is known when the run has ended, beside its measurements. */
 export interface RunEnding {
-  readonly reach: Reach;
+  /** The times of detections as limits see them: censored only by those that were missed. */
+  readonly detection: RunMetrics;
   /** See `Reading`; of all keys and nodes, in the window of `measure`. */
   readonly least: MetricValues;
-  readonly steadyIn: (window: Span) => SteadyTraffic | null;
+  readonly steadyIn: (window: Span) => SteadyState;
 }
 
 /**
@@ -56,7 +58,7 @@ export interface RunEnding {
  */
 export function measureExpectations(
   driver: Driver,
-  bound: PathBound,
+  conditions: Conditions,
 ): {
   readonly probes: readonly Probe[];
   /** In the order of `expect`. */
@@ -75,16 +77,27 @@ export function measureExpectations(
     if (id !== usual)
       wanted.set(id, { scope: expectation.scope, names: [...(wanted.get(id)?.names ?? []), expectation.metric] });
   }
-  const parts = new Map([...wanted].map(([id, { scope, names }]) => [id, instrumentsFor(driver, bound, scope, names)]));
+  const parts = new Map(
+    [...wanted].map(([id, { scope, names }]) => [id, instrumentsFor(driver, conditions, scope, names)]),
+  );
   return {
     probes: [...parts.values()].flat().flatMap(({ probes }) => probes),
     values(whole, ending) {
       if (scenario.expect.length === 0) return [];
-      const ofWhole = { ...runMetrics(whole), least: ending.least };
+      const ofWhole = { ...runMetrics(whole), least: ending.least, spread: whole.dissemination };
+      const ofDetection = {
+        ...ofWhole,
+        ...ending.detection,
+        metrics: { ...ofWhole.metrics, ...ending.detection.metrics },
+      };
       const ofParts = new Map([...parts].map(([id, used]) => [id, merged(used.map(({ read }) => read(ending)))]));
-      return scenario.expect.map((expectation) =>
-        expectedValue(expectation, ofParts.get(idFor(expectation)) ?? ofWhole, whole),
-      );
+      return scenario.expect.map((expectation) => {
+        const reading =
+          ofParts.get(idFor(expectation)) ?? (expectation.metric.startsWith("detection.") ? ofDetection : ofWhole);
+        const found = expectedValue(expectation, reading, whole);
+        const note = noteOn(expectation, found, { scenario, whole, spread: reading.spread, steadyIn: ending.steadyIn });
+        return note === null ? found : { ...found, note };
+      });
     },
   };
 }
@@ -97,6 +110,7 @@ interface Reading extends RunMetrics {
   /** The least that times can come to, counting what is still under way too. */
   readonly least?: MetricValues;
   readonly samples?: SpreadSamples | undefined;
+  readonly spread?: Measurements["dissemination"] | undefined;
 }
 
 interface Instrument {
@@ -110,12 +124,13 @@ function merged(readings: readonly Reading[]): Reading {
     censored: readings.flatMap(({ censored = [] }) => censored),
     least: Object.assign({}, ...readings.map(({ least }) => least)),
     samples: readings.find(({ samples }) => samples !== undefined)?.samples,
+    spread: readings.find(({ spread }) => spread !== undefined)?.spread,
   };
 }
 
 /** `names`: the metrics that are wanted. */
-function instrumentsFor(driver: Driver, bound: PathBound, scope: Scope, names: readonly string[]): Instrument[] {
-  const all = instruments(driver, bound, partOf(scope));
+function instrumentsFor(driver: Driver, conditions: Conditions, scope: Scope, names: readonly string[]): Instrument[] {
+  const all = instruments(driver, conditions, partOf(scope));
   const wanted = new Set(
     names.map((name) => assertDefined(all.find(({ of }) => of.some((start) => name.startsWith(start))))),
   );
@@ -128,7 +143,7 @@ function instrumentsFor(driver: Driver, bound: PathBound, scope: Scope, names: r
  */
 function instruments(
   driver: Driver,
-  bound: PathBound,
+  conditions: Conditions,
   part: Part,
 ): readonly { readonly of: readonly string[]; readonly make: () => Instrument }[] {
   const { scenario, kinds } = driver;
@@ -148,12 +163,12 @@ function instruments(
     {
       of: ["bytes.", "messages.", "wire."],
       make: () =>
-        inPart(bytesProbe({ places, kinds, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
+        inPart(bytesProbe({ scenario, kinds, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
     },
     {
       of: ["protocol."],
       make() {
-        const [bytes, counts] = [bytesProbe({ places, kinds, bin, from, to, isOf }), protocolCountsProbe(driver)];
+        const [bytes, counts] = [bytesProbe({ scenario, kinds, bin, from, to, isOf }), protocolCountsProbe(driver)];
         const read = () => ({ metrics: ownValues(bytes.measurement().byKind, counts.measurement()) });
         return { probes: [within(part, bytes), within(part, counts)], read };
       },
@@ -181,10 +196,10 @@ function instruments(
     },
     {
       of: ["steady."],
-      make: () => ({ probes: [], read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part)) }) }),
+      make: () => ({ probes: [], read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part).traffic) }) }),
     },
     // These two need events from outside their part of the run too, and select what counts themselves.
-    { of: ["dissemination.", "hops.", "bound."], make: () => spreadInstrument(clusters, bound, part) },
+    { of: ["dissemination.", "hops.", "bound."], make: () => spreadInstrument(conditions, part) },
     {
       of: ["age."],
       make: () => {
@@ -195,8 +210,8 @@ function instruments(
   ];
 }
 
-function spreadInstrument(clusters: readonly number[], bound: PathBound, part: Part): Instrument {
-  const probe = new DisseminationProbe({ clusters, bound, part });
+function spreadInstrument(conditions: Conditions, part: Part): Instrument {
+  const probe = new DisseminationProbe({ ...conditions, part });
   let bytes = 0;
   const counter: Probe = {
     borrowsMessages: true,
@@ -206,14 +221,15 @@ function spreadInstrument(clusters: readonly number[], bound: PathBound, part: P
   };
   return {
     probes: [probe, within(part, counter)],
-    read({ reach }) {
-      const samples = probe.samples(reach);
-      const [measured, bounds] = [samples.measurement(), samples.bound(bytes)];
+    read() {
+      const samples = probe.samples();
+      const [measured, bounds] = [probe.measurement(), samples.bound(bytes)];
       return {
         metrics: { ...disseminationValues(measured), ...hopsValues(probe.hops()), ...boundValues(bounds) },
         censored: censoredOfSpread(measured, bounds),
         least: spreadTimeValues(samples.leastTimes()),
         samples,
+        spread: measured,
       };
     },
   };

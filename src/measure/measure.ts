@@ -8,8 +8,8 @@ import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";
 import { appErrorsProbe } from "./app-errors.ts";
 import { batched } from "./batched.ts";
-import { pathBound } from "./bound.ts";
 import type { BytesSoFar } from "./bytes.ts";
+import { conditionsOf } from "./conditions.ts";
 import { membershipProbe, settledProbe } from "./convergence.ts";
 import type { DigestTrail } from "./digest-trail.ts";
 import { measureExpectations } from "./expectations.ts";
@@ -19,16 +19,17 @@ import { fingerprint } from "./fingerprint.ts";
 import { impactProbes } from "./impact/impact-probe.ts";
 import { ViewWatch } from "./impact/view-watch.ts";
 import type { Measurements } from "./measurements.ts";
-import { detectionValues, spreadTimeValues } from "./metric-values.ts";
+import { detectionMetrics, spreadTimeValues } from "./metric-values.ts";
 import { nodesAtEndProbe } from "./nodes-at-end.ts";
 import { ownProbes } from "./own-probes.ts";
 import { everything, measuredPart } from "./part.ts";
+import { runPhases, type Span, settledAt } from "./phases.ts";
 import { policyConductProbe } from "./policy-conduct.ts";
 import { processorsProbe } from "./processors.ts";
-import { reachProbe } from "./reach.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import { ratioOf } from "./statistics.ts";
-import { type RunPhases, runPhases, type Span, settledAt, steadySpan, steadyTraffic } from "./steady.ts";
+import { SteadyRates, steadyRate } from "./steady.ts";
+import { Uptime } from "./uptime.ts";
 import { restricted, windowedProbes } from "./windowed.ts";
 
 /** Everything that is measured in one run: hand the probes to it, ask for the measurements after it. */
@@ -42,7 +43,8 @@ export function measure(driver: Driver): {
 } {
   const { scenario } = driver;
   const nodes = scenario.cluster.nodes.length;
-  const clusters = scenario.cluster.nodes.map(({ cluster }) => cluster);
+  const conditions = conditionsOf(driver);
+  const { deadlines } = conditions;
   const { settle } = scenario.measure;
   let endTime: Time = 0;
   let coldStart: BytesSoFar | null = null;
@@ -54,6 +56,7 @@ export function measure(driver: Driver): {
   const membership = scenario.cluster.descriptors
     ? membershipProbe({
         nodes,
+        rejoin: deadlines.join + deadlines.delivery,
         onFirstComplete: (time) => {
           coldStart = bytes.soFar(time);
         },
@@ -61,8 +64,7 @@ export function measure(driver: Driver): {
     : noMembership;
   const settled = settledProbe({ settle });
   const faults = faultsProbe(faultWords(scenario));
-  const bound = pathBound(scenario);
-  const own = ownProbes(scenario, driver, window);
+  const own = ownProbes(driver, window, deadlines);
   const impact = impactProbes(
     scenario,
     window,
@@ -70,8 +72,7 @@ export function measure(driver: Driver): {
     driver.isStepped,
   );
   const dissemination = new DisseminationProbe({
-    clusters,
-    bound,
+    ...conditions,
     part: window,
     onSpread(time, spread) {
       faults.spread(time, spread);
@@ -81,20 +82,15 @@ export function measure(driver: Driver): {
   const nodesAtEnd = nodesAtEndProbe(scenario);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
-  const reach = reachProbe(driver);
+  const uptime = new Uptime();
   const processors = processorsProbe({ nodes });
-  const expectations = measureExpectations(driver, bound);
+  const expectations = measureExpectations(driver, conditions);
   const invariants = driver.invariants();
   const digest = fingerprint();
   const rest: Probe = {
     ended: (time) => {
       endTime = time;
     },
-  };
-
-  const steadyIn = (phases: RunPhases, within: Span) => {
-    const span = steadySpan(phases, within);
-    return span === null ? null : steadyTraffic(span, bytes.between(span.from, span.to), nodes);
   };
 
   return {
@@ -110,7 +106,7 @@ export function measure(driver: Driver): {
       ...(driver.hasOverlay ? [connectivity, whole.stamps] : [{ ended: (time: Time) => connectivity.ended?.(time) }]),
       processors,
       ...own.probes,
-      reach,
+      uptime,
       faults,
       ...impact.probes,
       nodesAtEnd,
@@ -120,6 +116,7 @@ export function measure(driver: Driver): {
       rest,
       ...restricted(window, windowed),
       ...expectations.probes,
+      ...conditions.probes,
       ...invariants.probes,
     ],
     fingerprint: () => digest.digest(),
@@ -133,13 +130,18 @@ export function measure(driver: Driver): {
         quiet: settled.quiet(),
       };
       const happened = faults.measurement(record);
-      const { isSplit } = reach.reach();
+      const circumstances = conditions.measurement();
+      const { isSplit, saturated = [] } = circumstances;
       const known = record.membership.time;
       const phases = runPhases(driver, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
       const firstFault = happened[0]?.from;
-      const steadyBeforeFaults = firstFault === undefined ? null : steadyIn(phases, { from: 0, to: firstFault });
-      const impacts = impact.impacts(phases, (within) => steadyIn(phases, within));
-      const spread = dissemination.samples(reach.reach());
+      const isSaturated = saturated.some(({ atEnd }) => atEnd);
+      const rates = new SteadyRates(driver, { phases, uptime, isSaturated, between: bytes.between });
+      const steadyIn = (within: Span) => rates.in(within);
+      const steady = steadyIn(window);
+      const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
+      const impacts = impact.impacts(phases, steadyIn);
+      const spread = dissemination.samples();
       const measured = {
         endTime,
         nodes,
@@ -151,17 +153,19 @@ export function measure(driver: Driver): {
           time: settledAt(phases),
           beforeFaults: firstFault === undefined ? null : settledAt(phases, firstFault),
         },
-        isSplit,
-        dissemination: spread.measurement(),
+        ...circumstances,
+        dissemination: dissemination.measurement(),
         age: windowed.age.measurement(),
         bytes: {
           ...byteCounts,
           perSecond: windowed === whole ? byteCounts.perSecond : bytes.measurement().perSecond,
           changedStamps: windowed.stamps.changedShare(),
           coldStart: coldStart === null ? null : { ...coldStart, perNode: coldStart.total / nodes },
-          steady: steadyIn(phases, window),
-          steadyBeforeFaults,
-          recovery: ratioOf(steadyIn(phases, everything)?.bytesPerSecond, steadyBeforeFaults?.bytesPerSecond),
+          steady: steady.traffic,
+          steadyBeforeFaults: before?.traffic ?? null,
+          ...(steady.unsteady && { unsteady: steady.unsteady }),
+          ...(before?.unsteady && { unsteadyBeforeFaults: before.unsteady }),
+          recovery: before && ratioOf(steadyRate(steadyIn(everything)), steadyRate(before)),
         },
         infos: { sent, ...windowed.counts.received() },
         callbacks: windowed.counts.callbacks(),
@@ -171,12 +175,12 @@ export function measure(driver: Driver): {
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
         faults: happened.map((fault, index) => ({ ...fault, impact: assertDefined(impacts[index]) })),
-        ...own.measurement(isSplit),
+        ...own.measurement(),
       };
       const ending = {
-        reach: reach.reach(),
-        least: { ...spreadTimeValues(spread.leastTimes()), ...detectionValues(own.least()) },
-        steadyIn: (within: Span) => steadyIn(phases, within),
+        detection: detectionMetrics(own.times("judged")),
+        least: { ...spreadTimeValues(spread.leastTimes()), ...detectionMetrics(own.times("least")).metrics },
+        steadyIn,
       };
       const expected = { expected: expectations.values(measured, ending) };
       return scenario.invariants === null

@@ -1,9 +1,17 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { BrokenInvariant } from "../simulation/traced.ts";
+
+
 import type { AppErrors } from "./app-errors.ts";
+
+
+import type { Account, DeliveryAccount } from "./account.ts";
+
+
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { PolicyConduct } from "./policy-conduct.ts";
+import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
@@ -21,6 +29,10 @@ export interface Measurements {
   readonly settled: SettledMeasurement;
   /** Whether at the end some live nodes of a cluster have no path of working connections to the others. */
   readonly isSplit: boolean;
+  /** The worst first. Absent from reports before 0.3.0. */
+  readonly saturated?: readonly Saturation[];
+  /** Set if a node sent to one that is not its neighbour in the fixed overlay. */
+  readonly leftOverlay?: true;
   readonly dissemination: DisseminationMeasurement;
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of
@@ -101,10 +113,14 @@ export interface SettledMeasurement {
  * The value of a metric over a part of the run. Without one, why: the run had `ended` before that part of it, there was
  * `nothing` to measure, or it `never` came to it.
  */
-export type ExpectedValue =
-  /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */
+export type ExpectedValue = {
+  /** What a reader must know about the value, or why exactly there is none. */
+  readonly note?: string;
+} & /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */
+(
   | { readonly value: number; readonly censored?: true; readonly count?: number }
-  | { readonly value: null; readonly why: "ended" | "nothing" | "never" };
+  | { readonly value: null; readonly why: "ended" | "nothing" | "never" }
+);
 
 /** A fault as it happened. */
 export interface FaultMeasurement {
@@ -142,6 +158,8 @@ export interface DetectionMeasurement {
   readonly returned: Summary<Duration>;
   /** Times that a node was back, or the run over, before all had noticed. */
   readonly undetected: number;
+  /** Absent from reports before 0.3.0. */
+  readonly account?: Account;
 }
 
 export interface CallbackQueuesMeasurement {
@@ -168,8 +186,8 @@ export interface MembershipMeasurement {
   readonly time: Time | null;
   /** Whether membership was complete at the end of the run. */
   readonly complete: boolean;
-  /** Times at which it was lost and regained after that. */
-  readonly changes: readonly { readonly time: Time; readonly complete: boolean }[];
+  /** Times at which it was lost and regained after that. `planned`: the gap of an announced restart, and no loss. */
+  readonly changes: readonly { readonly time: Time; readonly complete: boolean; readonly planned?: true }[];
   /**
    * Share of (holder, subject) pairs of live nodes held, each time it changed by at least a 200th, and at the end.
    * Nodes yet to start count as live.
@@ -187,13 +205,15 @@ export interface DisseminationMeasurement {
    * newer one.
    */
   readonly complete: number;
-  /** Versions that a live node lacks at the end, and that are not just in flight. Each is a censored sample. */
+  /** Versions with a missed delivery. */
   readonly incomplete: number;
   /**
    * Pairs of a version and a node that it, or a newer one, reached; and those of incomplete versions that it did not.
    */
   readonly deliveries: number;
   readonly undelivered: number;
+  /** Absent from reports before 0.3.0. */
+  readonly account?: DeliveryAccount;
   /** Versions that at least one node never held, because a newer one came first. */
   readonly overtaken: number;
   /**
@@ -300,8 +320,18 @@ export interface BytesMeasurement {
   readonly steady: SteadyTraffic | null;
   /** The steady state before the first fault; null as well in a run without faults. */
   readonly steadyBeforeFaults: SteadyTraffic | null;
+  /** Set where `steady`, or `steadyBeforeFaults`, is missing or may not be the long-run rate. */
+  readonly unsteady?: Unsteady;
+  readonly unsteadyBeforeFaults?: Unsteady;
   /** Steady payload bytes after the last fault over those before the first, whatever the window of the measurement. */
   readonly recovery: number | null;
+}
+
+/** Why a rate may not be the long-run rate. */
+export interface Unsteady {
+  readonly reason: string;
+  /** Until when the measurement would have to go on; null if more time is not known to help. */
+  readonly needs: Time | null;
 }
 
 /** Per second over [from, to). */

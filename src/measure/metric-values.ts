@@ -94,10 +94,12 @@ export function ownValues(byKind: Measurements["bytes"]["byKind"], { counters, p
 function valuesIn(m: Omit<Measurements, "expected">): Values {
   const { coldStart } = m.bytes;
   const { overlay } = m.connections;
+  const { connections, liveness, returned } = m.detection;
+  const needs = m.bytes.unsteady === undefined ? 0 : m.bytes.unsteady.needs;
   return {
     "membership.time": m.membership.time,
     "membership.share": membershipShare(m),
-    "membership.lost": m.membership.changes.filter(({ complete }) => !complete).length,
+    "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
     ...ageValues(m.age),
@@ -106,13 +108,14 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
     ...steadyValues(m.bytes.steady),
+    "steady.needs": needs,
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
     callbacks: m.callbacks,
     ...callbackQueueValues(m.callbackQueues),
     ...statisticsOf("processor.busy", m.processors.busy),
     ...statisticsOf("processor.backlog", m.processors.backlog),
-    ...detectionValues(m.detection),
+    ...detectionMetrics({ connections, liveness, returned }).metrics,
     "detection.undetected": m.detection.undetected,
     ...recoveryValues(m),
     "recovery.bytes": m.bytes.recovery,
@@ -131,9 +134,10 @@ type Values = Record<string, number | null>;
 
 export function disseminationValues(measured: Measurements["dissemination"]): Values {
   const { published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
+  const done = measured.account?.done ?? deliveries;
   return {
     ...named("dissemination", { published, complete, incomplete, overtaken }),
-    "dissemination.delivered": ratioOf(deliveries, deliveries + undelivered),
+    "dissemination.delivered": ratioOf(done, done + undelivered),
     ...spreadTimeValues(measured),
   };
 }
@@ -149,12 +153,10 @@ function byShare({ t50, t90, t99, t999, t100 }: SpreadTimes): Record<string, Sum
   return { t50, t90, t99, "t99.9": t999, t100 };
 }
 
-export function detectionValues({ connections, liveness, returned }: Measurements["detection"]): Values {
-  return {
-    ...statisticsOf("detection.connections", connections),
-    ...statisticsOf("detection.liveness", liveness),
-    ...statisticsOf("detection.returned", returned),
-  };
+/** The metrics of distributions of `detection`, given by their names. */
+export function detectionMetrics(times: Record<string, Summary<number>>): Required<RunMetrics> {
+  const each = Object.entries(times).map(([name, summary]) => statisticsOf(`detection.${name}`, summary));
+  return { metrics: Object.assign({}, ...each), censored: censoredOf("detection", times) };
 }
 
 export function viewValues(counts: ViewCounts): Values {

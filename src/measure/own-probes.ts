@@ -1,11 +1,13 @@
 import { isProgram } from "../scenario/protocol/settings.ts";
-import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { Deadlines } from "./deadlines.ts";
 import { detectionProbe } from "./detection.ts";
-import type { DetectionMeasurement, Measurements } from "./measurements.ts";
+import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
+import type { Measurements } from "./measurements.ts";
 import { everything, type Part, within } from "./part.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
+import type { Summary } from "./statistics.ts";
 import { ViewsProbe } from "./views.ts";
 
 /** The probes that depend on how a protocol detects failures: by its connections, or by its views. */
@@ -13,31 +15,36 @@ export interface OwnProbes {
   readonly probes: readonly Probe[];
   /** Null where membership is not measured by views. */
   readonly views: ViewsProbe | null;
-  measurement(isSplit: boolean): Pick<Measurements, "detection" | "protocol">;
-  /** As if all that is still awaited had happened at the last moment. */
-  least(): DetectionMeasurement;
+  measurement(): Pick<Measurements, "detection" | "protocol">;
+  times(form: keyof DetectionTimes): Record<keyof Waits, Summary<number>>;
 }
 
-export function ownProbes({ cluster }: Scenario, driver: Driver, window: Part): OwnProbes {
-  if (driver.hasOverlay) {
-    const detection = detectionProbe();
-    const measurement = (isSplit: boolean) => ({ detection: detection.measurement(isSplit) });
-    return { probes: [detection], views: null, measurement, least: detection.least };
-  }
+export function ownProbes(driver: Driver, window: Part, deadlines: Deadlines): OwnProbes {
+  const { nodes, descriptors } = driver.scenario.cluster;
+  const views = new ViewsProbe(nodes.length, window);
+  const detector = driver.hasOverlay ? detectionProbe() : views;
+  const times = (form: keyof DetectionTimes) => {
+    const of = (kind: keyof Waits) => detectionTimes(detector.waits(), kind, deadlines)[form];
+    return { connections: of("connections"), liveness: of("liveness"), returned: of("returned"), dead: of("dead") };
+  };
+  const detection = () => {
+    const { dead: _, ...common } = times("reported");
+    return { ...common, undetected: detector.undetected(), account: detectionAccount(detector.waits(), deadlines) };
+  };
+  if (driver.hasOverlay)
+    return { probes: [detector], views: null, times, measurement: () => ({ detection: detection() }) };
   const counts = protocolCountsProbe(driver);
-  const views = new ViewsProbe(cluster.nodes.length, window);
-  const { descriptors } = cluster;
   return {
     probes: [window === everything ? counts : within(window, counts), ...(descriptors ? [views] : [])],
     views: descriptors ? views : null,
-    measurement: (isSplit) => ({
-      detection: views.detection(isSplit),
+    times,
+    measurement: () => ({
+      detection: detection(),
       protocol: {
         ...counts.measurement(),
         ...(isProgram(driver.scenario.protocol) && { isOpaque: true as const }),
-        views: descriptors ? { ...views.counts(), dead: views.dead() } : null,
+        views: descriptors ? { ...views.counts(), dead: times("reported").dead } : null,
       },
     }),
-    least: () => views.detection(true),
   };
 }

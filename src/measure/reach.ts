@@ -1,56 +1,83 @@
+import { assertDefined } from "../kernel/assert.ts";
+import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
+import { isRerouted } from "./impact/active-fault.ts";
 import { cutsOf } from "./recording/cuts.ts";
 
-/** Which live nodes can still reach each other when the run ends, over connections that work. */
+/** Which live nodes can reach each other over connections that work: now, or when the run ended. */
 export interface Reach {
   /** Whether the live nodes of a cluster form more than one connected component. */
-  readonly isSplit: boolean;
-  /** Whether a fault still cuts links or freezes a node. */
-  readonly isCut: boolean;
+  isSplit(): boolean;
   /**
-   * Whether a live node is cut off from an info's origin. If the origin is down, the info may be anywhere, so only a
-   * split separates them.
+   * Tells whether a fault cuts a live node off from an info's origin. If the origin is down, the info may be anywhere,
+   * so any split separates them.
    */
-  separates(origin: number, node: number): boolean;
+  cutOff(): (origin: number, node: number) => boolean;
 }
 
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
-export function reachProbe({ scenario, hasOverlay }: Driver): Probe & { reach(): Reach } {
+export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
   const live = new Map<number, TracedNode>();
   const frozen = new Set<number>();
-  const faults = new Set<FaultEffect>();
-  let reach: Reach = { isSplit: false, isCut: false, separates: () => false };
+  const cuts = new Map<FaultEffect, Set<number>[][]>();
+  const { nodes, overlay } = scenario.cluster;
+  const isFixed = hasOverlay && overlay !== undefined;
+  let wasAnyDown = false;
+  let isSplit = false;
+
+  /** `peers`: whom each node has dialled; null if any node may turn to any other. */
+  const componentsOver = (peers: ReadonlyMap<number, Pick<TracedNode, "clientPeers">> | null) => {
+    const all = [...cuts.values()].flat();
+    const isCut = (a: number, b: number) => all.some(([one, other]) => one?.has(a) && other?.has(b));
+    const runs = (node: number) => live.has(node) && !frozen.has(node);
+    const works = (a: number, b: number) => runs(a) && runs(b) && !isCut(a, b) && !isCut(b, a);
+    const classOf = (node: number) =>
+      frozen.has(node) ? "frozen" : all.map((sides) => sides.map((side) => side.has(node))).join();
+    return peers === null ? unconnectedComponents(live, works, classOf) : componentsOf(peers, works);
+  };
+  const fixedPeers = () => {
+    const neighbours = overlayNeighbours(assertDefined(overlay), nodes.length);
+    return new Map([...live.keys()].map((node) => [node, { clientPeers: () => neighbours[node - 1]?.dials ?? [] }]));
+  };
+  const hasCuts = () => cuts.size > 0 || frozen.size > 0;
+
   return {
     nodeUp: (_, node, state) => void live.set(node, state),
     nodeDown(_, node) {
       live.delete(node);
       frozen.delete(node);
+      wasAnyDown = true;
     },
     paused: (_, node) => void frozen.add(node),
     resumed: (_, node) => void frozen.delete(node),
-    fault: (_, effect, active) => void (active ? faults.add(effect) : faults.delete(effect)),
-    ended() {
-      const cuts = [...faults].flatMap((effect) => cutsOf(effect, scenario)).map(([a, b]) => [new Set(a), new Set(b)]);
-      if (!hasOverlay && cuts.length === 0 && frozen.size === 0) return;
-      const isCut = (a: number, b: number) => cuts.some(([one, other]) => one?.has(a) && other?.has(b));
-      const runs = (node: number) => live.has(node) && !frozen.has(node);
-      const works = (a: number, b: number) => runs(a) && runs(b) && !isCut(a, b) && !isCut(b, a);
-      const classOf = (node: number) =>
-        frozen.has(node) ? "frozen" : cuts.map((sides) => sides.map((side) => side.has(node))).join();
-      const components = hasOverlay ? componentsOf(live, works) : unconnectedComponents(live, works, classOf);
-      const clusters = new Set([...live.keys()].map((node) => scenario.cluster.nodes[node - 1]?.cluster));
-      const isSplit = new Set(components.values()).size > clusters.size;
-      reach = {
-        isSplit,
-        isCut: cuts.length > 0 || frozen.size > 0,
-        separates: (origin, node) =>
-          components.has(origin) ? components.get(origin) !== components.get(node) : isSplit,
-      };
+    fault(_, effect, isActive) {
+      const isTotal = effect.kind === "degrade" && effect.loss >= 1;
+      const own =
+        isActive && !isRerouted(effect, scenario)
+          ? cutsOf(isTotal ? { kind: "linkDown", reach: effect.reach } : effect, scenario)
+          : [];
+      if (own.length === 0) cuts.delete(effect);
+      else
+        cuts.set(
+          effect,
+          own.map((sides) => sides.map((side) => new Set(side))),
+        );
     },
-    reach: () => reach,
+    ended() {
+      if (!hasOverlay && !hasCuts()) return;
+      const clusters = new Set([...live.keys()].map((node) => nodes[node - 1]?.cluster));
+      isSplit = new Set(componentsOver(hasOverlay ? live : null).values()).size > clusters.size;
+    },
+    isSplit: () => isSplit,
+    cutOff() {
+      if (!hasCuts() && !(isFixed && wasAnyDown)) return () => false;
+      const components = componentsOver(isFixed ? fixedPeers() : null);
+      const hasParts = new Set(components.values()).size > 1;
+      return (origin, node) => (components.has(origin) ? components.get(origin) !== components.get(node) : hasParts);
+    },
   };
 }
 

@@ -1,112 +1,172 @@
-import type { Duration, Time } from "../kernel/time.ts";
+import { type Duration, second, type Time } from "../kernel/time.ts";
+import { formatBytes, formatDuration } from "../kernel/units.ts";
+import type { Timing } from "../protocols/timing.ts";
+import { timingOf } from "../scenario/protocol/timing.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
-import type { Quiet } from "./faults.ts";
-import type { SteadyTraffic } from "./measurements.ts";
+import { type Deadlines, derivedDeadlines } from "./deadlines.ts";
+import type { SteadyTraffic, Unsteady } from "./measurements.ts";
+import { bestFit, misfit, type Rhythm, rhythmOf, type Source, shortestFit } from "./periods.ts";
+import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
+import type { Uptime } from "./uptime.ts";
 
-/** [from, to). */
-export interface Span {
-  readonly from: Time;
-  readonly to: Time;
+/** The traffic with which a window ends. With `unsteady` it is only provisional. */
+export interface SteadyState {
+  /** Null when no whole bin follows the start or the last fault. */
+  readonly traffic: SteadyTraffic | null;
+  readonly unsteady?: Unsteady;
 }
 
-/** What decides when a run was at rest. */
-export interface RunPhases {
-  readonly endTime: Time;
-  /** The spans of at least `settle` in which no connection or view changed, ascending. */
-  readonly quiet: readonly Quiet[];
-  readonly settle: Duration;
-  /** How long a dead connection can go unnoticed. */
-  readonly unnoticed: Duration;
-  /** When membership was first complete; null: never. */
-  readonly known: Time | null;
-  /** Whether the live nodes are split at the end. */
-  readonly isSplit: boolean;
-  /** When faults began or ended. */
-  readonly faultChanges: readonly Time[];
-  /** When faults began or ended. A recurring fault, such as churn, counts only when it first begins. */
-  readonly regimeChanges: readonly Time[];
-  readonly bin: Duration;
-  /** The protocol's slowest regular round; Infinity for none. */
-  readonly round: Duration;
+/** What a finished run shows. */
+export interface TrafficRecord {
+  readonly phases: RunPhases;
+  readonly uptime: Pick<Uptime, "meanIn" | "mostUpSince">;
+  readonly isSaturated: boolean;
+  between(from: Time, to: Time): Traffic;
 }
 
-/** `observed.faults` are those that happened. */
-export function runPhases(
-  { scenario, period }: Driver,
-  observed: Pick<RunPhases, "endTime" | "quiet" | "known" | "isSplit"> & {
-    readonly faults: readonly { readonly from: Time; readonly to: Time | null }[];
-  },
-): RunPhases {
-  const { measure, network, faults } = scenario;
-  const faultChanges = observed.faults.flatMap(({ from, to }) => (to === null ? [from] : [from, to]));
-  const recurs = faults.some((fault) => fault.kind === "churn" || fault.times > 1);
-  return {
-    ...observed,
-    settle: measure.settle,
-    unnoticed: 2 * network.keepalive.silence,
-    faultChanges,
-    regimeChanges: recurs && faultChanges.length > 0 ? faults.map(({ at }) => at) : faultChanges,
-    bin: measure.bin,
-    round: period,
-  };
+/** No shorter window counts as steady. */
+const minLength = 4 * second;
+/** A rate is still changing if the two halves of its window differ by a larger factor. */
+const maxDrift = 1.15;
+
+/** Finds steady rates: over whole periods of all traffic that matters, once start-up and faults have died down. */
+export class SteadyRates {
+  readonly #scenario: Scenario;
+  readonly #timing: Timing;
+  readonly #deadlines: Deadlines;
+  readonly #rhythm: Rhythm;
+  readonly #run: TrafficRecord;
+
+  constructor({ scenario, timing }: Pick<Driver, "scenario" | "timing">, run: TrafficRecord) {
+    this.#scenario = scenario;
+    this.#timing = timing;
+    this.#deadlines = derivedDeadlines(scenario, timing);
+    this.#rhythm = rhythmOf(scenario, timing);
+    this.#run = run;
+  }
+
+  in(window: Span): SteadyState {
+    const { bin } = this.#scenario.measure;
+    const { sources } = this.#rhythm;
+    const until = Math.min(this.#run.phases.endTime, window.to);
+    const to = Math.floor(until / bin) * bin;
+    const { rest, regular, isSettled } = this.#startIn(window.from, until);
+    // Where connections or views never come to rest, the later half of the time stands for the rest of time.
+    const from = roundUp(isSettled ? regular : Math.max(regular, (rest + to) / 2), bin);
+    const length = bestFit(sources, to - from, bin);
+    if (length !== null && to - from >= minLength) {
+      const span = { from: to - length, to };
+      const reason = this.#whyChanging(span, until);
+      return { traffic: this.#trafficIn(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
+    }
+    const needed = shortestFit(sources, minLength, bin);
+    const reason = this.#whyChanging(null, until);
+    const needs = roundUp(Math.max(regular + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
+    return {
+      traffic: this.#provisional(roundUp(isSettled ? rest : Math.max(rest, to / 2), bin), to),
+      unsteady: reason === null ? { reason: whatIsMissing(sources, from, to), needs } : { reason, needs: null },
+    };
+  }
+
+  /** `rest`: when the last change was over. `regular`: when its after-effects were too. */
+  #startIn(from: Time, until: Time): { rest: Time; regular: Time; isSettled: boolean } {
+    const { phases, uptime } = this.#run;
+    const { join, delivery, detection } = this.#deadlines;
+    const settled = settledAt(phases, until);
+    const known = phases.known !== null && phases.known < until ? phases.known : 0;
+    const fault = lastBefore(phases.regimeChanges, until);
+    const rest = Math.max(settled ?? 0, known, fault ?? 0, from);
+    const started = uptime.mostUpSince(fault === null ? until : fault + 1);
+    const regular = Math.max(
+      rest,
+      started + this.#timing.warmUp,
+      settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
+      ...this.#rhythm.disturbances.map(({ at, over }) => (at < until ? over : 0)),
+    );
+    return { rest, regular, isSettled: settled !== null };
+  }
+
+  /** The rate over whole periods of the traffic that is fast enough for the time there is. */
+  #provisional(from: Time, to: Time): SteadyTraffic | null {
+    if (to <= from) return null;
+    const fast = this.#rhythm.sources.filter(({ period }) => period <= to - from);
+    return this.#trafficIn({ from: to - (bestFit(fast, to - from, this.#scenario.measure.bin) ?? to - from), to });
+  }
+
+  #whyChanging(span: Span | null, until: Time): string | null {
+    const { phases, isSaturated, between } = this.#run;
+    const { cluster, measure } = this.#scenario;
+    if (isSaturated && until === phases.endTime) return "a link or a processor is saturated";
+    if (span === null) return null;
+    if (cluster.descriptors && (phases.known ?? until) >= until && phases.faultChanges.length === 0)
+      return cluster.nodes.some((node) => node.cluster > 1) ? null : "membership is not complete";
+    const half = bestFit(this.#rhythm.sources, (span.to - span.from) / 2, measure.bin);
+    if (half === null) return null;
+    const [first, last] = [between(span.from, span.from + half).total, between(span.to - half, span.to).total];
+    if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
+    const rate = (bytes: number) => `${formatBytes((bytes * second) / half)}/s`;
+    return `it is still changing, from ${rate(first)} to ${rate(last)} of payload`;
+  }
+
+  #trafficIn({ from, to }: Span): SteadyTraffic {
+    const sums = this.#run.between(from, to);
+    const perSecond = (amount: number) => (amount * second) / (to - from);
+    return {
+      from,
+      to,
+      bytesPerSecond: perSecond(sums.total),
+      wireBytesPerSecond: perSecond(sums.wire),
+      bytesPerSecondPerNode: perSecond(sums.total) / (this.#run.uptime.meanIn({ from, to }) || 1),
+      crossSiteBytesPerSecond: perSecond(sums.crossSite),
+      crossSiteWirePerSecond: perSecond(sums.crossSiteWire),
+      messagesPerSecond: perSecond(sums.messages),
+    };
+  }
 }
 
-/**
- * The first moment after the faults from which no connection changed for the settle span. Null: there was none before
- * `until`, or the faults left the cluster split. Faults from `until` on are left aside.
- */
-export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time | null {
-  const { quiet, settle, unnoticed, endTime, isSplit } = phases;
-  const fault = lastBefore(phases.faultChanges, until);
-  if (fault !== null && isSplit && until >= endTime) return null;
-  const start = fault ?? 0;
-  // The calm before a fault is noticed is no rest.
-  const isAtRest = ({ from, to }: Quiet) =>
-    from >= start || to - start >= settle + (to >= Math.min(until, endTime) ? 0 : unnoticed);
-  const rest = quiet.find((span) => span.from < until && isAtRest(span));
-  return rest === undefined ? null : Math.max(rest.from, start);
+/** The long-run payload rate; undefined where the run does not show it. */
+export function steadyRate({ traffic, unsteady }: SteadyState): number | undefined {
+  return unsteady === undefined ? traffic?.bytesPerSecond : undefined;
 }
 
-/**
- * The span that stands for the steady state in which `window` ends, on bin boundaries: from when connections and
- * membership had come to rest after the last fault in it. Where they never did, the last quarter comes nearest, but
- * nothing before that fault. Whole rounds where one fits, since odd spans would favour one phase. Null when there is no
- * whole bin.
- */
-export function steadySpan(phases: RunPhases, window: Span): Span | null {
-  const { bin, round } = phases;
-  const until = Math.min(phases.endTime, window.to);
-  const settled = settledAt(phases, until);
-  const known = phases.known !== null && phases.known < until ? phases.known : null;
-  const rest = Math.max(settled ?? 0, known ?? 0, lastBefore(phases.regimeChanges, until) ?? 0, window.from);
-  const unit = round % bin === 0 ? round : bin;
-  const to = Math.floor(until / bin) * bin;
-  const longest = settled === null || known === null ? Math.max(unit, to / 4) : to;
-  const earliest = Math.max(Math.ceil(rest / bin) * bin, Math.ceil((to - longest) / bin) * bin);
-  const rounds = Math.floor((to - earliest) / unit);
-  const from = rounds > 0 ? to - rounds * unit : earliest;
-  return to > from ? { from, to } : null;
-}
-
-/** The traffic of a span, per second. */
-export function steadyTraffic({ from, to }: Span, sums: Traffic, nodes: number): SteadyTraffic {
-  const perSecond = (amount: number) => (amount * 1e9) / (to - from);
-  return {
-    from,
-    to,
-    bytesPerSecond: perSecond(sums.total),
-    wireBytesPerSecond: perSecond(sums.wire),
-    bytesPerSecondPerNode: perSecond(sums.total) / nodes,
-    crossSiteBytesPerSecond: perSecond(sums.crossSite),
-    crossSiteWirePerSecond: perSecond(sums.crossSiteWire),
-    messagesPerSecond: perSecond(sums.messages),
-  };
-}
-
-function lastBefore(times: readonly Time[], until: Time): Time | null {
-  return times.reduce<Time | null>(
-    (last, time) => (time < until && (last === null || time > last) ? time : last),
-    null,
+/** A duration that gives a steady rate, for a scenario without faults whose cluster settles in the usual time. */
+export function steadyDuration(scenario: Scenario, timing: Timing = timingOf(scenario)): Duration {
+  const { cluster, measure } = scenario;
+  const { sources, disturbances } = rhythmOf(scenario, timing);
+  const { join, delivery } = derivedDeadlines(scenario, timing);
+  const started = cluster.nodes.reduce((last, { startDelay }) => Math.max(last, startDelay), 0);
+  const regular = Math.max(
+    started + join + delivery + timing.warmUp,
+    measure.from ?? 0,
+    ...disturbances.map(({ over }) => over),
   );
+  // A node that gossip has missed at the start is found a period later.
+  return roundUp(regular + 2 * shortestFit(sources, minLength, measure.bin), 10 * second);
+}
+
+/** Says what is missing, and which setting would supply it. `end` is that of the window in question. */
+export function formatUnsteady(
+  { reason, needs }: Unsteady,
+  { stop }: Pick<Scenario, "stop">,
+  end: "run" | "window" | "fault",
+): string {
+  if (needs === null) return reason;
+  const time = `${needs / second} s`;
+  if (end === "fault") return `${reason}; move the first fault to ${time} or later`;
+  if (end === "window") return `${reason}; measure up to ${time}`;
+  return `${reason}; use \`duration: ${time}\`${stop === null ? "" : " without `stop`"}`;
+}
+
+function whatIsMissing(sources: readonly Source[], from: Time, to: Time): string {
+  const source = misfit(sources, Math.max(minLength, to - from));
+  const what = source
+    ? `whole periods of ${source.name} (${formatDuration(source.period)})`
+    : formatDuration(minLength);
+  return `it needs ${what} from ${formatDuration(from)} on`;
+}
+
+function roundUp(time: Time, step: Duration): Time {
+  return Math.ceil(time / step) * step;
 }

@@ -3,10 +3,9 @@ import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../simulation/membership.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { withOverdue } from "./detection.ts";
-import type { DetectionMeasurement, ViewCounts } from "./measurements.ts";
+import type { Wait, Waits } from "./detection-account.ts";
+import type { ViewCounts } from "./measurements.ts";
 import { everything, type Part } from "./part.ts";
-import { type Summary, summarize } from "./statistics.ts";
 
 const states: readonly (PeerState | undefined)[] = [undefined, "alive", "suspect", "dead", "left"];
 
@@ -95,16 +94,16 @@ export class ViewsProbe implements Probe {
     return { ...this.#counts };
   }
 
-  /** A node that was back before all had noticed its death gives no sample. */
-  dead(): Summary<Duration> {
-    const atEnd = this.#deaths.filter((death) => death.took !== null || this.#pending.get(death.node) === death);
-    return summaryOf(atEnd, false);
+  waits(): Waits {
+    const waitOf = (change: Change): Wait => {
+      if (change.took !== null) return { time: change.took, end: "noticed" };
+      return { time: change.lasted ?? 0, end: this.#pending.get(change.node) === change ? "open" : "reversed" };
+    };
+    return { connections: [], liveness: [], dead: this.#deaths.map(waitOf), returned: this.#returns.map(waitOf) };
   }
 
-  detection(isSplit: boolean): DetectionMeasurement {
-    const none = summarize([]);
-    const undetected = [...this.#deaths, ...this.#returns].filter(({ took }) => took === null).length;
-    return { connections: none, liveness: none, returned: summaryOf(this.#returns, isSplit), undetected };
+  undetected(): number {
+    return [...this.#deaths, ...this.#returns].filter(({ took }) => took === null).length;
   }
 
   /** Whether `observer` is live, and sees `peer` alive or suspect. */
@@ -143,10 +142,4 @@ export class ViewsProbe implements Probe {
     this.#pending.delete(subject);
     this.#onNoticed?.(subject, change.took);
   }
-}
-
-function summaryOf(changes: readonly Change[], isInVain: boolean): Summary<Duration> {
-  const known = changes.flatMap(({ took }) => took ?? []);
-  const awaited = changes.flatMap(({ took, lasted }) => (took === null ? (lasted ?? []) : []));
-  return withOverdue(known, awaited, isInVain);
 }

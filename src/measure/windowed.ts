@@ -14,7 +14,7 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
   const { bin } = scenario.measure;
   const { from, to } = window;
   return {
-    bytes: bytesProbe({ places, kinds, bin, from, to }),
+    bytes: bytesProbe({ scenario, kinds, bin, from, to }),
     counts: countsProbe(),
     callbackQueues: callbackQueuesProbe(),
     stamps: stampsProbe({ nodes }),

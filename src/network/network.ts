@@ -1,6 +1,7 @@
 import { type Duration, second } from "../kernel/time.ts";
 import { Endpoint } from "./endpoint.ts";
 import { Fabric, type FabricOptions } from "./fabric/fabric.ts";
+import type { LimitedQueue } from "./fabric/host-queue.ts";
 import type { Rule, Rules } from "./rules/rules.ts";
 import { Connection } from "./tcp/connection.ts";
 import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
@@ -86,6 +87,18 @@ export class Network extends Fabric implements Transport {
   /** The run is over: reports to the observer what has left by now. */
   settle(): void {
     for (const endpoint of this.#endpoints) endpoint.settle();
+  }
+
+  limitedQueues(): LimitedQueue[] {
+    const ofHosts = this.#endpoints
+      .filter(({ up, down }) => !up.isUnlimited || !down.isUnlimited)
+      .flatMap(({ id, up, down }): LimitedQueue[] => [
+        { kind: "uplink", ends: [id], queue: up },
+        { kind: "downlink", ends: [id], queue: down },
+      ]);
+    return [...ofHosts, ...(this.links?.queues() ?? []), ...this.rules.queues()].filter(
+      ({ queue }) => !queue.isUnlimited,
+    );
   }
 
   hasCongestionWindow(from: Endpoint, to: Endpoint): boolean {

@@ -4,9 +4,11 @@
  *
  * @experimental It may change in any release.
  */
+
 import type { Duration, Time } from "../kernel/time.ts";
 import type { ConfigurationReader } from "./configuration.ts";
 import type { OptionSpecs, OptionValue } from "./options.ts";
+import type { Timing } from "./timing.ts";
 import type { Tunable, TuningContext } from "./tunable.ts";
 
 /** @experimental */
@@ -36,7 +38,10 @@ export interface Protocol<
   readonly membership?: boolean;
   /** Checked for each running node once per bin, under `expect.invariants`. Each returns what is wrong, or nothing. */
   readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
-  /** The length of its slowest regular round. Steady traffic is averaged over whole rounds. */
+  /**
+   * The length of its slowest regular round, from which deadlines and the steady window follow. By default, its longest
+   * option that is named like an interval.
+   */
   period?(options: Options): Duration;
   /** Starts one life of one node, with empty memory. All nodes of a run get the same `options` object. */
   start(host: Host<Message>, options: Options): State;
@@ -164,6 +169,8 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly configuration?: ConfigurationReader;
   /** As `Protocol.tunable`, for one scenario. */
   tunable?(context: TuningContext): Tunable;
+  /** Its periods in a cluster of this size, whose workload publishes so many updates per second. */
+  timing?(options: Options, cluster: { readonly nodes: number; readonly updateRate: number }): Timing;
   /** The defaults of the options that no preset holds, as a scenario would write them. */
   readonly defaults?: Readonly<Record<string, OptionValue>>;
   /** Options that contradict each other. */

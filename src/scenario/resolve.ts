@@ -194,6 +194,7 @@ function resolveMeasure({ measure, duration }: Declared, context: Context): Scen
     bin: bin === Number.POSITIVE_INFINITY ? defaultBinWidth(duration) : bin,
     ...(from === 0 ? {} : { from }),
     ...(to === Number.POSITIVE_INFINITY ? {} : { to }),
+    ...(measure.deadline === undefined ? {} : { deadline: measure.deadline }),
   };
 }
 

@@ -45,6 +45,8 @@ export interface Scenario {
     /** The window that metrics are restricted to, [from, to); absent: the start, and the end. */
     readonly from?: Time;
     readonly to?: Time;
+    /** When a delivery or a detection counts as missed; absent: derived from the scenario. */
+    readonly deadline?: Duration;
   };
   /** Bounds that the run must keep. */
   readonly expect: readonly Expectation[];

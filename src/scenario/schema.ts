@@ -88,6 +88,11 @@ export const scenarioSchema = mapping({
       .describe(
         "Restricts every metric that can have a window to the time from this moment on. An expectation with a `from` or `to` of its own has its own window.",
       ),
+    deadline: positiveDuration()
+      .exactOptional()
+      .describe(
+        "A delivery or a detection that takes longer counts as missed. By default it follows from the network and the protocol's periods, and applies only to what never finishes.",
+      ),
     to: positiveDurationOr("end").exactOptional().describe("The end of that window, exclusive."),
   })
     .prefault({})

@@ -7,11 +7,6 @@ export function draw(random: Random, quantity: number | Distribution, most: numb
   return typeof quantity === "number" ? quantity : Math.min(most, Math.round(drawn(random, quantity)));
 }
 
-export function meanOf(quantity: number | Distribution): number {
-  if (typeof quantity === "number") return quantity;
-  return quantity.kind === "uniform" ? (quantity.min + quantity.max) / 2 : quantity.mean;
-}
-
 function drawn(random: Random, quantity: Distribution): number {
   switch (quantity.kind) {
     case "uniform":

@@ -1,6 +1,7 @@
-import type { Duration } from "../kernel/time.ts";
 import { kindsOf } from "../protocols/declarations.ts";
 import type { Protocol } from "../protocols/protocol.ts";
+import type { Timing } from "../protocols/timing.ts";
+import { timingOf } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";
@@ -10,8 +11,7 @@ export interface Driver
   extends Required<Pick<Protocol, "kinds" | "parts" | "metrics"> & Pick<ProtocolCode, "hasOverlay">> {
   readonly scenario: Scenario;
   readonly code: ProtocolCode;
-  /** The length of its slowest regular round; Infinity for none. */
-  readonly period: Duration;
+  readonly timing: Timing;
   /** A test drives the run, and may add to `scenario.faults` at any time. */
   readonly isStepped?: true;
   /** Watches what `expect.invariants` asks for. */
@@ -19,15 +19,14 @@ export interface Driver
 }
 
 export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
-  const { protocol, options } = code;
-  const period = protocol.period?.(options) ?? 0;
+  const { protocol } = code;
   return {
     scenario,
     code,
     kinds: kindsOf(protocol),
     parts: protocol.parts ?? [],
     metrics: protocol.metrics ?? {},
-    period: period > 0 ? period : Number.POSITIVE_INFINITY,
+    timing: timingOf(scenario, code),
     hasOverlay: code.hasOverlay ?? false,
     invariants: () => code.watch?.() ?? declaredInvariants(scenario),
   };

@@ -29,6 +29,10 @@ export class Membership {
   readonly #expiries = new Map<Time, Set<number>>();
   #nextExpiry = Number.POSITIVE_INFINITY;
   #known = 0;
+  /** Nodes that have announced a stop and are not back yet, each with the peers that have dropped it since. */
+  readonly #leaving = new Map<number, Set<number>>();
+  /** How often knowledge was lost without an announcement: a live node was dropped, or came back from a crash. */
+  setbacks = 0;
 
   constructor(nodeCount: number) {
     this.#nodeCount = nodeCount;
@@ -69,8 +73,20 @@ export class Membership {
     this.#changed(time);
   }
 
+  /** Peers are right to drop a node that has announced its stop, so that counts only once it is back. */
+  leaving(_: Time, node: number): void {
+    if (!this.#leaving.has(node)) this.#leaving.set(node, new Set());
+  }
+
+  resumed(time: Time, node: number): void {
+    for (const holder of this.#leaving.get(node) ?? []) this.#knowsUntil(time, holder, node, time);
+    this.#leaving.delete(node);
+  }
+
   nodeUp(time: Time, node: number): void {
     this.advance(time);
+    if (this.#leaving.has(node)) this.resumed(time, node);
+    else this.setbacks++;
     if (!this.#isLive(node)) this.#live++;
     this.#isUp[node] = 1;
     this.#started?.add(node);
@@ -96,6 +112,12 @@ export class Membership {
   }
 
   viewChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    const dropped = this.#leaving.get(peer);
+    if (dropped !== undefined && !isMemberState(state)) {
+      dropped.add(node);
+      return;
+    }
+    dropped?.delete(node);
     this.#knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time);
   }
 
@@ -104,6 +126,7 @@ export class Membership {
     const knew = this.#pairs.has(node, subject);
     const knows = expiry > time;
     if (knows !== knew && this.#isLive(subject)) this.#known += knows ? 1 : -1;
+    if (knew && !knows && this.#isLive(subject) && !this.#leaving.has(subject)) this.setbacks++;
     if (knows) {
       this.#pairs.set(node, subject, expiry);
       if (this.#watched[subject] !== expiry) this.#watch(expiry, subject);
@@ -132,6 +155,7 @@ export class Membership {
   #expire(subject: number, expiry: Time): void {
     const lost = this.#pairs.removeUntil(subject, expiry);
     if (this.#isLive(subject)) this.#known -= lost;
+    if (this.#isLive(subject)) this.setbacks += lost;
     this.#watched[subject] = Number.NaN;
   }
 

@@ -5,6 +5,7 @@ import { millisecond } from "../kernel/time.ts";
 import { Topology } from "../network/fabric/topology.ts";
 import { Network, type NetworkOptions } from "../network/network.ts";
 import { overheadOf } from "../network/tcp/overhead.ts";
+import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { jitterOf } from "./jitter.ts";
 import { linksOf, scheduleLatencyChanges } from "./links.ts";
@@ -50,4 +51,11 @@ export function createNetwork(
     },
     ...changes,
   });
+}
+
+/** Bits per second of a node's host: what its group says, or else the file of the sites, or else `network.host`. */
+export function hostRates({ network, groupHosts }: Scenario, { group, site }: NodePlace): { up: number; down: number } {
+  const ofSite = network.siteHosts?.find((host) => host.site === site);
+  const ofGroup = groupHosts?.find((host) => host.group === group)?.rates;
+  return { up: ofGroup?.up ?? ofSite?.up ?? network.host.up, down: ofGroup?.down ?? ofSite?.down ?? network.host.down };
 }

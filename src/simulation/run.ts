@@ -85,6 +85,7 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
       const endTime = scheduler.now;
       network.messages.check();
       network.settle();
+      trace.queues(endTime, network.limitedQueues());
       trace.ended(endTime);
       return { endTime, events: scheduler.executed };
     },

@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import type { LimitedQueue } from "../network/fabric/host-queue.ts";
 import type { MessageParts, PacketContent, PacketLink, TransportComponent, Waypoint } from "../network/observer.ts";
 import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "./faults/fault-effect.ts";
@@ -79,6 +80,10 @@ export interface Probe<Of extends Traced = Traced> {
   packetReceived?(link: PacketLink, bytes: number): void;
   /** A fault began or was over, with the same object both times. `source` is its index among the scenario's faults. */
   fault?(time: Time, effect: FaultEffect, active: boolean, source: number): void;
+  /** A node has announced that it will stop. */
+  leaving?(time: Time, node: number): void;
+  /** The links with a limited rate, right before `ended`. */
+  queues?(time: Time, queues: readonly LimitedQueue[]): void;
   ended?(time: Time): void;
 }
 
@@ -265,6 +270,14 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
 
   fault(time: Time, effect: FaultEffect, active: boolean, source: number): void {
     for (const probe of this.#probes) probe.fault?.(time, effect, active, source);
+  }
+
+  leaving(time: Time, node: number): void {
+    for (const probe of this.#probes) probe.leaving?.(time, node);
+  }
+
+  queues(time: Time, queues: readonly LimitedQueue[]): void {
+    for (const probe of this.#probes) probe.queues?.(time, queues);
   }
 
   ended(time: Time): void {

@@ -17,7 +17,7 @@ import { SizeReader } from "./hosted/size.ts";
 import { TimerPool } from "./hosted/timers.ts";
 import { Rerouting } from "./links.ts";
 import { Machine, type MachineOwner } from "./machine.ts";
-import { createNetwork } from "./network.ts";
+import { createNetwork, hostRates } from "./network.ts";
 import { type Processor, SingleCore } from "./processor.ts";
 import { ArrivalOrder, GoOrder } from "./run-queue.ts";
 import { sampleOthers } from "./sample-others.ts";
@@ -109,6 +109,7 @@ export class World implements SystemRun, HostedRun, MachineOwner {
 
   /** Lets the node say that it is about to stop. */
   announceStop(id: number): void {
+    this.trace.leaving(this.scheduler.now, id);
     for (const workload of this.workloads) workload.nodeStopping(id);
     this.machine(id).host?.leave();
   }
@@ -150,7 +151,7 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   }
 
   #newMachine(id: number, place: NodePlace): Machine {
-    const endpoint = this.network.attach(id, place.site, this.#rates(place));
+    const endpoint = this.network.attach(id, place.site, hostRates(this.scenario, place));
     return new Machine(this, { id, place, endpoint, isMember: this.protocol.hasId?.(id) ?? true });
   }
 
@@ -161,12 +162,6 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     const own = this.protocol.workload?.(item, random);
     if (own === undefined) throw new Error(`${this.protocol.name} has neither background traffic nor applications`);
     return own;
-  }
-
-  /** What the node's group says of its hosts, or else the file of the sites. */
-  #rates({ group, site }: NodePlace): { up?: number; down?: number } {
-    const ofSite = this.scenario.network.siteHosts?.find((host) => host.site === site);
-    return { ...ofSite, ...this.#groupHosts.get(group)?.rates };
   }
 
   #hostSettings({ group }: NodePlace): HostSettings {

@@ -1,7 +1,8 @@
+import { meanOf } from "../../src/scenario/workload/volume.ts";
 import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
 import type { Distribution } from "../../src/scenario/distribution.ts";
-import { draw, meanOf } from "../../src/simulation/draw.ts";
+import { draw } from "../../src/simulation/draw.ts";
 
 const count = 40_000;
 const drawn = (quantity: number | Distribution, most = Number.MAX_SAFE_INTEGER) => {

@@ -5,13 +5,12 @@ import type { Driver } from "../../simulation/driver.ts";
 import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedVersion } from "../../simulation/traced.ts";
-import { pathBound } from "../bound.ts";
+import { conditionsOf } from "../conditions.ts";
 import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
 import { isCensored, runMetrics } from "../metric-values.ts";
 import { everything, measuredPart } from "../part.ts";
-import { reachProbe } from "../reach.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
 import { type Threshold, thresholds } from "../spread/version.ts";
 import { ViewsProbe } from "../views.ts";
@@ -83,16 +82,15 @@ function nearestCase(cases: readonly Case[], metric: MetricName, value: number, 
 function disseminationCases(threshold: Threshold): CaseProbe {
   return (driver, add) => {
     const { scenario } = driver;
-    const reach = reachProbe(driver);
+    const conditions = conditionsOf(driver);
     const spread = new DisseminationProbe({
-      clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
-      bound: pathBound(scenario),
+      ...conditions,
       part: measuredPart(scenario),
       onReached(reached, found) {
         if (reached === threshold) add(found);
       },
     });
-    return [reach, spread, { ended: () => void spread.samples(reach.reach()) }];
+    return [spread, ...conditions.probes, { ended: () => void spread.samples() }];
   };
 }
 
@@ -108,6 +106,8 @@ function membershipCases({ scenario: { cluster } }: Driver, add: (found: Case) =
   });
   return {
     nodeUp: (time, node) => membership.nodeUp(time, node),
+    leaving: (time, node) => membership.leaving(time, node),
+    resumed: (time, node) => membership.resumed(time, node),
     startsOver: (time) => membership.startsOver(time),
     nodeDown: (time, node) => membership.nodeDown(time, node),
     stored(time, node, info) {

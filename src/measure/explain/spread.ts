@@ -4,7 +4,7 @@ import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { MessageWaypoint, Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage, TracedStreamEnd, TracedVersion } from "../../simulation/traced.ts";
-import { pathBound } from "../bound.ts";
+import { boundProbe } from "../bound.ts";
 import { faultWords } from "../fault-words.ts";
 import { type Delays, delaysOf } from "./delays.ts";
 
@@ -109,6 +109,7 @@ export function spreadProbe(
   { key, at, restarted }: FollowedVersion,
 ): Probe & { followed(): FollowedKey } {
   const keys = new Set<string>();
+  const paths = boundProbe(scenario);
   const live = new Set<number>();
   const upAt = new Map<number, Time>();
   const faults: { readonly effect: object; readonly what: string; readonly from: Time; to: Time | null }[] = [];
@@ -169,6 +170,7 @@ export function spreadProbe(
       }
     },
     messageSent(time, node, message, to, end) {
+      paths.messageSent?.(time, node, message, to, end);
       if (version === null || !message.delta.some(({ record }) => record === version?.record)) return;
       const storedAt = version.arrivals.get(node)?.time ?? time;
       const waypoints: CopyOnItsWay["waypoints"] = [];
@@ -195,13 +197,12 @@ export function spreadProbe(
   function spreadOf({ record, publisher, publishedAt, arrivals, afterRestart, copies, newerAt }: Version): Spread {
     const { sites, latency, loopback } = scenario.network;
     const topology = new Topology({ siteCount: sites.length, latency, loopback, jitter: null });
-    const shortest = pathBound(scenario);
     const siteOf = (node: number) => assertDefined(scenario.cluster.nodes[node - 1]).site;
     const arrivalAt = (node: number, { time, hops, copy }: StoredCopy): Arrival[] => {
       if (copy === null) return [];
       const { from } = copy;
       const mean = from === node ? loopback : topology.mean(siteOf(from), siteOf(node));
-      const bound = shortest(publisher, node);
+      const bound = paths.bound(publisher, node);
       return [{ node, time, hops, from, delays: delaysOf({ ...copy, receivedAt: time }, mean), bound }];
     };
     const reached = [...arrivals].flatMap(([node, copy]) => arrivalAt(node, copy));

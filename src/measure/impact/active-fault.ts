@@ -36,6 +36,6 @@ export function activeFaultOf(from: Time, effect: FaultEffect, source: number, s
 }
 
 /** Connections survive a failed link if packets find another path in time; those that do not are seen to break. */
-function isRerouted(effect: FaultEffect, { network }: Scenario): boolean {
+export function isRerouted(effect: FaultEffect, { network }: Scenario): boolean {
   return effect.kind === "linkDown" && effect.reach.kind === "link" && network.reroute !== undefined;
 }

@@ -2,11 +2,11 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import type { SteadyTraffic } from "../measurements.ts";
 import { NumberLog } from "../number-log.ts";
+import { type RunPhases, type Span, settledAt } from "../phases.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import { rankOf } from "../statistics.ts";
-import { type RunPhases, type Span, settledAt } from "../steady.ts";
+import { type SteadyState, steadyRate } from "../steady.ts";
 import { type ActiveFault, activeFaultOf } from "./active-fault.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import { timeTolerance } from "./fault-impact.ts";
@@ -14,7 +14,7 @@ import { OverlayWatch } from "./overlay-watch.ts";
 import type { ViewWatch } from "./view-watch.ts";
 
 /** The steady state in which a span ends. */
-type SteadyIn = (within: Span) => SteadyTraffic | null;
+type SteadyIn = (within: Span) => SteadyState;
 
 export interface ImpactProbes {
   /** None for a scenario without faults, which pays nothing. */
@@ -55,13 +55,13 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
       return faults.map((fault) => {
         const { effect, source } = fault;
         const { before, after } = around(fault);
-        const spans = `${before?.to} ${after?.to}`;
-        const spread = compared.get(spans) ?? spreads.compare(before, after);
+        const spans = `${before.traffic?.to} ${after.traffic?.to}`;
+        const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic);
         compared.set(spans, spread);
-        const traffic = { before: before?.bytesPerSecond ?? null, after: after?.bytesPerSecond ?? null };
+        const traffic = { before: steadyRate(before) ?? null, after: steadyRate(after) ?? null };
         const nodes = "nodes" in effect ? effect.nodes : [];
         const includesLater = faults.some(
-          (other) => other.source !== source && other.from > fault.from && other.from < (after?.to ?? 0),
+          (other) => other.source !== source && other.from > fault.from && other.from < (after.traffic?.to ?? 0),
         );
         return { source, nodes, ...overlay.of(fault), traffic, includesLater, spread };
       });
@@ -76,11 +76,13 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
 function steadyStates(faults: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
   const [first = 0, ...later] = new Set(faults.map(({ from }) => from));
   const ends = [first, ...later.filter((time) => settledAt(phases, time) !== null), phases.endTime];
-  const states = ends.map((end) => ({ end, steady: steadyIn({ from: 0, to: end }) }));
+  const states = ends.map((end) => ({ end, ...steadyIn({ from: 0, to: end }) }));
+  const nearest = (some: readonly SteadyState[]): SteadyState =>
+    some.find(({ unsteady }) => !unsteady) ?? some.find(({ traffic }) => traffic) ?? { traffic: null };
   const began = new Map<number, Time>(faults.toReversed().map(({ source, from }) => [source, from]));
   return ({ source, from, to }: ActiveFault) => ({
-    before: states.findLast(({ end, steady }) => steady !== null && end <= (began.get(source) ?? 0))?.steady ?? null,
-    after: states.find(({ end, steady }) => steady !== null && end > (to ?? from))?.steady ?? null,
+    before: nearest(states.filter(({ end }) => end <= (began.get(source) ?? 0)).reverse()),
+    after: nearest(states.filter(({ end }) => end > (to ?? from))),
   });
 }
 

@@ -3,17 +3,24 @@ import { Slabs } from "../../kernel/slabs.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ClockTime, TracedInfo, TracedKey } from "../../simulation/traced.ts";
-import type { PathBound } from "../bound.ts";
 import { ByKey } from "../by-key.ts";
+import type { Conditions } from "../conditions.ts";
 import type { Case } from "../explain/case.ts";
+import type { DisseminationMeasurement } from "../measurements.ts";
 import { everything, type Part } from "../part.ts";
-import type { Reach } from "../reach.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import { Audience } from "./audience.ts";
-import { Patience } from "./overdue.ts";
-import { type Shortfall, SpreadSamples } from "./samples.ts";
-import { shortfallOf } from "./shortfall.ts";
-import { crosses, type GroupSamples, isComplete, type SpreadVersion, type Threshold, thresholds } from "./version.ts";
+import { type Closing, Deliveries } from "./deliveries.ts";
+import { SpreadSamples } from "./samples.ts";
+import {
+  crosses,
+  firstBlocked,
+  type GroupSamples,
+  isComplete,
+  type SpreadVersion,
+  type Threshold,
+  thresholds,
+} from "./version.ts";
 
 /** What is known of a key. */
 interface Followed {
@@ -35,10 +42,7 @@ interface Followed {
   readonly group: GroupSamples;
 }
 
-export interface DisseminationOptions {
-  /** The cluster of each node, by its id - 1. */
-  readonly clusters: readonly number[];
-  readonly bound: PathBound;
+export interface DisseminationOptions extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "closing"> {
   readonly part?: Part;
   /** Called when a version, of the window or not, has reached every node. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
@@ -62,7 +66,7 @@ export class DisseminationProbe implements Probe {
   readonly #slabs = new Slabs<Int32Array>(Int32Array);
   readonly #samples = new SpreadSamples();
   readonly #audience: Audience;
-  readonly #patience: Patience;
+  readonly #deliveries: Deliveries;
   readonly #hops: number[] = [];
   #endTime: Time = 0;
   #isFinished = false;
@@ -71,7 +75,7 @@ export class DisseminationProbe implements Probe {
     this.#options = options;
     this.#part = options.part ?? everything;
     this.#audience = new Audience(options.clusters, this.#part.hasNode);
-    this.#patience = new Patience(options.bound);
+    this.#deliveries = new Deliveries(options.deadlines, this.#audience, options.bound);
   }
 
   nodeUp(time: Time, node: number): void {
@@ -79,22 +83,23 @@ export class DisseminationProbe implements Probe {
   }
 
   nodeDown(time: Time, node: number): void {
+    const closing = this.#options.closing(time, false);
     for (const key of this.#openKeys) {
       for (const version of key.open) {
+        if (version.origin === node) version.originDownAt = Math.min(version.originDownAt, time);
         if (!this.#audience.awaits(node, version)) continue;
         version.audience--;
         if ((key.held[key.heldAt + node] ?? 0) >= version.index) version.reached--;
-        else if (!version.isOutranked) this.#giveUp(time, node, version);
+        else this.#giveUp(node, version, closing);
         this.#cross(time, version);
       }
       this.#close(key);
     }
+    for (const key of this.#keys.values()) {
+      this.#closeLate(key, [node], closing);
+      key.held[key.heldAt + node] = 0;
+    }
     this.#audience.nodeDown(node);
-    for (const key of this.#keys.values()) key.held[key.heldAt + node] = 0;
-  }
-
-  fault(time: Time): void {
-    this.#patience.faultChanged(time);
   }
 
   stored(time: Time, node: number, info: TracedInfo): void {
@@ -115,21 +120,41 @@ export class DisseminationProbe implements Probe {
   }
 
   /** After the end of the run. */
-  samples(reach: Reach): SpreadSamples {
+  samples(): SpreadSamples {
     if (this.#isFinished) return this.#samples;
     this.#isFinished = true;
-    const { bound, clusters } = this.#options;
-    const ending = { time: this.#endTime, audience: this.#audience, patience: this.#patience, reach, bound };
+    const closing = this.#options.closing(this.#endTime, true);
+    const nodes = this.#options.clusters.map((_, index) => index + 1);
     for (const key of this.#keys.values()) {
-      const { latest, open, heldAt } = key;
-      const held = key.held.subarray(heldAt, heldAt + clusters.length + 1);
-      for (const version of latest !== null && isComplete(latest) ? [...open, latest] : open) {
-        const shortfall = shortfallOf(version, { held, isLatest: version === latest }, ending);
-        this.#samples.add(version, shortfall);
-        if (shortfall !== null) this.#tellLacking(key, version, shortfall);
+      const { latest, open, held, heldAt } = key;
+      this.#closeLate(key, nodes, closing);
+      for (const version of open) {
+        for (const node of nodes) {
+          if ((held[heldAt + node] ?? 0) < version.index && this.#audience.awaits(node, version))
+            this.#deliveries.close(node, version, closing);
+        }
+        this.#finish(version);
       }
+      if (latest !== null && isComplete(latest)) this.#finish(latest);
     }
     return this.#samples;
+  }
+
+  /** After the end of the run. */
+  measurement(): DisseminationMeasurement {
+    return this.samples().measurement(this.#deliveries.account());
+  }
+
+  /** A node that started after a publication is owed a key's latest version, if that is unexpired and still held. */
+  #closeLate({ latest, held, heldAt }: Followed, nodes: readonly number[], closing: Closing): void {
+    if (latest === null || latest.starts === this.#audience.starts) return;
+    if (latest.isOutranked || latest.expiry <= closing.time) return;
+    const holdings = held.subarray(heldAt, heldAt + this.#options.clusters.length + 1);
+    if (!this.#audience.hasRunSince(latest.origin, latest) && !holdings.includes(latest.index)) return;
+    for (const node of nodes) {
+      if (this.#audience.isLateFor(node, latest))
+        this.#deliveries.closeLate(node, latest, holdings[node] === latest.index, closing);
+    }
   }
 
   #follow(info: TracedInfo): Followed {
@@ -144,12 +169,15 @@ export class DisseminationProbe implements Probe {
 
   #publish(time: Time, origin: number, info: TracedInfo, key: Followed): void {
     const { latest, newest } = key;
-    if (latest !== null && isComplete(latest)) this.#samples.add(latest);
+    if (latest !== null && isComplete(latest)) this.#finish(latest);
     const valueTime = info.record.time;
     const isNewest = newest === null || valueTime > newest.valueTime;
     const version: SpreadVersion = {
       index: (latest?.index ?? 0) + 1,
+      key: key.key.text,
       origin,
+      originUpSince: this.#audience.upSince(origin),
+      originDownAt: Number.POSITIVE_INFINITY,
       publishedAt: time,
       starts: this.#audience.starts,
       valueTime,
@@ -165,7 +193,11 @@ export class DisseminationProbe implements Probe {
       wasAwaited: false,
       reachedLateNode: false,
       bound: 0,
+      lateNodes: 0,
+      isMissed: false,
+      shortfall: null,
     };
+    this.#deliveries.owe(version, version.audience - Number(this.#part.hasNode(origin)));
     if (version.group !== null) version.group.published++;
     if (isNewest) key.newest = version;
     key.latest = version;
@@ -213,7 +245,10 @@ export class DisseminationProbe implements Probe {
     const writer = info.nodeId;
     version.reached++;
     if (isExact) version.exact++;
-    if (node !== origin) version.wasAwaited = true;
+    if (node !== origin) {
+      version.wasAwaited = true;
+      this.#deliveries.arrived(time, node, version);
+    }
     const own = this.#options.bound(origin, node);
     // The value of a nearer node can be there sooner than this one could.
     const least = writer === origin ? own : Math.min(own, this.#options.bound(writer, node));
@@ -224,8 +259,10 @@ export class DisseminationProbe implements Probe {
   }
 
   /** The node goes down without the version, which has taken this long at least. */
-  #giveUp(time: Time, node: number, version: SpreadVersion): void {
-    const waited = time - version.publishedAt;
+  #giveUp(node: number, version: SpreadVersion, closing: Closing): void {
+    this.#deliveries.close(node, version, closing);
+    if (version.isOutranked) return;
+    const waited = closing.time - version.publishedAt;
     if (waited > 0) version.wasAwaited = true;
     const least = this.#options.bound(version.origin, node);
     if (least <= waited && least > version.bound) version.bound = least;
@@ -238,10 +275,7 @@ export class DisseminationProbe implements Probe {
     while (times.length < thresholds.length && crosses(version.reached, version.audience, times.length))
       times.push(took);
     if (times.length < thresholds.length) return false;
-    if (version.wasAwaited) {
-      this.#patience.completed(publishedAt, took);
-      this.#options.onSpread?.(time, { publishedAt, took });
-    }
+    if (version.wasAwaited && version.shortfall === null) this.#options.onSpread?.(time, { publishedAt, took });
     return true;
   }
 
@@ -249,7 +283,7 @@ export class DisseminationProbe implements Probe {
     for (let place = key.open.length - 1; place >= 0; place--) {
       const version = assertDefined(key.open[place]);
       if (!isComplete(version)) continue;
-      if (version !== key.latest) this.#samples.add(version);
+      if (version !== key.latest) this.#finish(version);
       key.open.splice(place, 1);
       key.valueTimes.splice(place, 1);
     }
@@ -273,18 +307,13 @@ export class DisseminationProbe implements Probe {
     }
   }
 
-  #tellLacking({ key }: Followed, { group, publishedAt }: SpreadVersion, { age, node, blockedFrom }: Shortfall): void {
-    if (group === null) return;
-    const what = {
-      type: "arrival",
-      key: key.text,
-      publishedAt,
-      newerFrom: null,
-      node,
-      isLacking: true,
-      subject: null,
-    } as const;
-    for (const threshold of thresholds.slice(blockedFrom)) {
+  #finish(version: SpreadVersion): void {
+    this.#samples.add(version);
+    if (version.shortfall === null) return;
+    const { key, publishedAt } = version;
+    const { age, node } = version.shortfall;
+    const what = { type: "arrival", key, publishedAt, newerFrom: null, node, isLacking: true, subject: null } as const;
+    for (const threshold of thresholds.slice(firstBlocked(version))) {
       this.#options.onReached?.(threshold, { time: this.#endTime, took: age, what });
     }
   }

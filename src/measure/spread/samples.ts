@@ -2,24 +2,20 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { TracedInfo } from "../../simulation/traced.ts";
+import type { DeliveryAccount } from "../account.ts";
 import { Histogram } from "../histogram.ts";
 import { KeyGroups } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
 import { Sample } from "../sample.ts";
-import { type GroupSamples, isComplete, type SpreadVersion, type Threshold, thresholds } from "./version.ts";
-
-/** The live nodes that lack a version when the run ends. */
-export interface Shortfall {
-  /** How long the longest-waiting node has lacked the version. */
-  readonly age: Duration;
-  /** At how many it is overdue, and the longest of the shortest paths to those. */
-  readonly overdue: number;
-  readonly bound: Duration;
-  /** One of those; 0 for none. */
-  readonly node: number;
-  /** The index of the first of `thresholds` that it cannot cross without those. */
-  readonly blockedFrom: number;
-}
+import {
+  firstBlocked,
+  type GroupSamples,
+  isComplete,
+  type Shortfall,
+  type SpreadVersion,
+  type Threshold,
+  thresholds,
+} from "./version.ts";
 
 /** Ratios of times: a millionth is finer than anybody needs. */
 const stretchUnit = 1 / 1_048_576;
@@ -40,20 +36,21 @@ export class SpreadSamples {
   readonly #times = thresholds.map(() => new Sample());
   readonly #bounds = new Sample();
   readonly #stretches = new Sample({ unit: stretchUnit });
-  readonly #counts = { complete: 0, incomplete: 0, undelivered: 0, overtaken: 0 };
+  readonly #counts = { complete: 0, incomplete: 0, overtaken: 0 };
 
   groupOf(info: TracedInfo): GroupSamples {
     return this.#groups.of(info);
   }
 
-  /** Once for each version. `shortfall` is null where no live node lacks it. */
-  add(version: SpreadVersion, shortfall: Shortfall | null = null): void {
-    const { group, times, wasAwaited } = version;
+  /** Once for each version. */
+  add(version: SpreadVersion): void {
+    const { group, times, wasAwaited, shortfall } = version;
     if (group === null) return;
+    const blockedFrom = firstBlocked(version);
     for (let threshold = 0; threshold < thresholds.length; threshold++) {
       const took = times[threshold];
       const samples = this.#samplesOf(threshold, group);
-      if (shortfall !== null && threshold >= shortfall.blockedFrom) {
+      if (shortfall !== null && threshold >= blockedFrom) {
         for (const sample of samples) sample.addCensored(Math.max(shortfall.age, took ?? 0));
       } else if (took === undefined) {
         if (shortfall !== null) for (const sample of samples) sample.addUnderWay(shortfall.age);
@@ -61,21 +58,22 @@ export class SpreadSamples {
         for (const sample of samples) sample.add(took);
       }
     }
-    if (shortfall !== null && shortfall.overdue > 0) this.#addIncomplete(shortfall);
+    if (version.isMissed) this.#addIncomplete(shortfall);
     else if (isComplete(version) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
   }
 
-  measurement(): DisseminationMeasurement {
+  measurement(account: DeliveryAccount): DisseminationMeasurement {
     const groups = this.#groups.all().sort((a, b) => (a.key < b.key ? -1 : 1));
-    const { complete, incomplete, undelivered, overtaken } = this.#counts;
+    const { complete, incomplete, overtaken } = this.#counts;
     const deliveries = this.arrivals.total;
-    const delivered = deliveries / (deliveries + undelivered);
+    const delivered = account.done / (account.done + account.missed);
     return {
       published: sumBy(groups, (group) => group.published),
       complete,
       incomplete,
       deliveries,
-      undelivered,
+      undelivered: account.missed,
+      account,
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
       cdf: this.arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
@@ -122,9 +120,9 @@ export class SpreadSamples {
     this.#stretches.add(assertDefined(times.at(-1)) / bound);
   }
 
-  #addIncomplete({ age, overdue, bound }: Shortfall): void {
+  #addIncomplete(shortfall: Shortfall | null): void {
     this.#counts.incomplete++;
-    this.#counts.undelivered += overdue;
+    const { age = 0, bound = 0 } = shortfall ?? {};
     // It takes at least its bound, however young it is.
     if (bound > 0) this.#stretches.addCensored(Math.max(1, age / bound));
   }

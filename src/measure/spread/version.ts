@@ -23,7 +23,11 @@ export interface GroupSamples {
 export interface SpreadVersion {
   /** Position among the versions of its key, from 1. */
   readonly index: number;
+  readonly key: string;
   readonly origin: number;
+  readonly originUpSince: Time;
+  /** Infinity unless the origin went down while this was spreading. */
+  originDownAt: Time;
   readonly publishedAt: Time;
   /** How many starts of nodes came before it; several things can happen at one time. */
   readonly starts: number;
@@ -52,6 +56,34 @@ export interface SpreadVersion {
    * The least time in which it could have reached the nodes that it did, and those that went down when it could have.
    */
   bound: Duration;
+  /** How many nodes that started after the publication were owed it. */
+  lateNodes: number;
+  /** Whether any of its deliveries was missed. */
+  isMissed: boolean;
+  /** Null unless a delivery was never made, or is still under way at the end. */
+  shortfall: Shortfall | null;
+}
+
+export interface Shortfall {
+  /** The longest that a node lacked the version. */
+  age: Duration;
+  /** The nodes that missed it: those still in its audience, those that went down, and those that started later. */
+  awaited: number;
+  departed: number;
+  late: number;
+  /** The longest of the shortest paths to those nodes, and one of them; 0 for none. */
+  bound: Duration;
+  node: number;
+}
+
+/** The index of the first of `thresholds` that a version cannot cross without the nodes that missed it. */
+export function firstBlocked({ audience, lateNodes, shortfall }: SpreadVersion): number {
+  if (shortfall === null) return thresholds.length;
+  const [reachable, all] = [audience - shortfall.awaited, audience + shortfall.departed];
+  const blocked = thresholds.findIndex(
+    (_, at) => !crosses(reachable, all, at) || !crosses(reachable + lateNodes - shortfall.late, all + lateNodes, at),
+  );
+  return blocked < 0 ? thresholds.length : blocked;
 }
 
 /** Whether `reached` of `audience` nodes cross the threshold with this index. */

@@ -2,13 +2,17 @@ import { type Duration, second, type Time } from "../../kernel/time.ts";
 
 /**
  * One direction of a host's network card, or of a link between sites: a FIFO that all its connections share, emptied at
- * a fixed rate. Its whole state is the moment at which it will be empty.
+ * a fixed rate.
  */
 export class HostQueue {
   /** Nothing ever waits. */
   readonly isUnlimited: boolean;
   readonly #bitsPerSecond: number;
   #emptyAt: Time = 0;
+  /** The latest stretch of work without a pause, and the longest one before it. They affect no packet. */
+  #busyFrom: Time = 0;
+  #busyUntil: Time = 0;
+  #longestBusy: Duration = 0;
 
   /** `bitsPerSecond` may be Infinity. */
   constructor(bitsPerSecond: number) {
@@ -19,7 +23,7 @@ export class HostQueue {
   /** Sends `bytes`, not before `time`; returns when the last bit has left. */
   send(time: Time, bytes: number): Time {
     const start = time > this.#emptyAt ? time : this.#emptyAt;
-    this.#emptyAt = start + this.serialization(bytes);
+    this.#emptyAt = this.#work(start, bytes);
     return this.#emptyAt;
   }
 
@@ -30,7 +34,7 @@ export class HostQueue {
    */
   receive(time: Time, bytes: number, spread: Duration): Time {
     const start = Math.max(this.#emptyAt, time - spread);
-    this.#emptyAt = Math.max(time, start + this.serialization(bytes));
+    this.#emptyAt = Math.max(time, this.#work(start, bytes));
     return this.#emptyAt;
   }
 
@@ -40,12 +44,45 @@ export class HostQueue {
    */
   forward(time: Time, { bytes, spread, last }: { bytes: number; spread: Duration; last: number }): Time {
     const start = Math.max(this.#emptyAt, time - spread);
-    this.#emptyAt = Math.max(time + this.serialization(last), start + this.serialization(bytes));
+    this.#emptyAt = Math.max(time + this.serialization(last), this.#work(start, bytes));
     return this.#emptyAt;
+  }
+
+  loadAt(now: Time): QueueLoad {
+    const latest = Math.max(0, Math.min(now, this.#busyUntil) - this.#busyFrom);
+    return {
+      backlog: Math.max(this.#longestBusy, latest),
+      currentBacklog: this.#busyUntil >= now ? latest : 0,
+      queuedBytes: Math.floor((Math.max(0, this.#busyUntil - now) * this.#bitsPerSecond) / (8 * second)),
+    };
+  }
+
+  /** Returns when work on these bytes that begins at `start` is done. */
+  #work(start: Time, bytes: number): Time {
+    if (start > this.#busyUntil) {
+      this.#longestBusy = Math.max(this.#longestBusy, this.#busyUntil - this.#busyFrom);
+      this.#busyFrom = start;
+    }
+    this.#busyUntil = start + this.serialization(bytes);
+    return this.#busyUntil;
   }
 
   /** How long it takes to send these bytes. */
   serialization(bytes: number): Duration {
     return Math.ceil((bytes * 8 * second) / this.#bitsPerSecond);
   }
+}
+
+export interface QueueLoad {
+  /** The longest that it has been busy without a pause, and for how long it has been until now. */
+  readonly backlog: Duration;
+  readonly currentBacklog: Duration;
+  readonly queuedBytes: number;
+}
+
+/** A queue with a limited rate. `ends` holds a node's id, the indices of a link's two sites, or nothing. */
+export interface LimitedQueue {
+  readonly kind: "uplink" | "downlink" | "link" | "degraded";
+  readonly ends: readonly number[];
+  readonly queue: Pick<HostQueue, "loadAt" | "isUnlimited">;
 }

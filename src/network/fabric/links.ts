@@ -1,7 +1,7 @@
 import { notNull } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { HostQueue } from "./host-queue.ts";
+import { HostQueue, type LimitedQueue } from "./host-queue.ts";
 import type { Jitter } from "./topology.ts";
 
 /** One direction of a link between two sites. */
@@ -76,6 +76,10 @@ export class Links {
     const index = this.#links.findIndex((link) => link.from === from && link.to === to);
     this.#links[index] = { ...notNull(this.#links[index] ?? null), latency };
     this.latencyChanges++;
+  }
+
+  queues(): LimitedQueue[] {
+    return this.#links.map(({ from, to, queue }) => ({ kind: "link", ends: [from, to], queue }));
   }
 
   get route(): Route {

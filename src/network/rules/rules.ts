@@ -1,4 +1,4 @@
-import { HostQueue } from "../fabric/host-queue.ts";
+import { HostQueue, type LimitedQueue } from "../fabric/host-queue.ts";
 import type { LinkSelector } from "./link-selector.ts";
 
 /**
@@ -44,6 +44,10 @@ export class Rule {
     return this.#isActive;
   }
 
+  usedQueues(): LimitedQueue[] {
+    return [...this.#queues.values()].map((queue) => ({ kind: "degraded", ends: [], queue }));
+  }
+
   begin(): void {
     this.#isActive = true;
     if (this.verdict.drop) this.#dropping.add(this);
@@ -83,6 +87,10 @@ export class Rules {
     const rule = new Rule(link, { ...pass, ...verdict }, this.#dropping);
     this.#all.push(rule);
     return rule;
+  }
+
+  queues(): LimitedQueue[] {
+    return this.#all.flatMap((rule) => rule.usedQueues());
   }
 
   /** Does no active rule drop what is sent from host to host? */

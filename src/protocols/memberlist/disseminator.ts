@@ -15,6 +15,7 @@ export class Disseminator {
   readonly #context: MemberContext;
   readonly #delegate: Delegate;
   readonly #tcp: TcpPackets | null;
+  readonly #firstTick: Time;
   /** Stays true while a round is blocked. */
   #isRoundDue = false;
   #roundBegan: Time = 0;
@@ -23,6 +24,9 @@ export class Disseminator {
   constructor(context: MemberContext, delegate: Delegate) {
     this.#context = context;
     this.#delegate = delegate;
+    // No real restart takes an exact time. Without this, restarts at round intervals would put all rounds in step.
+    const { host, options, createdAt } = context;
+    this.#firstTick = createdAt - (host.life > 1 ? Math.floor(host.random() * options.gossipInterval) : 0);
     this.#tcp = context.options.packetTransport === "tcp" ? new TcpPackets(context) : null;
     this.news = context.newQueue(context.host.nodes + 1);
   }
@@ -43,10 +47,10 @@ export class Disseminator {
   }
 
   #awaitTick(since: Time): void {
-    const { host, options, createdAt } = this.#context;
+    const { host, options } = this.#context;
     if (options.gossipInterval === 0 || options.gossipNodes === 0) return;
     this.#isRoundDue = true;
-    host.after(Math.max(0, tickAfter(since, createdAt, options.gossipInterval) - host.now()), this.#round);
+    host.after(Math.max(0, tickAfter(since, this.#firstTick, options.gossipInterval) - host.now()), this.#round);
   }
 
   /** Sends a probe message with all that fits beside it. */

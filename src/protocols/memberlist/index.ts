@@ -8,6 +8,7 @@ import { memberlistInvariants } from "./invariants.ts";
 import { MemberlistNode } from "./node.ts";
 import { type MemberlistOptions, memberlistOptions, routingDefaults } from "./options.ts";
 import { memberlistPresets } from "./presets.ts";
+import { memberlistTiming } from "./timing.ts";
 import { memberlistKinds, memberlistParts } from "./wire/envelopes.ts";
 import type { MemberlistMessage } from "./wire/messages.ts";
 
@@ -53,7 +54,6 @@ const protocol: Protocol<MemberlistOptions, MemberlistMessage, MemberlistNode> =
   metrics: memberlistCounters,
   membership: true,
   invariants: memberlistInvariants,
-  period: ({ pushPullInterval, probeInterval }) => Math.max(pushPullInterval, probeInterval),
   start: (host, options) => new MemberlistNode(host, options),
 };
 
@@ -69,6 +69,7 @@ export const memberlist: ShippedProtocol<MemberlistOptions> = {
   },
   tunable: memberlistTunable,
   defaults: routingDefaults,
+  timing: memberlistTiming,
   problems: ({ packetTransport, udpBufferSize }) =>
     packetTransport === "udp" && udpBufferSize > maxUdpRoom
       ? [{ option: "udpBufferSize", message: `a UDP packet has room for at most ${maxUdpRoom} B` }]

@@ -25,9 +25,9 @@ export function hasUsualScope({ metric, scope: { keys, nodes, from, to } }: Expe
   return keys === null && nodes === null && isUsualTime;
 }
 
-/** A version that is still under way counts once it has outlived the limit, so there the limit affects the value. */
+/** What is still under way counts once it has outlived the limit, so there the limit affects the value. */
 function essenceOf({ metric, scope, max, share }: Expectation): Expectation {
-  const limit = metric.startsWith("dissemination.t") ? max : null;
+  const limit = /^(?:dissemination\.t|detection\.(?!undetected))/.test(metric) ? max : null;
   return { metric, scope, over: "worst", min: null, max: limit, ...(share === undefined ? {} : { share: 1 }) };
 }
 
@@ -49,7 +49,7 @@ export function expectedById(
 ): Record<string, ExpectedValue> {
   const values = scenario.expect.flatMap((expectation, index) => {
     if (!isMeasuredApart(expectation, scenario)) return [];
-    const found = expected[index] ?? nothing;
+    const { note: _, ...found } = expected[index] ?? nothing;
     // JSON has no infinity.
     return [
       [expectationId(expectation), found.value === null || Number.isFinite(found.value) ? found : nothing] as const,

@@ -9,8 +9,6 @@ import { cockroachTunable, writtenRegionalDefaults } from "./tunable.ts";
 export const cockroachDeclarations: ProtocolDeclarations = {
   name: "cockroach",
   kinds: cockroachKinds,
-  // Nodes that started together publish their clients keys together.
-  period: ({ clientsInterval }) => Number(clientsInterval),
 };
 
 export const cockroach: RegisteredProtocol = {

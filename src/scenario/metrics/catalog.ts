@@ -113,6 +113,7 @@ const list = [
       metric("steady.messagesPerSecond", "count", "steady messages per second"),
     ],
   ),
+  metric("steady.needs", "ns", "duration needed for a steady rate", { worse: "neither" }),
 
   ...by(
     ["nodes", "window"],

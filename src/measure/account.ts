@@ -1,0 +1,35 @@
+import type { Duration, Time } from "../kernel/time.ts";
+
+/** Everything that was owed ends in exactly one state: `owed` = `done` + `underWay` + `missed` + `excused`. */
+export interface Account {
+  readonly deadline: Duration;
+  readonly owed: number;
+  readonly done: number;
+  readonly underWay: number;
+  readonly missed: number;
+  readonly excused: number;
+}
+
+/** A delivery is a pair of an update and a node other than its origin. */
+export interface DeliveryAccount extends Account {
+  /** Arrivals after the deadline. They are done, unless `measure.deadline` is set. */
+  readonly late: number;
+  /** The part of `excused` that lost against another node's value. The rest is of nodes that went down. */
+  readonly outranked: number;
+  /** When the last one under way is due; null without any. */
+  readonly lastDue: Time | null;
+  /** The missed ones by what the run shows of their cause, the most frequent first. */
+  readonly misses: readonly Miss[];
+}
+
+export type MissReason = "cutOff" | "originDown" | "saturated" | "expired" | "startedLater" | "late" | "overdue";
+
+/** How many deliveries were missed for a reason, and one of them. */
+export interface Miss {
+  readonly reason: MissReason;
+  readonly count: number;
+  readonly key: string;
+  readonly origin: number;
+  readonly publishedAt: Time;
+  readonly node: number;
+}

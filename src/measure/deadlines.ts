@@ -1,0 +1,67 @@
+import { sumBy } from "../kernel/sum.ts";
+import { type Duration, second } from "../kernel/time.ts";
+import { doublings, type Timing } from "../protocols/timing.ts";
+import { longestRoundTrip } from "../scenario/cockroach/longest-round-trip.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { volumesOf } from "../scenario/workload/volume.ts";
+import type { Driver } from "../simulation/driver.ts";
+
+/** How long what is owed may stay unfinished before it counts as missed. */
+export interface Deadlines {
+  readonly delivery: Duration;
+  /** The clock of a delivery starts no earlier than this long after the start of its origin and of its receiver. */
+  readonly join: Duration;
+  readonly detection: Duration;
+  /** Set by `measure.deadline`: then what finishes late is missed too. */
+  readonly isStrict: boolean;
+}
+
+export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "timing">): Deadlines {
+  const { deadline } = scenario.measure;
+  if (deadline === undefined) return derivedDeadlines(scenario, timing);
+  return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
+}
+
+/** What a healthy cluster needs at most, whatever `measure.deadline` asks of it. */
+export function derivedDeadlines(scenario: Scenario, { hops, round, join, detection }: Timing): Deadlines {
+  const { network, cluster, host } = scenario;
+  const sites = cluster.nodes.map(({ site }) => site);
+  const roundTrip = (network.latencyChanges ?? []).reduce(
+    (longest, { latency }) => Math.max(longest, 2 * latency),
+    longestRoundTrip(network, sites).time,
+  );
+  const hop = round + roundTrip + copies * (host.processing.message + host.processing.info);
+  const isLossy = network.loss > 0 || network.limits.some(({ loss }) => loss);
+  // Under loss, TCP's timeout of 200 ms may double a few times.
+  const slack = isLossy ? 3 * second + 8 * roundTrip : second;
+  const delivery = roundedUp(slack + hops * hop + transferTime(scenario, hops, roundTrip));
+  return {
+    delivery,
+    join: cluster.start.within + join + 4 * hops * roundTrip,
+    detection: roundedUp(detection + delivery),
+    isStrict: false,
+  };
+}
+
+/** A node sends each update to about this many peers. */
+const copies = 4;
+
+/** TCP's initial congestion window (RFC 6928). */
+const initialWindow = 14_600;
+
+/** The time for one round of the workload to pass the slowest link, and for its largest value to pass every hop. */
+function transferTime({ workload, network, groupHosts = [] }: Scenario, hops: number, roundTrip: Duration): Duration {
+  const volumes = volumesOf(workload);
+  const replayed = workload.flatMap((item) => ("replay" in item ? item.replay : []));
+  const largest = [...volumes, ...replayed].reduce((most, { size }) => Math.max(most, size), 0);
+  const hosts = [network.host, ...(network.siteHosts ?? []), ...groupHosts.map(({ rates }) => rates)];
+  const rates = [...hosts.flatMap(({ up, down }) => [up, down]), ...network.limits.map(({ rate }) => rate)];
+  const slowest = rates.reduce<number>((least, rate) => Math.min(least, rate ?? least), Number.POSITIVE_INFINITY);
+  const bytes = copies * (sumBy(volumes, ({ count, size }) => count * size) + hops * largest);
+  return (8 * bytes * second) / slowest + hops * roundTrip * doublings(Math.ceil(largest / initialWindow));
+}
+
+function roundedUp(duration: Duration): Duration {
+  const step = second / 10;
+  return Math.ceil(duration / step) * step;
+}

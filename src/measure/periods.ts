@@ -1,0 +1,89 @@
+import { sumBy } from "../kernel/sum.ts";
+import { type Duration, second, type Time } from "../kernel/time.ts";
+import type { PeriodicTraffic, Timing } from "../protocols/timing.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { type Volume, volumesOf } from "../scenario/workload/volume.ts";
+
+/** Periodic traffic, with its estimated share of all traffic. */
+export interface Source extends PeriodicTraffic {
+  readonly share: number;
+}
+
+/** What a scenario says, before it runs, about when its traffic is regular. */
+export interface Rhythm {
+  readonly sources: readonly Source[];
+  /** When the workload changes the traffic, and when it is regular again. */
+  readonly disturbances: readonly { readonly at: Time; readonly over: Time }[];
+}
+
+/** About what an update costs beside its value: key, stamps and headers. */
+const updateOverhead = 200;
+/** Traffic with a smaller share need not be seen for a whole period. */
+const minShare = 0.1;
+/** The share of a rate by which incomplete periods may distort it. */
+const maxError = 0.08;
+/** The mean of so many random intervals or sizes is within about 7 % of the true mean. */
+const randomSample = 200;
+
+export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
+  const volumes = volumesOf(scenario.workload);
+  const periodic = [...timing.periodic, ...volumes.flatMap(trafficOf)].filter(
+    ({ period }) => period > 0 && Number.isFinite(period),
+  );
+  const bytesOf = ({ count, size }: Pick<Volume, "count" | "size">) => count * (size + updateOverhead);
+  const total = sumBy(periodic, ({ updates, period }) => (updates ? bytesOf(updates) / period : 0));
+  // Other protocols may send all that a node holds again and again, so their traffic grows until every key exists.
+  const resends = !isCockroach(scenario.protocol);
+  const spread = timing.hops * timing.round;
+  const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
+  return {
+    sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
+    disturbances: volumes.filter(matters).map(({ at, every, phases, ttl }) => {
+      if (every === null) return { at, over: at + spread + second + (resends ? ttl : 0) };
+      return { at, over: at + (resends ? spread + (phases > 1 ? every : 0) : 0) };
+    }),
+  };
+}
+
+function trafficOf({ key, every, count, size, phases, isRandom }: Volume): PeriodicTraffic[] {
+  if (every === null) return [];
+  const name = `the workload's ${JSON.stringify(key)}`;
+  if (!isRandom) return [{ name, period: every, updates: { count, size }, phases }];
+  const rounds = Math.ceil(randomSample / count);
+  return [{ name, period: rounds * every, updates: { count: rounds * count, size }, phases: randomSample }];
+}
+
+/** The share by which a rate over `length` may be off, because a period of this source is cut short. */
+function errorOf({ period, share, phases = 1 }: Source, length: Duration): number {
+  if (length % period === 0) return 0;
+  const cut = period / length;
+  return share * (phases === 1 ? cut : Math.min(cut / 2, Math.sqrt(cut)) / Math.sqrt(phases));
+}
+
+/** The slowest source that a window of this length misrepresents; undefined if it does justice to all. */
+export function misfit(sources: readonly Source[], length: Duration): Source | undefined {
+  return sources
+    .filter((source) => (source.share >= minShare && length < source.period) || errorOf(source, length) > maxError)
+    .sort((a, b) => b.period - a.period)[0];
+}
+
+/** The window of whole bins, up to `room`, that fits all sources best: whole periods before length. Null if none fits. */
+export function bestFit(sources: readonly Source[], room: Duration, bin: Duration): Duration | null {
+  let best: { readonly length: Duration; readonly error: number } | null = null;
+  for (let length = Math.floor(room / bin) * bin; length > (best === null ? 0 : 0.8 * room); length -= bin) {
+    if (misfit(sources, length) !== undefined) continue;
+    const error = sumBy(sources, (source) => errorOf(source, length));
+    if (best === null || error < best.error - 0.01) best = { length, error };
+  }
+  return best?.length ?? null;
+}
+
+/** The shortest window of whole bins, from `least` on, that fits all sources. */
+export function shortestFit(sources: readonly Source[], least: Duration, bin: Duration): Duration {
+  const slowest = Math.max(least, ...sources.map(({ share, period }) => (share >= minShare ? period : 0)));
+  const step = Math.ceil(slowest / bin / 1000) * bin;
+  let length = Math.ceil(slowest / bin) * bin;
+  while (misfit(sources, length) !== undefined) length += step;
+  return length;
+}

@@ -1,0 +1,31 @@
+import type { Duration } from "../kernel/time.ts";
+
+/** A protocol's periods in one scenario. Deadlines and the steady window follow from them, and never from a run. */
+export interface Timing {
+  /** How many hops or rounds an update may need to reach every node of a healthy cluster. */
+  readonly hops: number;
+  /** The longest that a node waits before it passes an update on. */
+  readonly round: Duration;
+  /** How long a node that has just started may take to join. */
+  readonly join: Duration;
+  /** How long the first node may take to notice that a peer is dead. */
+  readonly detection: Duration;
+  /** How long after the nodes' start the protocol's traffic becomes regular. */
+  readonly warmUp: Duration;
+  readonly periodic: readonly PeriodicTraffic[];
+}
+
+export interface PeriodicTraffic {
+  /** Completes "a whole period of …". */
+  readonly name: string;
+  readonly period: Duration;
+  /** What is published in one period. Traffic without this is assumed to matter. */
+  readonly updates?: { readonly count: number; readonly size: number };
+  /** The number of independent phases; absent if all senders may be in step. */
+  readonly phases?: number;
+}
+
+/** ceil(log2(nodes)), without a function whose last digit depends on the engine. */
+export function doublings(nodes: number): number {
+  return 32 - Math.clz32(Math.max(0, nodes - 1));
+}

@@ -1,0 +1,54 @@
+import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
+import { second } from "../../kernel/time.ts";
+import { doublings, type PeriodicTraffic, type Timing } from "../../protocols/timing.ts";
+import { overlayDepth } from "../overlay/graph.ts";
+import type { Scenario } from "../scenario.ts";
+import { applicationOf } from "../workload/settings.ts";
+import { policiesOf } from "./policy.ts";
+import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
+
+/** A user's policy does not declare how long it holds infos back. */
+const customDelay = second / 2;
+
+export function cockroachTiming(scenario: Scenario): Timing {
+  const { cluster, network, workload, groupReleases } = scenario;
+  const own = cockroachSettings(scenario);
+  const all = [own, ...groupReleases.map(({ protocol }) => protocol)];
+  const nodes = cluster.nodes.length;
+  const policies = policiesOf(scenario);
+  const regional = policies.has("regional") ? (own.rootDelay ?? regionalDefaults.rootDelay) : 0;
+  const isChain = ["line", "ring", "lists"].includes(cluster.join.kind);
+  const depth = cluster.overlay ? overlayDepth(cluster.overlay, nodes) : isChain ? nodes : doublings(nodes);
+  const backgrounds = workload.filter((item) => "use" in item);
+  const failureTimeout = applicationOf(scenario)?.failureTimeout ?? 0;
+  // A node without an id relays nothing, so that a chain may join one redial at a time.
+  const redials = 3 + (cluster.start.ids !== "at-start" && (isChain || cluster.overlay) ? 2 * depth : 0);
+  return {
+    hops: cluster.overlay ? 2 * depth : Math.min(nodes, 2 * Math.max(own.maxHops, doublings(nodes))),
+    round: Math.max(...all.map(({ batchDelay }) => batchDelay)) + (policies.has("custom") ? customDelay : regional),
+    join: redials * own.bootstrapInterval + (typeof cluster.start.ids === "number" ? cluster.start.ids : 0),
+    detection: Math.max(2 * network.keepalive.silence, ...backgrounds.map(({ leaseDuration }) => leaseDuration)),
+    warmUp: 0,
+    periodic: [
+      ...all.map(({ clientsInterval }) => ({
+        name: "the clients keys",
+        period: clientsInterval,
+        updates: { count: nodes / all.length, size: 10 },
+      })),
+      ...backgrounds.flatMap((background) => backgroundTraffic(background, nodes)),
+      { name: "the application's `failureTimeout`", period: failureTimeout },
+    ],
+  };
+}
+
+function backgroundTraffic(background: BackgroundSettings, nodes: number): PeriodicTraffic[] {
+  const { storeInterval, storesPerNode, storeSize, leaseDuration, sentinelTtl } = background;
+  const stores = { count: nodes, size: storesPerNode * storeSize };
+  return [
+    ...(storesPerNode > 0
+      ? [{ name: "store descriptors", period: storeInterval, updates: stores, phases: nodes }]
+      : []),
+    { name: "liveness records", period: leaseDuration / 2, updates: { count: nodes, size: 18 }, phases: nodes },
+    { name: "the sentinel", period: sentinelTtl / 2, updates: { count: Math.min(nodes, 3), size: 30 } },
+  ];
+}
