@@ -21,7 +21,7 @@ export default {
     };
     const round = () => {
       offered = [...held.values()].filter((item) => item.expires > host.now());
-      const peer = 1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes);
+      const peer = randomPeer(host);
       send(peer, { kind: "push", items: offered });
       host.after(interval, round);
     };
@@ -42,3 +42,10 @@ export default {
     };
   },
 };
+
+/** A neighbour in the scenario's overlay, or without one any other node. @param {import("gossipsim").Host} host */
+function randomPeer(host) {
+  const { neighbours } = host;
+  if (neighbours) return neighbours[Math.floor(host.random() * neighbours.length)] ?? host.id;
+  return 1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes);
+}

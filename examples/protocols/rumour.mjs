@@ -24,7 +24,7 @@ export default {
       rounds++;
       for (const { item, useless } of rumours.values()) {
         if (useless >= k) continue;
-        const peer = 1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes);
+        const peer = randomPeer(host);
         host.send(peer, { item }, { bytes: 8 + item.key.length + item.bytes, items: [item] });
       }
       host.after(interval, round);
@@ -48,3 +48,10 @@ export default {
     };
   },
 };
+
+/** A neighbour in the scenario's overlay, or without one any other node. @param {import("gossipsim").Host} host */
+function randomPeer(host) {
+  const { neighbours } = host;
+  if (neighbours) return neighbours[Math.floor(host.random() * neighbours.length)] ?? host.id;
+  return 1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes);
+}

@@ -63,7 +63,7 @@ function failed(error: unknown, argv: readonly string[], io: Io): number {
   if (io.interrupted.aborted) {
     const { reason } = io.interrupted;
     const code = reason instanceof Interrupt ? reason.exitCode : exitCode.interrupted;
-    if (code !== exitCode.ok) io.err("gossipsim: interrupted\n");
+    if (code !== exitCode.closedPipe) io.err("gossipsim: interrupted\n");
     return code;
   }
   return reportFailure(error, { what: null, command: shellCommand(["npx", "gossipsim", ...argv]) }, io);

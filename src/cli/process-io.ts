@@ -46,10 +46,10 @@ export function processIo(cwd: string): Io {
   };
 }
 
-/** Nobody reads the output any more: stop without an error. */
+/** Nobody reads the output any more: stop without a message. Unfinished work must not read as success. */
 class ReaderGone extends Interrupt {
   constructor() {
-    super("the output is not read any more", exitCode.ok);
+    super("the output is not read any more", exitCode.closedPipe);
   }
 }
 

@@ -45,6 +45,8 @@ export class Scheduler {
   #now = noTime;
   #executed = 0;
   #atThisMoment = 0;
+  /** Makes the error for an endless loop at one moment, where that is not a defect of the simulator. */
+  standstillError: ((nodeId: number) => Error) | null = null;
 
   constructor() {
     // Not in the field's initializer: see `noTime`.
@@ -90,7 +92,7 @@ export class Scheduler {
     const queue = this.#queue;
     for (let event = queue.pop(until); event !== null; event = queue.pop(until)) {
       if (queue.now !== this.#now) this.#moveTo(queue.now);
-      else if (++this.#atThisMoment >= maxAtOneMoment) this.#standStill();
+      else if (++this.#atThisMoment >= maxAtOneMoment) this.#standStill(event);
       this.#executed++;
       event.fire();
       if (stop?.()) return;
@@ -103,7 +105,7 @@ export class Scheduler {
     if (now > this.#now) this.#moveTo(now);
     const queue = this.#queue;
     for (let event = queue.pop(this.#now); event !== null; event = queue.pop(this.#now)) {
-      if (++this.#atThisMoment >= maxAtOneMoment) this.#standStill();
+      if (++this.#atThisMoment >= maxAtOneMoment) this.#standStill(event);
       this.#executed++;
       event.fire();
     }
@@ -125,7 +127,8 @@ export class Scheduler {
     throw new InvariantError(`event at ${time}, now ${this.#now}: not a whole time from now on`);
   }
 
-  #standStill(): never {
+  #standStill({ nodeId }: Event): never {
+    if (this.standstillError !== null) throw this.standstillError(nodeId);
     throw new InvariantError(`time stands still at ${this.#now} ns: ${maxAtOneMoment} events`);
   }
 }

@@ -107,7 +107,7 @@ export class SteadyRates {
     const [first, last] = [between(span.from, span.from + half).total, between(span.to - half, span.to).total];
     if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
     const rate = (bytes: number) => `${formatBytes((bytes * second) / half)}/s`;
-    return `it is still changing, from ${rate(first)} to ${rate(last)} of payload`;
+    return `the rate is still changing, from ${rate(first)} to ${rate(last)} of payload`;
   }
 
   #trafficIn({ from, to }: Span): SteadyTraffic {
@@ -164,7 +164,7 @@ function whatIsMissing(sources: readonly Source[], from: Time, to: Time): string
   const what = source
     ? `whole periods of ${source.name} (${formatDuration(source.period)})`
     : formatDuration(minLength);
-  return `it needs ${what} from ${formatDuration(from)} on`;
+  return `the rate needs ${what} from ${formatDuration(from)} on`;
 }
 
 function roundUp(time: Time, step: Duration): Time {

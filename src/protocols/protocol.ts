@@ -76,6 +76,8 @@ export interface Host<Message = unknown> {
   readonly nodes: number;
   /** The nodes that `cluster.join` gives it, or its neighbours in `cluster.overlay`. */
   readonly seeds: readonly number[];
+  /** Its neighbours in `cluster.overlay`; undefined without one, where any node may be a peer. */
+  readonly neighbours?: readonly number[] | undefined;
   readonly site: string;
   /** Where the scenario puts any node. The group is empty in a cluster without groups. */
   placeOf(node: number): { readonly site: string; readonly group: string };

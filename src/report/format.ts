@@ -62,3 +62,9 @@ export function countOf(count: number, one: string, many = `${one}s`): string {
 export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);
 }
+
+/** A metric's label for readers. The catalogue's own labels also name JUnit cases, and so cannot change. */
+export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
+  const isBare = (unit === "B" || unit === "B/s") && !/payload|wire/i.test(`${label} ${name}`);
+  return `${label.replace("median version", "median update")}${isBare ? " (payload)" : ""}`;
+}

@@ -8,5 +8,7 @@ export const exitCode = {
   /** The operating system refused: no space, no memory, no permission. */
   systemError: 4,
   interrupted: 130,
+  /** Standard output was closed before the command had its result, as after SIGPIPE. */
+  closedPipe: 141,
   terminated: 143,
 } as const;

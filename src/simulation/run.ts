@@ -1,7 +1,11 @@
 import { assertDefined } from "../kernel/assert.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/units.ts";
+import { UserError } from "../kernel/user-error.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { applicationOf } from "../scenario/workload/settings.ts";
 import type { Driver } from "./driver.ts";
 import { RunFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
@@ -67,6 +71,7 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
   const world = new World(scenario, { seed, trace, encodes: wire === "encoded", onGrowth }, code);
   const { scheduler, network } = world;
 
+  blameLoopsOnUsers(world);
   const finishInvariants = scheduleInvariants(world);
   const finishInspection = scheduleInspection(world, options.inspection);
   scheduleStarts(world, scenario);
@@ -90,6 +95,22 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
       return { endTime, events: scheduler.executed };
     },
   };
+}
+
+/** The simulator's own work takes time, so with a user's code in the run an endless loop at one moment is that code's. */
+function blameLoopsOnUsers({ scenario, scheduler }: World): void {
+  const { protocol, customPolicy } = scenario;
+  const names = [isCockroach(protocol) ? undefined : protocol, applicationOf(scenario), customPolicy].flatMap(
+    (code) => {
+      if (code?.module === undefined) return [];
+      return code.module === null ? "the code given to the run" : `${code.module.folder}${code.module.files[0]?.path}`;
+    },
+  );
+  if (names.length === 0) return;
+  scheduler.standstillError = (node) =>
+    new UserError(
+      `${names.join(" or ")}: node ${node} at ${formatDuration(scheduler.now)}: time stands still, in an endless loop of timers or callbacks without a delay`,
+    );
 }
 
 function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scenario): void {

@@ -65,8 +65,8 @@ describe("a version that a live node lacks at the end", () => {
     ];
     const report = star([x("10 s")], { faults: [cutOff3("5 s")], expect: { "dissemination.t99": limits } });
     expect(findings(report)).toEqual([
-      [false, "> 10 s, at most 3 s expected (not over when the run ended)"],
-      [false, "> 10 s, at most 15 s expected (not over when the run ended)"],
+      [false, "> 10 s, at most 3 s expected (it never finished)"],
+      [false, "> 10 s, at most 15 s expected (it never finished)"],
       [true, "> 10 s, at least 9 s expected"],
       [false, "> 10 s, at least 11 s expected (9.09 % under)"],
     ]);
@@ -120,7 +120,7 @@ describe("no sample is", () => {
   test("but it violates a limit that it has outlived", () => {
     const slow = { degrade: { nodes: [3], latency: "x20" }, at: "19 s" };
     const report = star([x("19.5 s")], { faults: [slow], expect: { "dissemination.t99": { max: "300 ms" } } });
-    expect(findings(report)).toEqual([[false, "> 500 ms, at most 300 ms expected (not over when the run ended)"]]);
+    expect(findings(report)).toEqual([[false, "> 500 ms, at most 300 ms expected (it never finished)"]]);
   });
 
   test("a version that only a dead node lacks", () => {

@@ -1,7 +1,7 @@
-import { meanOf } from "../../src/scenario/workload/volume.ts";
 import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
 import type { Distribution } from "../../src/scenario/distribution.ts";
+import { meanOf } from "../../src/scenario/workload/volume.ts";
 import { draw } from "../../src/simulation/draw.ts";
 
 const count = 40_000;

@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
+import { settingRemarks } from "../../report/run/remarks.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
@@ -126,7 +127,7 @@ async function check(
     size: size.join(", "),
     remarks: [
       ...readings.map((reading) => `read ${reading}`),
-      ...new Set([...network.remarks, ...scenario.remarks]),
+      ...new Set([...network.remarks, ...scenario.remarks, ...settingRemarks(scenario)]),
       ...replays,
       ...points,
       cost,

@@ -13,7 +13,7 @@ export const delayCauses = [
   "senderWork",
   /** Too many bytes of the stream had not left yet. */
   "writeQuota",
-  /** Nothing got through from one host to the other. */
+  /** Nothing got through from one host to the other, or the congestion window was full. */
   "blocked",
   /** The bandwidth of the sender's host. */
   "uplink",

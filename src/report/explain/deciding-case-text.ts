@@ -21,7 +21,7 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
   }
   const { key, node, subject, publishedAt, newerFrom } = what;
   if (what.isLacking) {
-    return `${metric} is ${formatMetric(value, "ns", true)}: ${key}, published at ${exactTime(publishedAt)}, had not reached node ${node} when the run ended.`;
+    return `${metric} is ${formatMetric(value, "ns", true)}: ${key}, published at ${exactTime(publishedAt)}, never reached node ${node}.`;
   }
   if (metric.startsWith("detection.")) {
     return `${head}: node ${node} was the last to hear that node ${subject} was back, at ${at}, by ${key}.`;

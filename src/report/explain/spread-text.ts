@@ -106,14 +106,18 @@ function sumOf(delays: Delays): number {
   return sumBy(delayCauses, (cause) => delays[cause] ?? 0);
 }
 
-/** At most three causes that took at least a tenth of the time, the longest first. */
+/** At most three causes that took at least a tenth of the time, ranked by their sums over all hops. */
 function reasonsOf(path: readonly Arrival[], delay: number): string[] {
-  const reasons = path.flatMap(({ from, node, delays }) =>
-    delayCauses.map((cause) => ({
-      duration: cause === "latency" ? 0 : (delays[cause] ?? 0),
-      why: causeWords[cause].explain(`node ${from}`, `node ${node}`),
-    })),
-  );
+  const reasons = delayCauses.flatMap((cause) => {
+    const of = ({ delays }: Arrival) => delays[cause] ?? 0;
+    const [worst, ...others] = path.filter((hop) => of(hop) > 0).sort((a, b) => of(b) - of(a));
+    if (worst === undefined || cause === "latency") return [];
+    const also = others.length === 0 ? "" : `, and likewise on ${countOf(others.length, "more hop")}`;
+    return {
+      duration: sumBy(path, of),
+      why: causeWords[cause].explain(`node ${worst.from}`, `node ${worst.node}`) + also,
+    };
+  });
   const latency = sumBy(path, ({ delays }) => delays.latency ?? 0);
   const bound = path.at(-1)?.bound ?? 0;
   reasons.push(
@@ -213,7 +217,10 @@ const causeWords: Readonly<Record<DelayCause, CauseWords>> = {
     short: "write quota",
     explain: (from, to) => `too much that ${from} had sent to ${to} had not left yet`,
   },
-  blocked: { short: "blocked", explain: (from, to) => `nothing got through from ${from} to ${to}` },
+  blocked: {
+    short: "blocked",
+    explain: (from, to) => `the connection from ${from} to ${to} was blocked, by TCP's congestion window or a fault`,
+  },
   uplink: { short: "uplink", explain: (from) => `the bandwidth of ${from} was taken up` },
   latency: { short: "latency", explain: (from, to) => `the way from ${from} to ${to} is long` },
   variation: {

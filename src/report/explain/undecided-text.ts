@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { whyUntimed } from "../../measure/expectation-notes.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
@@ -16,7 +17,7 @@ export function undecidedText(report: Report, metric: MetricName, width: number)
   const run = assertDefined(report.runs[0]);
   const value = formatTypical(report, metric);
   const sentences = isCensored(run, metric)
-    ? [`${metric} is ${value}: it had not happened when the run ended.`, ...causesFor(report, metric)]
+    ? [`${metric} is ${value}: it never finished.`, ...causesFor(report, metric)]
     : run.metrics[metric] === null
       ? [`${metric} has no value in this run.`, ...causesFor(report, metric)]
       : [
@@ -36,7 +37,9 @@ function causesFor(report: Report, metric: MetricName): string[] {
   const isOfConnections = metric === "settled.time" || metric === "recovery.connections";
   const causes = [isOfConnections ? whyUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
   if (!/^(?:recovery|detection)\./.test(metric))
-    return causes.length > 0 ? causes : ["The run ended first; try a longer `duration`."];
+    return causes.length > 0
+      ? causes
+      : [`No time was measured: ${whyUntimed(dissemination) ?? "nothing was due at another node"}.`];
   if (faults.length === 0) return ["No fault struck (`faults`)."];
   const needs = metric.startsWith("recovery.")
     ? "It counts from the end of a fault (`for`, `restart`) to a recovery within `duration`."

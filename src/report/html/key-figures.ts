@@ -23,9 +23,9 @@ const figures: readonly {
     metric: "dissemination.t99.p50",
     bound: { metric: "bound.time", words: "shortest possible" },
   },
-  { title: "Cold start", metric: "coldStart.bytesPerNode", note: "per node" },
-  { title: "Steady traffic", metric: "steady.bytesPerSecondPerNode", note: "per node" },
-  { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "fewest possible" } },
+  { title: "Cold start", metric: "coldStart.bytesPerNode", note: "payload per node" },
+  { title: "Steady traffic", metric: "steady.bytesPerSecondPerNode", note: "payload per node" },
+  { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "payload; fewest possible" } },
 ];
 
 /** The most important metrics in a row, with what is possible at best; of several seeds the medians. */
@@ -34,7 +34,9 @@ export function keyFigures(report: Report): Markup {
     const value = formatTypical(report, metric);
     if (value === absentMetric("") || !isApplicable(metric, report.scenario)) return [];
     const best = bound === undefined ? "" : `${bound.words} ${formatTypical(report, bound.metric)}`;
+    const isProvisional = metric.startsWith("steady.") && report.runs.some((run) => run.measurements.bytes.unsteady);
     const heading =
+      (isProvisional ? "Traffic, not steady" : null) ??
       (metric === "bytes.total" ? formatWindow(report.scenario) : null) ??
       (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);
     return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;

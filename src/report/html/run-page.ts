@@ -15,6 +15,7 @@ import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "../
 import { formatSettings } from "../run/settings.ts";
 import { formatMembership } from "../run/terminal.ts";
 import { codeSpans } from "../safe-text.ts";
+import { formatSubject } from "../subject.ts";
 import { commandBlock } from "./command-block.ts";
 import { keyFigures } from "./key-figures.ts";
 import { html, type Markup } from "./markup.ts";
@@ -57,7 +58,7 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
     body: html`
 <header class="intro">
 ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}">${sweep.name}: sweep</a> › ${sweep.point}</p>`}
-<h1>${scenario.name} <small>${conditions(report, first)}</small></h1>
+<h1>${scenario.name} <small>${conditions(report, first)} · ${formatSubject([scenario])}</small></h1>
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
 <p class="answer">${answer(report, first)}</p>

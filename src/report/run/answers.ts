@@ -1,14 +1,15 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
-import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { whyUntimed } from "../../measure/expectation-notes.ts";
 import { formatShortfall } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
 import { billRows } from "./bill.ts";
 import { formatTypical } from "./key-metrics.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import { faultRows, formatWindow, type Row, refusalRows, viewRows } from "./rows.ts";
+import { accountRows, faultRows, formatWindow, type Row, refusalRows, viewRows } from "./rows.ts";
 import { formatMembership } from "./terminal.ts";
+import { rateWarnings } from "./unfinished.ts";
 
 /** The results that every reader wants: convergence, traffic and faults. Of several seeds, medians. */
 export function answersOf(report: Report): Row[] {
@@ -17,8 +18,10 @@ export function answersOf(report: Report): Row[] {
     ...(report.scenario.cluster.descriptors ? [["membership", membership(report)] as const] : []),
     ...viewRows(report),
     ["dissemination", dissemination(report)],
+    ...accountRows(report),
     ["traffic", traffic(report)],
     ...billRows(report),
+    ...rateWarnings(report),
     ...faultRows(report),
     ...refusalRows(report),
     ...(lag === null ? [] : [["real time", lag] as const]),
@@ -48,8 +51,8 @@ function dissemination(report: Report): string {
   const [median, tail] = ["dissemination.t99.p50", "dissemination.t99.p99"].map((name) => formatTypical(report, name));
   const times =
     median === absentMetric("")
-      ? "no version reached 99 % of the nodes"
-      : `99 % of nodes reached in ${median} (median version), ${tail} (p99)`;
+      ? (whyUntimed(assertDefined(report.runs[0]).measurements.dissemination) ?? "no version reached 99 % of the nodes")
+      : `99 % of nodes reached in ${median} (median update), ${tail} (p99)`;
   const shortfall = formatShortfall(report.runs);
   return shortfall === null ? times : `${times}; ${shortfall}`;
 }
@@ -58,12 +61,11 @@ function traffic(report: Report): string {
   const [all, each, total] = ["steady.bytesPerSecond", "steady.bytesPerSecondPerNode", "bytes.total"].map((name) =>
     formatTypical(report, name),
   );
-  const whole = `${total} ${formatWindow(report.scenario) ?? "in all"}${report.runs.length > 1 ? " (median seed)" : ""}`;
-  if (all === absentMetric("")) return `${whole}; the run ended too early for a steady rate`;
+  const seed = report.runs.length > 1 ? " (median seed)" : "";
+  const whole = `${total} ${formatWindow(report.scenario) ?? "in all"}, ${formatTypical(report, "bytes.wire")} on the wire${seed}`;
+  if (all === absentMetric("")) return `payload ${whole}`;
   const runs = report.runs.map(({ measurements }) => measurements);
-  if (report.scenario.measure.to !== undefined) return `${all} at the window's end, ${each} per node; ${whole}`;
-  const isSettled = runs.every(({ settled }) => settled.time !== null);
-  const steady = runs.some(({ faults }) => faults.length > 0) ? "steady after the faults" : "steady";
-  const late = isApplicable("settled.time", report.scenario) ? "at the end, unsettled" : "at the end";
-  return `${all} ${isSettled ? steady : late}, ${each} per node; ${whole}`;
+  const isAfterFaults = report.scenario.measure.to === undefined && runs.some(({ faults }) => faults.length > 0);
+  const steady = isAfterFaults ? "steady after the faults" : "steady";
+  return `payload ${all} ${runs.some(({ bytes }) => bytes.unsteady) ? "so far" : steady}, ${each} per node; ${whole}`;
 }

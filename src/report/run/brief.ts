@@ -1,22 +1,20 @@
-import { aligned, hanging, wrap } from "../text-layout.ts";
+import { aligned, hanging } from "../text-layout.ts";
 import { answersOf } from "./answers.ts";
-import { causesOf } from "./causes.ts";
+import { gravestCauses } from "./causes.ts";
 import type { Report } from "./report.ts";
 import { type Row, runHeading, warningRows } from "./rows.ts";
 
 /**
  * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read
- * on. If something never happened, its cause comes last. At most `width` columns; ends with a newline.
+ * on. If something never happened, its cause comes last. Wrapped at `width` below the heading; ends with a newline.
  */
 export function briefSummary(report: Report, width: number, where: readonly Row[]): string {
   const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>
     hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
   );
-  const causes = causesOf(report)
-    .slice(-1)
-    .map((cause): Row => ["cause", cause]);
+  const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
-    ...wrap(runHeading(report), width),
+    runHeading(report),
     ...aligned([...warningRows(report), ...answersOf(report)], width),
     ...verdicts,
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),

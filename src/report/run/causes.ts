@@ -3,7 +3,8 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { formatShortfall } from "../delivery.ts";
 import { countOf } from "../format.ts";
-import { lacksSentinel, livePartsOf, longerRun, obstacleOf } from "./obstacles.ts";
+import { causeOfMisses, directCauseOf } from "./miss-causes.ts";
+import { lacksSentinel, livePartsOf, longerRun, obstacleOf, overload } from "./obstacles.ts";
 import { policyAtWork, searchesForSentinel } from "./policy-causes.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -13,21 +14,36 @@ export function causesOf(report: Report): string[] {
   return [whyUnsettled(report), whyUnconverged(report)].filter((cause) => cause !== null);
 }
 
+/** What a short summary has room for. Membership and delivery each get a sentence if their causes differ. */
+export function gravestCauses(report: Report): string[] {
+  const causes = unconverged(report);
+  return causes.length > 0 ? causes : causesOf(report);
+}
+
 /** Why membership or versions never reached every node; null where they did. */
-export function whyUnconverged({ runs, scenario }: Report): string | null {
-  const { descriptors } = scenario.cluster;
-  const failures: readonly (readonly [(run: Measurements) => boolean, string])[] = [
-    [({ membership }) => descriptors && membership.time === null, "Membership was never complete"],
-    [({ membership }) => descriptors && !membership.complete, "Membership was not complete at the end"],
-    [({ dissemination }) => dissemination.incomplete > 0, formatShortfall(runs) ?? ""],
-    [({ faults, isSplit }) => isSplit && faults.length > 0, "The cluster ended split"],
-  ];
-  for (const [hasFailed, what] of failures) {
+export function whyUnconverged(report: Report): string | null {
+  return unconverged(report).join(" ") || null;
+}
+
+function unconverged({ runs, scenario }: Report): string[] {
+  const explain = (hasFailed: (run: Measurements) => boolean, what: string, causeOf = obstacleOf) => {
     const failed = runs.map(({ measurements }) => measurements).filter(hasFailed);
-    if (failed[0] !== undefined)
-      return `${what}${ofSeeds(failed.length, runs.length)}: ${obstacleOf(failed[0], scenario)}.`;
-  }
-  return null;
+    return failed[0] && { what: what + ofSeeds(failed.length, runs.length), why: causeOf(failed[0], scenario) };
+  };
+  const { descriptors } = scenario.cluster;
+  const ofMembership =
+    explain(({ membership }) => descriptors && membership.time === null, "Membership was never complete") ??
+    explain(({ membership }) => descriptors && !membership.complete, "Membership was not complete at the end");
+  const hasMisses = (run: Measurements) =>
+    run.dissemination.incomplete > 0 && (ofMembership === undefined || directCauseOf(run, scenario) !== null);
+  const ofDelivery = explain(hasMisses, formatShortfall(runs) ?? "", causeOfMisses);
+  const main =
+    ofMembership ??
+    ofDelivery ??
+    explain(({ faults, isSplit }) => isSplit && faults.length > 0, "The cluster ended split");
+  return [ofDelivery?.why === main?.why ? undefined : ofDelivery, main].flatMap((cause) =>
+    cause ? `${cause.what}: ${cause.why}.` : [],
+  );
 }
 
 /** Why connections never came to rest; null where they did. */
@@ -47,6 +63,8 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const { connections, faults, endTime, membership } = run;
   const { settle } = scenario.measure;
   if (run.isSplit && faults.length > 0) return "the cluster ended split";
+  const saturated = overload(run, scenario);
+  if (saturated !== null) return saturated;
   const expired = run.nodesAtEnd?.sentinelExpired ?? null;
   if (expired !== null && scenario.cluster.overlay === undefined)
     return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; too few of its publishers are left (\`rangeReplicas\` in \`workload\`)`;
@@ -65,7 +83,7 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   }));
   const { name, count } = changes.reduce((a, b) => (b.count > a.count ? b : a));
   const most = `${countOf(count, "connection")} ${name === "failed" ? "" : count === 1 ? "was " : "were "}${name}`;
-  return `${most}, with no pause as long as \`measure.settle\` (${formatDuration(settle)}); ${longerRun(run, scenario)}`;
+  return `${most}, with no pause as long as \`measure.settle\` (${formatDuration(settle)})`;
 }
 
 function ofSeeds(count: number, all: number): string {

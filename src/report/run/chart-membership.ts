@@ -20,7 +20,7 @@ export function membershipPicture(report: Report): Picture | null {
     file: "convergence",
     title,
     heading: headingOf(report, title),
-    notes: [[runConditions(report), ...notes].join(" · ")],
+    notes: [runConditions(report), ...(notes.length === 0 ? [] : [notes.join(" · ")])],
     panels: [
       {
         x: timeAxis,

@@ -5,6 +5,7 @@ import type { Band, Curve, Look, Mark, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
 import { countOf } from "../format.ts";
 import { visibleLine } from "../safe-text.ts";
+import { formatSubject } from "../subject.ts";
 import { formatClock } from "./real-time.ts";
 import { countSeeds, type Report } from "./report.ts";
 
@@ -23,7 +24,7 @@ export function runConditions(report: Report): string {
   const ends = measurementsOf(report).map(({ endTime }) => endTime);
   const [shortest, longest] = [Math.min(...ends), Math.max(...ends)].map(formatDuration);
   const time = shortest === longest ? longest : `${shortest} to ${longest}`;
-  return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${time} of ${formatClock(report)}`;
+  return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${time} of ${formatClock(report)} · ${formatSubject([report.scenario])}`;
 }
 
 /** The curve of a single run, or those of several runs behind that of the median run. */

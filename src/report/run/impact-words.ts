@@ -66,9 +66,9 @@ function formatCutOff(all: readonly Struck[]): string {
 function formatTraffic({ traffic: { before, after }, includesLater }: FaultImpact): string {
   const when = includesLater ? "after it and later faults" : "after";
   const rate = (bytes: number) => formatMetric(bytes, "B/s");
-  if (before !== null && after !== null) return `traffic ${rate(before)} before, ${rate(after)} ${when}`;
-  if (after !== null) return `traffic ${rate(after)} ${when} (no steady state before)`;
-  return before === null ? "no steady state before or after" : `traffic ${rate(before)} before (no steady state after)`;
+  if (before !== null && after !== null) return `payload ${rate(before)} before, ${rate(after)} ${when}`;
+  if (after !== null) return `payload ${rate(after)} ${when} (no steady rate before)`;
+  return before === null ? "no steady rate before or after" : `payload ${rate(before)} before (no steady rate after)`;
 }
 
 interface Outcome {
@@ -77,23 +77,23 @@ interface Outcome {
 }
 
 function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null {
-  if (isSplit) return { words: "time did not recover", isWorse: true };
+  if (isSplit) return { words: "latency did not recover", isWorse: true };
   const spreads = last.map(({ impact }) => impact.spread).filter(({ recovered }) => recovered !== null);
   if (spreads.length === 0) return null;
   const slower = spreads.filter(({ recovered }) => !recovered);
-  if (slower.length === 0) return { words: "time recovered", isWorse: false };
+  if (slower.length === 0) return { words: "latency recovered", isWorse: false };
   const { before, after } = worstBy(slower, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
   const how =
     after === null ? "versions are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
-  return { words: `time did not recover (${how})`, isWorse: true };
+  return { words: `latency did not recover (${how})`, isWorse: true };
 }
 
 function bytesOutcome(impact: FaultImpact): Outcome | null {
   const ratio = ratioOf(impact);
   if (ratio === null) return null;
   const factor = Number.isFinite(ratio) ? ` (${formatMetric(ratio, "ratio")})` : "";
-  if (ratio > bytesTolerance) return { words: `bytes did not recover${factor}`, isWorse: true };
-  return { words: ratio < 1 / bytesTolerance ? `bytes stayed lower${factor}` : "bytes recovered", isWorse: false };
+  if (ratio > bytesTolerance) return { words: `traffic stayed higher${factor}`, isWorse: true };
+  return { words: ratio < 1 / bytesTolerance ? `traffic stayed lower${factor}` : "traffic recovered", isWorse: false };
 }
 
 function ratioOf({ traffic: { before, after } }: FaultImpact): number | null {

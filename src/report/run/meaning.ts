@@ -64,7 +64,7 @@ function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
 function formatSpread(report: Report): string[] {
   const shortfall = formatShortfall(report.runs);
   // The cause of the shortfall states it, unless membership was incomplete as well.
-  if (shortfall !== null) return whyUnconverged(report)?.startsWith(shortfall) ? [] : [`${shortfall}.`];
+  if (shortfall !== null) return whyUnconverged(report)?.includes(shortfall) ? [] : [`${shortfall}.`];
   const runs = measurementsOf(report);
   const published = sumBy(runs, ({ dissemination }) => dissemination.published);
   const complete = sumBy(runs, ({ dissemination }) => dissemination.complete);

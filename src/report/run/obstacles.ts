@@ -9,49 +9,53 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
+import { nameOfSaturated } from "./unfinished.ts";
 
 /** A cause that the run gives evidence for, with the setting behind it; null without evidence. */
 type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null;
 
-/** What kept infos from reaching every node. Causes that no longer run would mend are tried first. */
+/** What kept nodes from knowing each other. Without evidence of a cause, it says what the run does show. */
 export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
-  if (!isCockroachRun(run)) return obstacleWithoutOverlay(run, scenario);
-  const obstacles: readonly Obstacle[] = [
-    noPath,
-    lastingCut,
-    slowPaths,
-    lossyPaths,
-    apartByPolicy,
-    noSentinel,
-    lateStart,
-    overload,
-    strandedByFault,
-    slowJoining,
-    lastingFault,
-    splitOverlay,
-  ];
-  for (const obstacle of obstacles) {
-    const found = obstacle(run, scenario);
-    if (found !== null) return found;
+  const found = evidentObstacle(run, scenario);
+  if (found !== null) return found;
+  const end = formatDuration(run.endTime);
+  const advice = isStillSpreading(run) ? `; ${longerRun(run, scenario)}` : "";
+  if (!isCockroachRun(run)) {
+    const deaths = run.protocol?.views?.falseDeaths ?? 0;
+    const declared = deaths === 0 ? "" : `, but live nodes had been declared dead ${countOf(deaths, "time")}`;
+    return `nothing in the network kept nodes apart at ${end}${declared || advice}`;
   }
-  const connected = `all live nodes were connected when the run ended at ${formatDuration(run.endTime)}`;
-  if (run.policy === undefined) return `${connected}; ${longerRun(run, scenario)}`;
+  const connected = `all live nodes were connected when the run ended at ${end}`;
+  if (run.policy === undefined) return connected + advice;
   const holding = `${connected}; the policy holds infos back (\`dueAt\`, \`longestWait\`), or the run needs a longer \`duration\``;
   return policyAtWork(run, scenario, false) ?? holding;
 }
 
-function obstacleWithoutOverlay(run: Measurements, scenario: ReportedScenario): string {
+/** The first cause that the run gives evidence for. Those that a longer run would not remove are tried first. */
+export function evidentObstacle(run: Measurements, scenario: ReportedScenario): string | null {
+  const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, noSentinel, lateStart, overload];
+  const obstacles: readonly Obstacle[] = isCockroachRun(run)
+    ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, splitOverlay]
+    : [lastingSplit, lossyPaths, lateStart, overload];
+  for (const obstacle of obstacles) {
+    const found = obstacle(run, scenario);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** Whether nothing is overdue, and membership was still changing when the run ended. */
+function isStillSpreading({ membership: { series }, dissemination, endTime }: Measurements): boolean {
+  return dissemination.incomplete === 0 && endTime - (series.at(-2)?.time ?? 0) < standstill;
+}
+
+function lastingSplit(run: Measurements, scenario: ReportedScenario) {
   const isCutting = ({ to, impact }: FaultMeasurement) =>
     to === null &&
     impact?.detection.severs &&
     (impact.nodes.length === 0 || scenario.faults[impact.source]?.kind === "pause");
   const cut = run.isSplit ? run.faults.find(isCutting) : undefined;
-  if (cut !== undefined) return lasted(cut, scenario);
-  for (const obstacle of [lossyPaths, lateStart, overload, lastingFault]) {
-    const found = obstacle(run, scenario);
-    if (found !== null) return found;
-  }
-  return `nothing in the network kept nodes apart at ${formatDuration(run.endTime)}; the protocol had stopped trying, or needs a longer \`duration\``;
+  return cut === undefined ? null : lasted(cut, scenario);
 }
 
 export function longerRun({ endTime }: Measurements, { duration, stop }: ReportedScenario): string {
@@ -94,8 +98,13 @@ function lastingCut({ faults }: Measurements, scenario: ReportedScenario) {
 }
 
 /** One that slows nodes or links, or sets a clock wrong. */
-function lastingFault({ faults }: Measurements, scenario: ReportedScenario) {
-  const open = faults.find(({ to, impact }) => to === null && impact?.detection.severs === false);
+function lastingFault({ faults, dissemination }: Measurements, scenario: ReportedScenario) {
+  const miss = dissemination.account?.misses[0];
+  const isInvolved = (nodes: readonly number[]) =>
+    miss === undefined || nodes.length === 0 || nodes.includes(miss.node) || nodes.includes(miss.origin);
+  const open = faults.find(
+    ({ to, impact }) => to === null && impact?.detection.severs === false && isInvolved(impact.nodes),
+  );
   return open === undefined ? null : lasted(open, scenario);
 }
 
@@ -192,14 +201,9 @@ function slowJoining(run: Measurements, scenario: ReportedScenario) {
   return `${count}${why}; set ${startTogether}, or ${longerRun(run, scenario)}`;
 }
 
-function overload({ processors, bytes, endTime }: Measurements, { network }: ReportedScenario) {
-  const busiest = processors.busy.max ?? 0;
-  if (busiest >= 0.9) return `a node's processor was busy ${formatPercent(busiest)} of the time (\`host.processing\`)`;
-  const seconds = endTime / second;
-  const isFull = (sent: number | null, bitsPerSecond: number) => 8 * (sent ?? 0) >= 0.5 * bitsPerSecond * seconds;
-  if (isFull(bytes.perNode.max, network.host.up) || isFull(bytes.perNodeDown.max, network.host.down))
-    return "a node's link was saturated (`network.host`)";
-  return null;
+export function overload({ saturated }: Measurements, scenario: ReportedScenario): string | null {
+  const worst = saturated?.[0];
+  return worst === undefined ? null : `${nameOfSaturated(worst, scenario)} was saturated`;
 }
 
 function splitOverlay(run: Measurements, scenario: ReportedScenario) {

@@ -2,9 +2,12 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf } from "../format.ts";
+import { formatSubject } from "../subject.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatClock, formatLateRuns } from "./real-time.ts";
+import { remarksOn } from "./remarks.ts";
 import { countSeeds, type Report } from "./report.ts";
+import { formatDeliveries, formatDetections } from "./unfinished.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -12,7 +15,7 @@ export type Row = readonly [label: string, text: string];
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
   const window = formatWindow(report.scenario);
-  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}`;
+  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}; ${formatSubject([report.scenario])}`;
 }
 
 /** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */
@@ -41,8 +44,17 @@ export function warningRows(report: Report): Row[] {
   return [
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
-    ...report.scenario.remarks.map((remark): Row => ["remark", remark]),
+    ...[...report.scenario.remarks, ...remarksOn(report)].map((remark): Row => ["remark", remark]),
   ];
+}
+
+/** What became of the deliveries and detections that were owed. */
+export function accountRows(report: Report): Row[] {
+  const rows = [
+    ["deliveries", formatDeliveries(report)],
+    ["detections", formatDetections(report)],
+  ] as const;
+  return rows.flatMap(([label, text]): Row[] => (text === null ? [] : [[label, text]]));
 }
 
 /** Suspicions and false deaths, of a protocol whose nodes report their views. */
@@ -54,7 +66,10 @@ export function viewRows({ runs }: Report): Row[] {
   const over = `summed over observers${runs.length > 1 ? " and seeds" : ""}`;
   const counts = `${countOf(sum("suspicions"), "suspicion")}${ofLive}, ${countOf(sum("falseDeaths"), "false death")}`;
   return [
-    ["detection", sum("suspicions") + sum("falseDeaths") === 0 ? "no suspicion, no false death" : `${counts}, ${over}`],
+    [
+      "suspicions",
+      sum("suspicions") + sum("falseDeaths") === 0 ? "no suspicion, no false death" : `${counts}, ${over}`,
+    ],
   ];
 }
 

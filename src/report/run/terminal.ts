@@ -3,8 +3,8 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
-import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, shareOf } from "../format.ts";
-import { aligned, columns, hanging, wrap } from "../text-layout.ts";
+import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
+import { aligned, columns, hanging } from "../text-layout.ts";
 import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
@@ -12,7 +12,17 @@ import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { formatLag } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
-import { faultRows, formatWindow, type Row, refusalRows, runHeading, viewRows, warningRows } from "./rows.ts";
+import {
+  accountRows,
+  faultRows,
+  formatWindow,
+  type Row,
+  refusalRows,
+  runHeading,
+  viewRows,
+  warningRows,
+} from "./rows.ts";
+import { rateWarnings } from "./unfinished.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
@@ -21,7 +31,7 @@ export function terminalSummary(report: Report, width: number): string {
   const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
   const meaning = hanging("  ", meaningOf(report).join(" "), width);
   const rows = aligned([...warningRows(report), ...expectationRows(verdicts)], width);
-  return `${[...wrap(runHeading(report), width), ...rows, ...body, "", ...meaning].join("\n")}\n`;
+  return `${[runHeading(report), ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 
 /** Rows of violated expectations, and met ones named; the others are counted. */
@@ -48,7 +58,8 @@ function expectationRows(verdicts: readonly Verdict[]): [string, string][] {
 /** Membership, when it was complete and lost, in words. */
 export function formatMembership({ membership, ...rest }: Measurements): string {
   const share = formatPercent(membershipShare({ membership, ...rest }) ?? 0);
-  const { time, changes, complete } = membership;
+  const { time, complete } = membership;
+  const changes = membership.changes.filter(({ planned }, index, all) => !planned && !all[index - 1]?.planned);
   if (time === null) {
     const best = formatPercent(membership.series.reduce((most, point) => Math.max(most, point.share), 0));
     return `never complete: ${best === share ? "" : `at best ${best}, `}${share} known at the end`;
@@ -69,7 +80,7 @@ export function noMembership({ protocol }: Measurements): string {
   return isCockroachRun({ protocol }) ? "is not known: nodes publish no descriptors" : "is not measured";
 }
 
-/** The faults, the first times that recurring ones struck, and refused values. */
+/** What is unfinished, the faults, the first times that recurring ones struck, and refused values. */
 function eventRows(report: Report): Row[] {
   const occurrences = report.runs.length > 1 ? [] : occurrenceLines(report);
   const shown = occurrences
@@ -77,7 +88,14 @@ function eventRows(report: Report): Row[] {
     .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
   const more: Row[] =
     occurrences.length > maxOccurrences ? [["", `and ${occurrences.length - maxOccurrences} more`]] : [];
-  return [...faultRows(report), ...shown, ...more, ...refusalRows(report)];
+  return [
+    ...accountRows(report),
+    ...rateWarnings(report),
+    ...faultRows(report),
+    ...shown,
+    ...more,
+    ...refusalRows(report),
+  ];
 }
 
 const maxOccurrences = 20;
@@ -116,24 +134,24 @@ function formatSettled({ settled: { time, beforeFaults }, faults }: Measurements
 function coldStart({ bytes: { coldStart } }: Measurements): string {
   if (coldStart === null) return "not over: membership was never complete";
   const { total, wire, perNode, time } = coldStart;
-  return `${formatBytes(total)} in ${formatDuration(time)}, ${formatBytes(perNode)} per node; ${formatBytes(wire)} on the wire`;
+  return `payload ${formatBytes(total)} in ${formatDuration(time)}, ${formatBytes(perNode)} per node; ${formatBytes(wire)} on the wire`;
 }
 
-function steady({ bytes: { steady }, settled }: Measurements): string {
+function steady({ bytes: { steady, unsteady } }: Measurements): string {
   if (steady === null) return "none: the run ended too early";
   const { bytesPerSecond, wireBytesPerSecond, bytesPerSecondPerNode, messagesPerSecond, from, to } = steady;
   const parts = [
-    `${formatBytes(bytesPerSecond)}/s, ${formatBytes(bytesPerSecondPerNode)}/s per node`,
+    `payload ${formatBytes(bytesPerSecond)}/s, ${formatBytes(bytesPerSecondPerNode)}/s per node`,
     `${formatBytes(wireBytesPerSecond)}/s on the wire`,
     `${formatMean(messagesPerSecond)} messages/s`,
   ];
   const span = `${formatDuration(from)} to ${formatDuration(to)}`;
-  return `${parts.join("; ")} (${settled.time === null ? "never settled; " : ""}${span})`;
+  return `${parts.join("; ")} (${unsteady ? "not steady; " : ""}${span})`;
 }
 
 function wholeRun({ bytes }: Measurements): string {
   const wire = `${formatBytes(bytes.wire.total)} on the wire`;
-  return `${formatBytes(bytes.total)} in ${countOf(bytes.messages, "message")}; ${wire}`;
+  return `payload ${formatBytes(bytes.total)} in ${countOf(bytes.messages, "message")}; ${wire}`;
 }
 
 function components(m: Measurements): string {
@@ -160,7 +178,7 @@ function ownRows({ bytes: { byKind, total }, protocol }: Measurements): Row[] {
 function perNode({ bytes: { perNode } }: Measurements): string {
   const { p50, p99, max } = perNode;
   if (p50 === null || p99 === null || max === null) return "no node";
-  return `median ${formatBytes(p50)}, p99 ${formatBytes(p99)}, max ${formatBytes(max)}`;
+  return `payload: median ${formatBytes(p50)}, p99 ${formatBytes(p99)}, max ${formatBytes(max)}`;
 }
 
 function dissemination({ dissemination: d }: Measurements): string {
@@ -171,7 +189,7 @@ function dissemination({ dissemination: d }: Measurements): string {
   const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${formatStatistic(d.t99, "p99", "ns")}`;
   const incomplete = d.incomplete > 0 ? `, ${formatCount(d.incomplete)} never did` : "";
   const reached = `${formatCount(d.complete)} of ${countOf(d.published, "version")} reached every node`;
-  return `${parts.join(", ")} (median version)${slowest}; ${reached}${incomplete}`;
+  return `${parts.join(", ")} (median update)${slowest}; ${reached}${incomplete}`;
 }
 
 function redundancy(m: Measurements): string {
@@ -197,8 +215,8 @@ function bounds({ bound }: Measurements): string {
   const time =
     stretch.p50 === null
       ? "no version reached every node"
-      : `time ${formatStatistic(stretch, "p50", "ratio")} (median version)`;
-  const bytes = overhead === null ? "no bytes due" : `bytes ${formatMetric(overhead, "ratio")}`;
+      : `time ${formatStatistic(stretch, "p50", "ratio")} (median update)`;
+  const bytes = overhead === null ? "no bytes due" : `payload ${formatMetric(overhead, "ratio")}`;
   return `${time}, ${bytes} the lower bound`;
 }
 
@@ -206,10 +224,10 @@ function replicationLines(report: Report, width: number): string[] {
   const shown = report.replications.filter(({ name }) => isKeyMetric(name, report.scenario));
   const rows = shown.map((replication) => {
     const [median, mean, , worst] = formatReplication(replication);
-    const { over, unit, label } = replication;
+    const { over, unit } = replication;
     const half =
       over === null || over.interval === null || over.censored?.includes("mean") ? 0 : over.interval[1] - over.mean;
-    return [label, median, half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`, worst];
+    return [labelOf(replication), median, half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`, worst];
   });
   const hasIntervals = shown.some(({ over }) => over !== null && over.interval !== null);
   const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);

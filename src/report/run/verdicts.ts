@@ -171,7 +171,9 @@ function formatFinding(
     return `${why}${many ? ` (${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
   const said = `${many && over !== "worst" ? `${over} ` : ""}${formatMetric(value, unit, censored)}${monthly(value)}, ${expected}`;
-  return verdict.met ? said : `${said} (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
+  const note = found.find((run) => run.expected.note !== undefined)?.expected.note;
+  const miss = verdict.met ? "" : ` (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
+  return `${said}${miss}${note === undefined ? "" : `; ${note}`}`;
 }
 
 function formatSeeds(without: readonly Found[], count: number): string {
@@ -183,7 +185,7 @@ function formatSeeds(without: readonly Found[], count: number): string {
 /** "3 % over", "236 × the limit"; in points where the metric is a percentage itself. */
 function formatMiss(verdict: BoundVerdict, value: number, unit: MetricUnit): string {
   const { bound, limit, censored } = verdict;
-  if (censored && bound === "max") return "not over when the run ended";
+  if (censored && bound === "max") return "it never finished";
   const side = bound === "max" ? "over" : "under";
   const difference = Math.abs(value - limit);
   if (unit === "share") return `${formatPercent(difference).replace(" %", "")} points ${side}`;
@@ -205,6 +207,7 @@ function formatScope({ keys, nodes, from, to }: Scope): string {
 
 /** Why a metric has no value. */
 function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Found): string {
+  if (expected.note !== undefined) return expected.note;
   const why = "why" in expected ? expected.why : "nothing";
   if (why === "ended") return `the run ended at ${formatDuration(endTime)}, before ${formatDuration(scope.from)}`;
   const table = why === "never" ? neverText : nothingText;

@@ -41,7 +41,19 @@ export function generateShape(declared: DeclaredShape, count: number, fail: Fail
     const edges = drawnEdges(shape, count, random.fork(`graph ${attempt}`));
     if (edges !== null && walkOverlay(count, edges).parts.length === 1) return { shape, edges };
   }
-  return fail(null, `none of ${maxAttempts} graphs drawn was connected; try a higher "degree" or another "seed"`);
+  // Pairing at random gets stuck in a dense graph. Its complement is sparse, and with such a degree it is connected.
+  if (shape.kind === "random" && 2 * shape.degree >= count) {
+    for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+      const absent = randomRegular(count, count - 1 - shape.degree, random.fork(`complement ${attempt}`));
+      if (absent !== null) return { shape, edges: complementOf(absent, count) };
+    }
+  }
+  return fail(null, `none of ${maxAttempts} attempts gave a connected graph; try another "seed"`);
+}
+
+function complementOf(edges: readonly Edge[], count: number): Edge[] {
+  const taken = new Set(edges.flatMap(([a, b]) => [a * count + b, b * count + a]));
+  return fullMesh(count).filter(([a, b]) => !taken.has(a * count + b));
 }
 
 function completed(declared: DeclaredShape, count: number, fail: Fail): Generated {

@@ -6,6 +6,7 @@ import type { Network } from "../../network/network.ts";
 import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
 import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocols/protocol.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { Process, type ProcessOptions } from "../process.ts";
 import type { SystemHost, SystemNode, SystemProtocol } from "../system.ts";
 import type { TracedNode } from "../traced.ts";
@@ -20,6 +21,7 @@ import type { TimerPool } from "./timers.ts";
 
 /** What the processes of a run share. */
 export interface HostedRun {
+  readonly scenario: Scenario;
   readonly protocol: SystemProtocol;
   readonly code: HostedCode;
   readonly items: ItemMaker;
@@ -204,6 +206,10 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
   get seeds(): readonly number[] {
     this.#seeds ??= this.#run.seedsOf(this.id);
     return this.#seeds;
+  }
+
+  get neighbours(): readonly number[] | undefined {
+    return this.#run.scenario.cluster.overlay === undefined ? undefined : this.seeds;
   }
 
   get site(): string {

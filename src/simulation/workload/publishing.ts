@@ -1,7 +1,7 @@
-import { meanOf } from "../../scenario/workload/volume.ts";
 import { jitterFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import { maxValueSize, type WorkloadItem } from "../../scenario/workload/settings.ts";
+import { meanOf } from "../../scenario/workload/volume.ts";
 import { draw } from "../draw.ts";
 import { filledValue } from "./filled-value.ts";
 import type { Publishers, Workload } from "./publishers.ts";

@@ -1,0 +1,51 @@
+import type { Measurements } from "../../measure/measurements.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { countOf } from "../format.ts";
+import { joinsOnly } from "../subject.ts";
+import type { Report } from "./report.ts";
+import type { ReportedScenario } from "./reported-scenario.ts";
+
+// Remarks on settings that do not do what they seem to. Unlike `scenario.remarks`, they are no part of the digest that
+// baselines hold.
+
+/** Those that the scenario and its runs give cause for. */
+export function remarksOn({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
+  const all = runs.map(({ measurements }) => measurements);
+  const isIgnored = !joinsOnly(scenario) && all.some(({ leftOverlay }) => leftOverlay);
+  const ignored = `${scenario.protocol.preset} sends to nodes that are not neighbours in \`cluster.overlay\`, so results and bounds are not those of the overlay; pick peers from \`host.neighbours\``;
+  return [
+    ...settingRemarks(scenario),
+    ...(isIgnored ? [ignored] : []),
+    ...all.flatMap((run) => formatOversized(run, scenario) ?? []).slice(0, 1),
+  ];
+}
+
+/** Those that need no run. */
+export function settingRemarks(scenario: Scenario | ReportedScenario): string[] {
+  const { protocol, workload } = scenario;
+  if (joinsOnly(scenario))
+    return [
+      `\`cluster.overlay\` only sets the join lists: with ${protocol.preset}, every node then gossips with any other`,
+    ];
+  // GreatDB's gossip is that of 2.0.
+  const releaseOf = (name: string) => (name === "greatdb" ? "cockroach-2.0" : name);
+  return workload.flatMap((item) =>
+    "use" in item && releaseOf(item.use) !== releaseOf(protocol.preset)
+      ? `the workload is that of ${item.use}, but the protocol is ${protocol.preset}; \`protocol.preset: ${item.use}\` makes them match`
+      : [],
+  );
+}
+
+/** Null unless memberlist refused to broadcast a value. */
+export function formatOversized(run: Measurements, { protocol }: ReportedScenario): string | null {
+  const count = run.protocol?.counters.find(({ name }) => name === "oversized")?.value ?? 0;
+  if (count === 0 || isCockroach(protocol) || protocol.module !== undefined) return null;
+  const room = Number(protocol.options.udpBufferSize);
+  const ofPackets =
+    room > 65_535
+      ? "a broadcast holds less than 64 KiB"
+      : `a value must fit into \`protocol.udpBufferSize\` (${room} B) with its headers`;
+  const limit = protocol.options.delegate === "serf" ? "Serf allows 512 B for an event, with its name" : ofPackets;
+  return `${countOf(count, "value was", "values were")} too large to broadcast: ${limit}`;
+}

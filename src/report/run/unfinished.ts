@@ -1,0 +1,80 @@
+import { sumBy } from "../../kernel/sum.ts";
+import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
+import type { Account } from "../../measure/account.ts";
+import type { Saturation } from "../../measure/saturation.ts";
+import { formatUnsteady } from "../../measure/steady.ts";
+import type { Report } from "./report.ts";
+import type { ReportedScenario } from "./reported-scenario.ts";
+
+/** `1,200 done (3 late), 40 under way, 5 missed; deadline 2 s`, over all seeds. Null where nothing was owed. */
+export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null {
+  const accounts = runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []);
+  const [late = 0, outranked = 0, excused = 0] = (["late", "outranked", "excused"] as const).map((name) =>
+    sumBy(accounts, (account) => account[name]),
+  );
+  const excuses = [
+    ...(excused > outranked ? ["the node went down"] : []),
+    ...(outranked > 0 ? ["another value won"] : []),
+  ];
+  const text = formatAccounts(accounts, excuses.join(", or "));
+  return text === null || late === 0 ? text : `${text}, ${formatCount(late)} arrived after it`;
+}
+
+/** The same for outages and returns. */
+export function formatDetections({ runs }: Pick<Report, "runs">): string | null {
+  return formatAccounts(
+    runs.flatMap(({ measurements }) => measurements.detection.account ?? []),
+    "over before the deadline",
+  );
+}
+
+function formatAccounts(accounts: readonly Account[], excuse: string): string | null {
+  const total = (name: keyof Account) => sumBy(accounts, (account) => account[name]);
+  if (total("owed") === 0) return null;
+  const states = [
+    ["underWay", "under way"],
+    ["missed", "missed"],
+    ["excused", `excused (${excuse})`],
+  ] as const;
+  const others = states.flatMap(([name, words]) => (total(name) === 0 ? [] : `${formatCount(total(name))} ${words}`));
+  const done = `${formatCount(total("done"))} of ${formatCount(total("owed"))} done`;
+  return `${[done, ...others].join(", ")}; deadline ${formatDuration(accounts[0]?.deadline ?? 0)}`;
+}
+
+/** What makes the rates of a report doubtful, with a label for each. */
+export function rateWarnings({ runs, scenario }: Pick<Report, "runs" | "scenario">): [label: string, text: string][] {
+  const all = runs.map(({ measurements }) => measurements);
+  const saturated = all.find((run) => run.saturated?.length)?.saturated ?? [];
+  const worst = (of: "unsteady" | "unsteadyBeforeFaults") =>
+    all.flatMap(({ bytes }) => bytes[of] ?? []).sort((a, b) => (b.needs ?? 0) - (a.needs ?? 0))[0];
+  const [after, before] = [worst("unsteady"), worst("unsteadyBeforeFaults")];
+  const warnings = saturated.map((one): [string, string] => ["saturated", formatSaturation(one, scenario)]);
+  if (after !== undefined && !saturated[0]?.atEnd)
+    warnings.push([
+      "not steady",
+      formatUnsteady(after, scenario, scenario.measure.to === undefined ? "run" : "window"),
+    ]);
+  else if (before !== undefined && all[0]?.faults[0]?.from)
+    warnings.push(["not steady", `before the fault, ${formatUnsteady(before, scenario, "fault")}`]);
+  return warnings;
+}
+
+export function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
+  const { count, busyFor, atEnd, queuedBytes } = saturation;
+  const others = count > 1 ? `, and ${formatCount(count - 1)} more` : "";
+  const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} of wire bytes still queued at the end` : "";
+  return `${nameOfSaturated(saturation, scenario)}, busy for ${formatDuration(busyFor)} without a pause${others}${queued}`;
+}
+
+/** The link or processor, with the setting that sizes it. */
+export function nameOfSaturated({ kind, ends }: Saturation, { network, groupHosts, faults }: ReportedScenario): string {
+  if (kind === "degraded") return "a degraded link (`rate` in `faults`)";
+  if (kind === "link")
+    return `the link from ${ends.map((site) => network.sites[site]).join(" to ")} (\`network.links\` or \`network.sites\`)`;
+  const settings = [
+    { processor: "`host.processing`", uplink: "`network.host.up`", downlink: "`network.host.down`" }[kind],
+    ...(groupHosts === undefined ? [] : ["its group's `host`"]),
+    ...(kind === "processor" && faults.some((fault) => fault.kind === "slow") ? ["a `slow` fault"] : []),
+  ];
+  return `the ${kind} of node ${ends[0]} (${settings.join(" or ")})`;
+}

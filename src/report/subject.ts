@@ -1,0 +1,51 @@
+import { shippedIn } from "../scenario/protocol/registry.ts";
+import { isCockroach } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import type { ReportedScenario } from "./run/reported-scenario.ts";
+import { visibleLine } from "./safe-text.ts";
+
+type Simulated = Scenario | ReportedScenario;
+
+/**
+ * What was simulated: `cockroach-25.4, regional policy, self-organizing`. Where several scenarios differ, their values
+ * stand side by side: `consul-lan / dskit, no overlay`.
+ */
+export function formatSubject(scenarios: readonly Simulated[]): string {
+  const aspects = [releasesOf, policiesOf, overlayOf].map((of) => [...new Set(scenarios.flatMap(of))]);
+  const [releases, policies, overlays] = aspects.map((values) =>
+    [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
+  );
+  return visibleLine([releases, policies && `${policies} policy`, overlays].filter(Boolean).join(", "));
+}
+
+const maxValues = 4;
+
+function releasesOf({ protocol, groupReleases, faults }: Simulated): string[] {
+  if (!isCockroach(protocol)) {
+    const { preset, module, options } = protocol;
+    return [module === undefined && options.release !== undefined ? `${preset} (${options.release})` : preset];
+  }
+  const upgrades = faults.flatMap((fault) => (fault.kind === "upgrade" ? fault.to : []));
+  return [protocol.preset, ...groupReleases.map((group) => group.protocol.preset), ...upgrades];
+}
+
+/** A fixed overlay takes the place of a policy. */
+function policiesOf({ protocol, groupReleases, faults, cluster }: Simulated): string[] {
+  if (!isCockroach(protocol) || cluster.overlay !== undefined) return [];
+  const upgrades = faults.flatMap((fault) => (fault.kind === "upgrade" ? (fault.policy ?? []) : []));
+  return [
+    ...[protocol, ...groupReleases.map((group) => group.protocol)].map(({ policy }) => policy ?? "shipped"),
+    ...upgrades,
+  ];
+}
+
+function overlayOf(scenario: Simulated): string[] {
+  const kind = scenario.cluster.overlay?.shape.kind;
+  if (kind === undefined) return [isCockroach(scenario.protocol) ? "self-organizing" : "no overlay"];
+  return [`${kind === "file" ? "overlay from a file" : `${kind} overlay`}${joinsOnly(scenario) ? " for joins" : ""}`];
+}
+
+/** Whether the protocol is known to use a fixed overlay only for its join lists. */
+export function joinsOnly(scenario: Simulated): boolean {
+  return scenario.cluster.overlay !== undefined && !isCockroach(scenario.protocol) && shippedIn(scenario) !== undefined;
+}
