@@ -24,13 +24,15 @@ export function comparisonPicture(a: Report, b: Report, names: { readonly a: str
   ];
   const span = formatMeasuredSpan(a.scenario, b.scenario);
   const [ofA, ofB] = [runConditions(a), runConditions(b)];
+  const panels = [membershipPanel(sides), disseminationPanel(sides), ratePanel(sides), componentPanel(sides, span)].filter(
+    ({ curves }) => curves.some(({ points }) => points.length > 0));
   return {
     file: "comparison",
     title: "membership, dissemination and bytes of both",
     heading,
-    notes: [ofA === ofB ? ofA : `${ofA}  /  ${ofB}`],
-    panels: [membershipPanel(sides), disseminationPanel(sides), ratePanel(sides), componentPanel(sides, span)],
-    columns: 2,
+    notes: [...new Set([ofA, ofB])],
+    panels,
+    columns: panels.length === 4 ? 2 : panels.length,
   };
 }
 
@@ -123,7 +125,7 @@ function componentPanel(sides: readonly Side[], span: string): Panel {
     return { label, points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })), kind: "bars", look, width: 0 };
   });
   return {
-    title: "what the bytes are for",
+    title: "what the wire bytes are for",
     x: namesAxis(
       "",
       parts.map(({ name }) => name),

@@ -4,7 +4,7 @@ import { faultBands } from "../run/chart-parts.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
 import { convergencePicture } from "./chart-convergence.ts";
-import { type ComparedReports, comparisonName, formatSeeds } from "./comparison-report.ts";
+import { type ComparedReports, comparisonName, formatConditions } from "./comparison-report.ts";
 import { meanValueOf } from "./mean-value.ts";
 
 /** The convergence curves of all sides in one picture. */
@@ -23,7 +23,7 @@ export function sidesPicture(compared: ComparedReports): Picture | null {
   const faults = faultBands(runs);
   return convergencePicture(series, {
     heading: visibleLine(comparisonName(compared), 80),
-    notes: [`${sizes.join(", ")} nodes · ${formatSeeds(compared.table)}`],
+    notes: [`${sizes.join(", ")} nodes · ${formatConditions(compared.table)}`],
     faults: faults.map(({ from, to }, index) => ({
       from,
       to: endsAlike(to) ? to : from,

@@ -1,3 +1,5 @@
+import { formatRanking } from "./ranking.ts";
+import { formatSubject } from "../subject.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { renamedInComparison } from "../../scenario/compat/old-names.ts";
 import { withOldNames } from "../../scenario/compat/renamed.ts";
@@ -15,7 +17,7 @@ import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
 import type { SettingsDifference } from "./settings-difference.ts";
-import { figuresNote, formatRanking, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
+import { figuresNote, formatCaveats, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
 
 /** Two to eight reports, and how they differ. */
 export interface ComparedReports {
@@ -43,8 +45,10 @@ export function comparisonName({ table: { sides } }: ComparedReports): string {
   return sides.map(({ name }) => name).join(sides.length === 2 ? " → " : ", ");
 }
 
-export function formatSeeds({ seeds }: SideBySide): string {
-  return seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed");
+/** The seeds, and what was simulated. */
+export function formatConditions({ seeds, sides }: SideBySide): string {
+  const subject = formatSubject(sides.map(({ report }) => report.scenario));
+  return `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}; ${subject}`;
 }
 
 /** The answer, in a line or a few. */
@@ -52,36 +56,31 @@ export function verdictLines(compared: ComparedReports): string[] {
   if (compared.pairs.every(({ comparison }) => comparison.verdict === "same")) {
     return ["nothing differs: all runs are the same, event by event"];
   }
-  const pair = onlyPair(compared);
-  return pair === null ? formatRanking(compared.table) : [formatChange(pair.comparison)];
+  return formatRanking(compared.table);
 }
 
-/** `formatWarnings`, without what the verdict has said. */
-export function warningLines(compared: ComparedReports): string[] {
-  const verdict = verdictLines(compared).join();
-  const name = onlyPair(compared)?.after.name;
-  const isSaid = (line: string) => line.startsWith(`${name} delivered less`) && verdict.includes("delivered less");
-  return formatWarnings(compared.table).filter((line) => !isSaid(line));
+/** What a reader must know beside the verdict. */
+export function warningLines({ table }: ComparedReports): string[] {
+  return [...formatWarnings(table), ...formatCaveats(table)];
 }
 
 /**
  * Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files
- * are; null for nowhere.
+ * are; null for nowhere. `verbose` adds the metrics and the first event in which two sides differ.
  */
-export function comparisonText(compared: ComparedReports, folder: string | null, width: number): string {
+export function comparisonText(compared: ComparedReports, folder: string | null, width: number, verbose = false): string {
   const { table } = compared;
   const pair = onlyPair(compared);
   const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
   const answer = [...verdictLines(compared), ...warningLines(compared)];
   const blocks = [
     [
-      visibleLine(`${comparisonName(compared)}: ${formatSeeds(table)}`),
+      visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`),
       ...answer.flatMap((line) => hanging("  ", line, width)),
     ],
     indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
     billLines(table).flatMap((line) => hanging("  ", line, width)),
-    indented(pair === null ? [] : differenceLines(pair)),
-    indented(folder === null ? [] : [`comparison: ${folder}`]),
+    indented(pair === null ? [] : differenceLines(pair, verbose)).concat(folder === null ? [] : `  comparison: ${folder}`),
   ];
   const filled = blocks.filter(({ length }) => length > 0);
   return `${filled.map((lines) => lines.join("\n")).join("\n\n")}\n`;
@@ -94,16 +93,14 @@ function figureRows({ columns, sides }: SideBySide): string[][] {
   ];
 }
 
-function differenceLines({ comparison, divergence, settings }: ComparedPair): string[] {
+function differenceLines({ comparison, divergence, settings }: ComparedPair, verbose: boolean): string[] {
+  const maxSettings = verbose ? 20 : 3;
   return [
     ...settings.slice(0, maxSettings).map(({ path, before, after }) => `${path}: ${before} → ${after}`),
     ...(settings.length > maxSettings ? [`and ${countOf(settings.length - maxSettings, "more setting")}`] : []),
-    ...(comparison.verdict === "same" ? [] : comparisonLines(comparison, divergence)),
+    ...(comparison.verdict === "same" || !verbose ? [] : comparisonLines(comparison, divergence)),
   ];
 }
-
-/** Settings shown where there is no room for all. */
-const maxSettings = 8;
 
 /**
  * `comparison.json`. Of two sides: the fields of `check`'s json reporter, with the settings that differ. Of more: a
@@ -118,14 +115,15 @@ export function comparisonJson(compared: ComparedReports): string {
     censored: columns.filter((_, column) => figures[column]?.isCensored).map(({ metric }) => metric),
     deliveredLess: loss,
   }));
+  const ranking = formatRanking(compared.table);
   const pair = onlyPair(compared);
   if (pair !== null)
     return writeJson({
       format: "gossipsim-comparison/1",
       ...withOldNames(pairFields(pair), renamedInComparison),
+      ranking,
       sides,
     });
-  const ranking = formatRanking(compared.table);
   return writeJson({
     format: "gossipsim-comparisons/1",
     seeds,
@@ -155,7 +153,7 @@ export function comparisonSummary(
   const [head = [], ...rows] = figureRows(table).map((row) => row.map(plain));
   const pair = onlyPair(compared);
   const blocks = [
-    `# ${plain(comparisonName(compared))}: ${formatSeeds(table)}`,
+    `# ${plain(comparisonName(compared))}: ${plain(formatConditions(table))}`,
     [...verdictLines(compared), ...warningLines(compared)].map((line) => `- ${plain(line)}`).join("\n"),
     markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
     figuresNote(table),

@@ -54,10 +54,13 @@ export interface Change {
   /** Whether that side's value is censored for any seed: the true value is larger. */
   readonly censored: { readonly before: boolean; readonly after: boolean };
   readonly isTolerated: boolean;
+  /** Set by the `compare` command where several seeds do not show the difference. */
+  readonly isWithinNoise?: boolean;
 }
 
 /** The seeds differ so much that the mean difference may as well be none; few seeds have to agree. */
-export function isUnclear({ interval, pairs }: Pick<Change, "interval" | "pairs">): boolean {
+export function isUnclear({ interval, pairs, isWithinNoise }: Pick<Change, "interval" | "pairs" | "isWithinNoise">): boolean {
+  if (isWithinNoise) return true;
   if (interval !== null) return interval[0] <= 0 && interval[1] >= 0;
   const differences = pairs.map(({ before, after }) => (before === null || after === null ? 0 : after - before));
   return differences.some((difference) => difference < 0) && differences.some((difference) => difference > 0);

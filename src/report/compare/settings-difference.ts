@@ -1,3 +1,5 @@
+import { formatShape } from "../../scenario/overlay/overlay-words.ts";
+import { fnv1a } from "../fnv.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
@@ -17,7 +19,7 @@ export interface SettingsDifference {
 /** The settings that decide how a run goes and are not the same in both. */
 export function settingsDifferences(before: ReportedScenario, after: ReportedScenario): SettingsDifference[] {
   const isSameProtocol = familyOf(before) === familyOf(after);
-  const leaves = (one: ReportedScenario) => leavesOf({ ...one, protocol: asWritten(one, isSameProtocol) });
+  const leaves = (one: ReportedScenario) => leavesOf({ ...one, cluster: withOverlayNamed(one), protocol: asWritten(one, isSameProtocol) });
   const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => !decidesNothing.test(path));
   return paths
@@ -26,7 +28,16 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
 }
 
 function familyOf(scenario: ReportedScenario): string {
-  return shippedIn(scenario)?.protocol.name ?? "module";
+  return shippedIn(scenario)?.protocol.name ?? scenario.protocol.preset;
+}
+
+/** An overlay is one setting, however many connections it has. */
+function withOverlayNamed({ cluster }: ReportedScenario): object {
+  const { overlay } = cluster;
+  if (overlay === undefined) return { ...cluster, overlay: "not fixed" };
+  const digest = overlay.shape.kind === "file" ? ` (${fnv1a(overlay.connections.join())})` : "";
+  const links = "links" in overlay.shape ? `, ${overlay.shape.links} links` : "";
+  return { ...cluster, overlay: formatShape(overlay.shape) + links + digest };
 }
 
 /**
@@ -34,7 +45,7 @@ function familyOf(scenario: ReportedScenario): string {
  */
 function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object {
   const { preset } = protocol;
-  if (!withOptions) return { preset };
+  if (!withOptions) return "module" in protocol ? { module: preset } : { preset };
   if (isCockroach(protocol)) return { policy: "shipped", ...protocol };
   return protocol.module === undefined ? { preset, ...protocol.options } : protocol;
 }

@@ -1,6 +1,6 @@
-import { formatPercent } from "../../kernel/units.ts";
+import { remarksOn } from "../run/remarks.ts";
+import { rateWarnings } from "../run/unfinished.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
@@ -40,8 +40,10 @@ const sideColumns: readonly SideColumn[] = [
   { title: "all reached", metric: "dissemination.t100.p50" },
   { title: "bound", metric: "bound.time" },
   { title: "delivered", metric: "dissemination.delivered" },
-  { title: "bytes", metric: "bytes.total" },
-  { title: "steady/node", metric: "steady.bytesPerSecondPerNode" },
+  { title: "death noticed", metric: "detection.dead.max" },
+  { title: "payload", metric: "bytes.total" },
+  { title: "wire", metric: "bytes.wire" },
+  { title: "payload/node", metric: "steady.bytesPerSecondPerNode" },
 ];
 
 export function sideBySide(named: readonly NamedReport[]): SideBySide {
@@ -69,64 +71,6 @@ export function commonSeeds([first = [], ...others]: readonly (readonly number[]
   return first.filter((seed) => others.every((seeds) => seeds.includes(seed)));
 }
 
-/** What the winner of a metric is called. */
-const contests = [
-  { metric: "membership.time", title: "fastest membership" },
-  { metric: "dissemination.t99.p50", title: "fastest dissemination" },
-  { metric: "bytes.total", title: "fewest bytes" },
-] as const;
-
-/**
- * The sides with the lowest value of a metric, if another has a higher one. A side that delivered less, or has a
- * censored value, does not compete.
- */
-export function winnersOf({ columns, sides }: SideBySide, metric: string): SideFigures[] {
-  const column = columns.findIndex((column) => column.metric === metric);
-  if (column < 0 || metricNamed(metric).worse !== "higher") return [];
-  const exact = ({ loss, figures }: SideFigures) =>
-    loss !== null || figures[column]?.isCensored ? null : figures[column]?.value;
-  const lowest = Math.min(...sides.flatMap((side) => exact(side) ?? []));
-  const winners = sides.filter((side) => exact(side) === lowest);
-  const isBeaten = (side: SideFigures) => (side.figures[column]?.value ?? Number.POSITIVE_INFINITY) > lowest;
-  return sides.some(isBeaten) ? winners : [];
-}
-
-/**
- * `fewest bytes: tree, 1.2 MiB (ring +40 %)`, for each contest that has a winner; then which winners had less to
- * deliver.
- */
-export function formatRanking(table: SideBySide): string[] {
-  const results = contests.flatMap((contest) => resultOf(table, contest) ?? []);
-  return [...results.map(({ words }) => words), ...new Set(results.flatMap(({ caveat }) => caveat ?? []))];
-}
-
-function resultOf(table: SideBySide, { metric, title }: (typeof contests)[number]) {
-  const column = table.columns.findIndex((column) => column.metric === metric);
-  const winners = winnersOf(table, metric);
-  const [first] = winners;
-  if (first === undefined) return null;
-  const costOf = ({ figures }: SideFigures) => figures[column]?.value ?? Number.NaN;
-  const others = table.sides.filter((side) => side.loss === null && costOf(side) > costOf(first));
-  const behind = others
-    .toSorted((a, b) => costOf(a) - costOf(b))
-    .map((side) => `${side.name} ${formatLead(costOf(side) / costOf(first), side.figures[column]?.isCensored)}`);
-  const against = behind.length === 0 || costOf(first) === 0 ? "" : ` (${behind.join(", ")})`;
-  const isUndercut = table.sides.some((side) => side.loss !== null && costOf(side) < costOf(first));
-  const names = winners.map(({ name }) => name).join(" and ");
-  const caveats = others.flatMap(({ name, runs }) => {
-    const gap = deliveryGapOf(first.runs, runs);
-    return gap === null ? [] : [`but ${first.name} delivered less than ${name}: ${gap.words}`];
-  });
-  return {
-    words: `${title}${isUndercut ? " without delivering less" : ""}: ${names}, ${first.figures[column]?.words}${against}`,
-    caveat: caveats[0],
-  };
-}
-
-function formatLead(factor: number, isCensored = false): string {
-  return factor < 2 && !isCensored ? `+${formatPercent(factor - 1)}` : formatMetric(factor, "ratio", isCensored);
-}
-
 /** What is wrong with each side: what it did not deliver, and the expectations that it violates. */
 export function formatWarnings({ sides }: SideBySide): string[] {
   return sides.flatMap(({ name, runs, loss, report }) => {
@@ -140,8 +84,21 @@ export function formatWarnings({ sides }: SideBySide): string[] {
   });
 }
 
+/** Remarks on the settings of any side, and doubts about its rates: each once. */
+export function formatCaveats({ sides }: SideBySide): string[] {
+  const needs = ({ runs }: SideFigures) => Math.max(...runs.map(({ metrics }) => metrics["steady.needs"] ?? 1));
+  const ofRates = sides
+    .toSorted((a, b) => needs(b) - needs(a))
+    .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
+    .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
+  return [
+    ...new Set(sides.flatMap(({ report }) => remarksOn(report))),
+    ...ofRates.map(({ name, label, text }) => `${name} is ${label}: ${text}`),
+  ];
+}
+
 /** What the figures are, for a reader who sees only their titles. */
 export function figuresNote({ seeds, sides }: SideBySide): string {
   const span = formatMeasuredSpan(...sides.map(({ report }) => report.scenario));
-  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median version; bytes are payload bytes (${span}).`;
+  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median update. Payload and wire are bytes in all (${span}); payload/node is the steady rate.`;
 }

@@ -1,3 +1,4 @@
+import { winnersOf } from "../compare/ranking.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Picture } from "../charts/picture.ts";
 import { categoryLooks } from "../charts/style.ts";
@@ -7,12 +8,12 @@ import {
   type ComparedPair,
   type ComparedReports,
   comparisonName,
-  formatSeeds,
+  formatConditions,
   onlyPair,
   verdictLines,
   warningLines,
 } from "../compare/comparison-report.ts";
-import { figuresNote, type SideBySide, winnersOf } from "../compare/sides.ts";
+import { figuresNote, type SideBySide } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { changeTables } from "./change-table.ts";
@@ -50,7 +51,7 @@ export function comparePage(
     data: new Map([...runs, ...curves.data]),
     body: html`
 <header class="intro">
-<h1>${comparisonName(compared)} <small>${formatSeeds(table)}</small></h1>
+<h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
 <div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
 ${warningLines(compared).map((line) => html`<p class="warning">${withUnitsTied(line)}</p>`)}
 </header>

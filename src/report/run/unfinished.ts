@@ -42,7 +42,7 @@ function formatAccounts(accounts: readonly Account[], excuse: string): string | 
 }
 
 /** What makes the rates of a report doubtful, with a label for each. */
-export function rateWarnings({ runs, scenario }: Pick<Report, "runs" | "scenario">): [label: string, text: string][] {
+export function rateWarnings({ runs, scenario }: Pick<Report, "runs" | "scenario">, which: "all" | "at the end" = "all"): [label: string, text: string][] {
   const all = runs.map(({ measurements }) => measurements);
   const saturated = all.find((run) => run.saturated?.length)?.saturated ?? [];
   const worst = (of: "unsteady" | "unsteadyBeforeFaults") =>
@@ -54,7 +54,7 @@ export function rateWarnings({ runs, scenario }: Pick<Report, "runs" | "scenario
       "not steady",
       formatUnsteady(after, scenario, scenario.measure.to === undefined ? "run" : "window"),
     ]);
-  else if (before !== undefined && all[0]?.faults[0]?.from)
+  else if (which === "all" && before !== undefined && all[0]?.faults[0]?.from)
     warnings.push(["not steady", `before the fault, ${formatUnsteady(before, scenario, "fault")}`]);
   return warnings;
 }

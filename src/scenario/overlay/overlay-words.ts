@@ -6,7 +6,7 @@ export function formatOverlay({ shape, connections: { length } }: FixedOverlay):
   return `fixed overlay: ${formatShape(shape)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}`;
 }
 
-function formatShape(shape: OverlayShape): string {
+export function formatShape(shape: OverlayShape): string {
   switch (shape.kind) {
     case "tree":
       return `tree with fan-out ${shape.children}`;

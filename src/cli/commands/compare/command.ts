@@ -34,6 +34,7 @@ export const compare: Command = {
     ...chartOptions,
     "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
     yes: yesOption,
+    verbose: { type: "boolean", describe: "Also print the metrics and the first event in which two sides differ" },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
@@ -84,6 +85,7 @@ function readRequest(given: Arguments): CompareRequest {
     charts: readCharts(given),
     html: !given.flag("no-html"),
     quiet: given.flag("quiet"),
+    verbose: given.flag("verbose"),
     yes: given.flag("yes"),
     jobs: isReal ? 1 : readJobs(jobs),
     isReal,

@@ -1,3 +1,4 @@
+import { withoutNoise } from "../../../report/compare/ranking.ts";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { compareRecords } from "../../../report/compare/comparison.ts";
@@ -23,6 +24,7 @@ export interface CompareRequest extends ComparisonOutput {
   readonly out: string | null;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly verbose: boolean;
   /** Start even runs that need several times the machine's memory. */
   readonly yes: boolean;
   /** Parallel runs; null: one per core. */
@@ -42,22 +44,22 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   // Failed runs, which have been reported, may have taken the last common seed.
   if (table.seeds.length === 0) return code;
   const [first, ...later] = table.sides;
-  const pairs = later.map((side) => pairOf(assertDefined(first), side));
+  const pairs = later.map((side) => pairOf(assertDefined(first), side, table.sides.length));
   // Real-time runs are not reproducible.
   const isLocated = pairs.length === 1 && !request.isReal;
   const compared = { table, pairs: isLocated ? [await located(assertDefined(pairs[0]), sides, simulator)] : pairs };
   if (folder !== null) await writeComparison(compared, { folder, recordings, sides }, request, io);
   if (json) io.out(comparisonJson(compared));
-  else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth())));
+  else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth(), request.verbose)));
   return code;
 }
 
-function pairOf(before: SideFigures, after: SideFigures): ComparedPair {
+function pairOf(before: SideFigures, after: SideFigures, sides: number): ComparedPair {
   const record = ({ report, runs }: SideFigures) => recordOf({ ...report, runs });
   return {
     before,
     after,
-    comparison: compareRecords(record(before), record(after)),
+    comparison: withoutNoise(compareRecords(record(before), record(after)), sides),
     divergence: null,
     settings: settingsDifferences(before.report.scenario, after.report.scenario),
   };

@@ -55,7 +55,7 @@ function listedSides({ files, overrides, both, seeds }: SidesRequest, source: So
   const sides = (files.length === 1 ? [...files, ...files] : files).map((file, index) =>
     readSide(file, index === 0 ? both : [...both, ...overrides], seeds, source),
   );
-  const changed = overrides.length === 0 ? "real" : overrides.join(", ");
+  const changed = overrides.length === 0 ? "real" : overrides.map(shortSetting).join(", ");
   const namings: ((side: ComparedSide, index: number) => string)[] = [
     ({ name }) => name,
     ({ file }) => file,
@@ -72,7 +72,7 @@ function variantsOf(file: string, request: SidesRequest, source: Source): Compar
     throw new UserError(`${file}: --vary applies to scenarios, and this is a report`);
   }
   const variants =
-    vary?.values.map((value) => ({ name: value, settings: [`${vary.path}=${value}`] })) ??
+    vary?.values.map((value) => ({ name: shortSetting(`${vary.path}=${value}`), settings: [`${vary.path}=${value}`] })) ??
     sweepPoints(readSide(file, both, seeds, source));
   return variants.map(({ name, settings }) => ({ ...readSide(file, [...both, ...settings], seeds, source), name }));
 }
@@ -90,7 +90,16 @@ function sweepPoints(side: ComparedSide): { name: string; settings: string[] }[]
       `${side.file}: compare takes a sweep of 2 to ${maxLines} points, found ${points.length}; "gossipsim sweep" takes any number`,
     );
   }
-  return points.map((levels, point) => ({ name: levelsLabel(study.sweep, levels), settings: study.settingsAt(point) }));
+  return points.map((levels, point) => {
+    const settings = study.settingsAt(point);
+    const isPlain = settings.length === levels.length;
+    return { name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels), settings };
+  });
+}
+
+/** `retransmitMult=3` for `protocol.retransmitMult=3`. An index keeps the name before it. */
+function shortSetting(setting: string): string {
+  return setting.replace(/^[^=]*\.(?=[A-Za-z][^=]*=)/, "");
 }
 
 /** Reads a report (its folder, or a `.json` file) or a scenario file. */

@@ -1,3 +1,5 @@
+import { formatSubject } from "../../../report/subject.ts";
+import { settingRemarks } from "../../../report/run/remarks.ts";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { renderPage } from "../../../report/html/page.ts";
@@ -99,13 +101,16 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
     }
     return [];
   });
+  const kinds = kindsOfPoints(study);
   return {
     name: scenario.name,
+    subject: formatSubject(kinds),
+    remarks: [...new Set(kinds.flatMap(settingRemarks))].slice(0, 2),
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),
     points,
     seeds,
-    metrics: sweep.metrics ?? usualMetrics(scenario),
+    metrics: sweep.metrics ?? usualMetrics(kinds),
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
         const run = finished(assertDefined(runs[index * points.length + point]));
@@ -132,6 +137,20 @@ function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
 }
 
 /** Most studies ask for time against bytes. */
-function usualMetrics({ cluster }: Scenario): MetricName[] {
-  return [cluster.descriptors ? "membership.time" : "dissemination.t99.p99", "bytes.total"];
+function usualMetrics(kinds: readonly Scenario[]): MetricName[] {
+  const hasMembership = kinds.every(({ cluster }) => cluster.descriptors);
+  // Protocols differ in what they add to their payload.
+  const isOneProtocol = new Set(kinds.map(({ protocol }) => protocol.preset)).size === 1;
+  return [hasMembership ? "membership.time" : "dissemination.t99.p99", isOneProtocol ? "bytes.total" : "bytes.wire"];
+}
+
+/** The scenario of one point for each combination of protocol, policy and overlay. */
+function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"]): Scenario[] {
+  const isOfKind = (setting: string) => /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind)?)=/.test(setting);
+  const firsts = new Map<string, number>();
+  for (const point of sweep.points.keys()) {
+    const kind = settingsAt(point).filter(isOfKind).join();
+    if (!firsts.has(kind)) firsts.set(kind, point);
+  }
+  return [...firsts.values()].map(scenarioAt);
 }

@@ -1,3 +1,5 @@
+import { evidenceOn } from "./differences.ts";
+import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -22,6 +24,10 @@ export interface BestOfGroup {
   /** The best that meets `expect`; where none does, the one that misses it by least. */
   readonly point: number;
   readonly meets: boolean;
+  /** Other points that meet `expect`, and that the seeds do not show to be worse. */
+  readonly ties: readonly number[];
+  /** How many seeds might decide all ties; null without ties, or if a thousand would not. */
+  readonly seedsToDecide: number | null;
   /** As `--set` takes them. */
   readonly settings: readonly string[];
 }
@@ -38,7 +44,7 @@ export function bestOf({ sweep, points }: SweepStatistics): Best | null {
     objective: objectives[0] ?? null,
     groups: groups.map(({ levels, points }) => {
       const best = bestAmong(points, objectives);
-      return { levels, point: best.point, meets: meetsExpect(best) === true, settings: settingsOf(sweep, best) };
+      return { levels, point: best.point, ...tiesOf(best, points, objectives), meets: meetsExpect(best) === true, settings: settingsOf(sweep, best) };
     }),
   };
 }
@@ -66,6 +72,19 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
   return assertDefined(ranked[0]).point;
 }
 
+function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
+  const tests = (points.length * (points.length - 1)) / 2;
+  const ties = withoutLosers(points).filter((point) => point !== best && meetsExpect(point)).flatMap((point) => {
+    const deciding = objectives.find((name) => exactMean(metricAt(point, name)) !== exactMean(metricAt(best, name)));
+    if (deciding === undefined) return { point: point.point, seeds: null };
+    const { isShown, seeds } = evidenceOn(deciding, point, best, tests);
+    return isShown ? [] : { point: point.point, seeds };
+  });
+  const counts = ties.flatMap(({ seeds }) => seeds ?? []);
+  const isDecidable = ties.length > 0 && counts.length === ties.length;
+  return { ties: ties.map(({ point }) => point), seedsToDecide: isDecidable ? Math.max(...counts) : null };
+}
+
 function settingsOf({ axes }: SweepResult, { levels }: PointStatistics): string[] {
   return axes.flatMap(({ paths, levels: all }, axis) =>
     paths.map((path, column) => `${path}=${all[levels[axis] ?? 0]?.values[column]}`),
@@ -83,7 +102,7 @@ export type SetLine = (settings: readonly string[]) => string;
 
 /** How many points meet `expect`, then the best of each group. */
 export function formatBest({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
-  const lines = groups.slice(0, maxGroups).map(({ levels, point: number, meets, settings }): BestLine => {
+  const lines = groups.slice(0, maxGroups).map(({ levels, point: number, meets, settings, ties, seedsToDecide }): BestLine => {
     const point = assertDefined(points[number]);
     const environment = formatSomeLevels(sweep, levels);
     const where = environment === "" ? "" : ` with ${environment}`;
@@ -91,7 +110,10 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
     const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
     if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
     const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
-    return { words: `best${where}: ${name}${value}${less}`, settings };
+    if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
+    const others = countOf(ties.length, "other point");
+    const doubt = sweep.seeds.length === 1 ? `one seed cannot rank it against ${others}` : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
+    return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
   });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
   const more = groups.length > maxGroups ? [`and ${groups.length - maxGroups} more in sweep.json`] : [];

@@ -12,10 +12,10 @@ export function sweepHeading({ sweep }: SweepStatistics, shows: string): string 
 
 /** How many seeds, the remarks, and what did not finish: in as few lines as they fit into, longer ones cut. */
 export function sweepNotes(statistics: SweepStatistics, remarks: readonly (string | null)[]): string[] {
-  const { seeds } = statistics.sweep;
+  const { seeds, subject = null } = statistics.sweep;
   const perPoint = seeds.length === 1 ? `seed ${seeds[0]}` : `mean of ${seeds.length} seeds`;
   const lines: string[] = [];
-  for (const remark of [perPoint, ...remarks, formatIncomplete({ runs: runCounts(statistics) })]) {
+  for (const remark of [perPoint, subject, ...remarks, formatIncomplete({ runs: runCounts(statistics) })]) {
     if (remark === null) continue;
     const text = shortened(remark, maxChars);
     const joined = `${lines.at(-1) ?? ""}${lines.length === 0 ? "" : " · "}${text}`;

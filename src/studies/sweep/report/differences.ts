@@ -1,3 +1,4 @@
+import { isSignificant, seedsToShow } from "../../../measure/significance.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { meanBy } from "../../../kernel/sum.ts";
 import { replicate } from "../../../measure/statistics.ts";
@@ -66,9 +67,23 @@ export function levelDifferences({ sweep, points }: SweepStatistics): LevelDiffe
   );
 }
 
-/** Whether the level has an effect: the interval does not contain zero. A single seed shows none. */
+/** Whether the interval does not contain zero. */
 export function isClear({ interval }: Pick<LevelDifference, "interval">): boolean {
   return interval !== null && (interval[0] > 0 || interval[1] < 0);
+}
+
+/**
+ * Whether the seeds show that two points differ in a metric, and if not, how many might. `tests`: from how many
+ * comparisons this one was picked.
+ */
+export function evidenceOn(name: MetricName, a: PointStatistics | undefined, b: PointStatistics | undefined, tests: number) {
+  const others = valuesBySeed(metricAt(b, name));
+  const differences = metricAt(a, name).values.flatMap(({ seed, value }) => {
+    const other = others.get(seed);
+    return other === undefined ? [] : value - other.value;
+  });
+  const isShown = isSignificant(differences, tests);
+  return { isShown, seeds: isShown ? null : seedsToShow(differences, tests) };
 }
 
 function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {

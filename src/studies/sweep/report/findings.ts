@@ -1,3 +1,7 @@
+import { evidenceOn } from "./differences.ts";
+import { formatSeedsToShow } from "../../../measure/significance.ts";
+import { second } from "../../../kernel/time.ts";
+import { shownMetrics } from "./sweep.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
@@ -20,6 +24,8 @@ export function findings(analysis: SweepAnalysis): string[] {
   const effects = axes.map((_, axis) => effectsOf(analysis, axis));
   return [
     ...lossFindings(analysis),
+    ...(analysis.sweep.remarks ?? []),
+    ...unsteadiness(analysis),
     ...metrics.flatMap((name) => [...absence(analysis, name), ...censoring(analysis, name)]),
     ...axes.flatMap((_, axis) => metrics.flatMap((name) => growthAlong(analysis, axis, name))),
     ...effects.flatMap(({ clear }) => clear),
@@ -43,6 +49,16 @@ export function lossFindings({ sweep, points }: SweepAnalysis): string[] {
       ? `${name} delivered less`
       : `${less.length} of ${points.length} points delivered less, such as ${name}`;
   return [`${who}: ${first.loss}`];
+}
+
+function unsteadiness({ sweep, points }: SweepAnalysis): string[] {
+  if (!shownMetrics(sweep).some((name) => name.startsWith("steady."))) return [];
+  const all = points.flatMap(({ metrics }) => metrics.get("steady.needs") ?? []);
+  const unsteady = all.filter(({ over, missing }) => missing.length > 0 || over?.worst.value);
+  if (unsteady.length === 0) return [];
+  const needs = Math.max(...unsteady.map(({ over }) => over?.worst.value ?? 0));
+  const why = needs > 0 ? `they need runs of ${needs / second} s` : "they are still changing";
+  return [`rates are not steady at ${unsteady.length} of ${countOf(points.length, "point")}: ${why}`];
 }
 
 function censoring({ points }: SweepAnalysis, name: MetricName): string[] {
@@ -118,19 +134,24 @@ function effectsOf(
       : `, but ${label(ahead)} ${formatDeliveredLess(shortfall)}`;
   };
   const clear: string[] = [];
-  const unclear: MetricName[] = [];
+  const unclear: string[] = [];
+  const evidence = ({ metric, point, reference }: LevelDifference) =>
+    evidenceOn(metric, points[point], points[reference], Math.max(1, differences.length / 4));
   for (const name of sweep.metrics) {
     const all = differences.filter((found) => found.axis === axis && found.metric === name && found.interval !== null);
-    const largest = largestOf(all.filter(isClear));
+    const largest = largestOf(all.filter((found) => evidence(found).isShown));
     if (largest !== null) {
       const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
       const where = formatPoint(sweep, assertDefined(sweep.points[largest.point]), axis);
       clear.push(`${change} by ${formatEffect(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
-    } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) unclear.push(name);
+    } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) {
+      const [seeds = null] = all.flatMap((found) => evidence(found).seeds ?? []).sort((a, b) => a - b);
+      unclear.push(`${name} (${formatSeedsToShow(seeds)})`);
+    }
   }
   return {
     clear,
-    unclear: unclear.length > 0 ? [`no level of ${variable} clearly changes ${unclear.join(" or ")}`] : [],
+    unclear: unclear.length > 0 ? [`no clear difference between the levels of ${variable} in ${unclear.join(" or ")}`] : [],
   };
 }
 
@@ -159,6 +180,13 @@ function formatSides({ better, worse, equal }: NonNullable<LevelDifference["seed
 /** What one can choose, for each environment; points that may be as good as one on a front are named with it. */
 function front({ sweep, points, front }: SweepAnalysis): string[] {
   if (front === null || front.groups.length === 0) return [];
+  if (sweep.seeds.length === 1) return ["one seed cannot tell a difference from chance; --seeds 10 ranks the points"];
+  const isDecided = ({ levels, points: [first] }: FrontGroup) => {
+    const all = points.filter((point) => levels.every((level, axis) => level === null || level === point.levels[axis]));
+    const tests = (all.length * (all.length - 1)) / 2;
+    return all.some((other) => [front.time, front.bytes].some((name) => evidenceOn(name, points[first ?? 0], other, tests).isShown));
+  };
+  if (!front.groups.some(isDecided)) return [];
   const costOf = (point: number, name: MetricName) => {
     const over = points[point]?.metrics.get(name)?.over;
     return over ? formatMetric(over.mean, metricByName.get(name)?.unit ?? "count") : "";

@@ -1,7 +1,7 @@
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
-import { isClear, pairedDifference } from "./differences.ts";
+import { evidenceOn } from "./differences.ts";
 import { exactMean, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 
 /**
@@ -42,10 +42,7 @@ export function sweepFront({ sweep, points }: SweepStatistics): Front | null {
       const front = paretoFront(points, (point) => [costOf(point, time), costOf(point, bytes)]);
       const rest = points.filter((point) => !front.includes(point) && costOf(point, time) !== null);
       const isEqual = (a: PointStatistics, b: PointStatistics) =>
-        [time, bytes].every((name) => {
-          const { interval } = pairedDifference(name, a, b);
-          return interval !== null && !isClear({ interval });
-        });
+        sweep.seeds.length > 1 && [time, bytes].every((name) => !evidenceOn(name, a, b, (points.length * (points.length - 1)) / 2).isShown);
       const equals = rest.flatMap((point) => {
         const to = front.find((best) => isEqual(best, point));
         return to === undefined ? [] : [{ point: point.point, to: to.point }];

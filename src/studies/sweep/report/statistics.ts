@@ -84,7 +84,7 @@ export function sweepStatistics(sweep: SweepResult): SweepStatistics {
 }
 
 /** What charts and tables show beside the key metrics. */
-const unlisted: readonly MetricName[] = ["dissemination.delivered", "bound.time", "bound.bytes"];
+const unlisted: readonly MetricName[] = ["dissemination.delivered", "bound.time", "bound.bytes", "steady.needs"];
 
 const failedRun: PointVerdict = { subject: "expect", met: false, finding: "a run failed", miss: Number.MAX_VALUE };
 

@@ -10,6 +10,10 @@ export interface SweepResult {
   /** The name of the scenario that is swept. */
   readonly name: string;
   readonly description: string;
+  /** The protocols, policies and overlays of its points. */
+  readonly subject?: string;
+  /** On settings that do not do what they seem to. */
+  readonly remarks?: readonly string[];
   readonly axes: readonly Axis[];
   /** Every point of the grid, or every sample, by its number from 0. */
   readonly points: readonly PointLevels[];

@@ -46,7 +46,7 @@ export function formatSize({ sweep, runs }: { readonly sweep: SweepResult; reado
   const points = `${countOf(sweep.points.length, isGrid(sweep) ? "point" : "random point")}`;
   const seeds =
     sweep.seeds.length === 1 ? `seed ${sweep.seeds[0]}` : `${sweep.seeds.length} seeds (${formatIds(sweep.seeds)})`;
-  return `${points} × ${seeds}: ${countOf(runs.total, "run")}`;
+  return `${points} × ${seeds}: ${countOf(runs.total, "run")}${sweep.subject === undefined ? "" : `; ${sweep.subject}`}`;
 }
 
 /** "177 of 180 runs finished, 1 failed, 2 were not run"; null when all finished. */

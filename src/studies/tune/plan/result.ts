@@ -1,3 +1,5 @@
+import { formatSubject } from "../../../report/subject.ts";
+import { warningsOn } from "./warnings.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatLoss } from "../../../report/compare/delivery-gap.ts";
@@ -39,6 +41,7 @@ export function tuningResult(
   return {
     format: "gossipsim-tuning/1",
     name: scenario.name,
+    subject: formatSubject([scenario]),
     outcome: nearest !== null ? "infeasible" : isTuned ? "tuned" : usual.meets ? "unchanged" : "unconfirmed",
     objectives: objectives.map(({ metric: { name, unit }, direction }) => ({ metric: name, unit, direction })),
     axes: space.axes.map(({ path, values, presentValue }) => ({ path, values, present: presentValue })),
@@ -88,6 +91,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, candidate: Candidate, stage
     seeds,
     meets,
     requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
+    warnings: warningsOn(plan, settings, runs, usual),
     loss: formatLoss(runs) ?? formatUnderWay(runs, usual),
     metrics: comparedMetrics(
       objectives.map(({ metric }) => metric.name),

@@ -6,6 +6,8 @@ export interface TuningResult {
   readonly format: "gossipsim-tuning/1";
   /** The name of the scenario. */
   readonly name: string;
+  /** Its protocol, policy and overlay. */
+  readonly subject: string;
   /**
    * `tuned`: use `recommended`. `unchanged`: the present settings meet the requirements, and nothing was confirmed to
    * be better. `unconfirmed`: what met them in the search failed on new seeds. `infeasible`: nothing that was tried met
@@ -57,6 +59,8 @@ export interface TunedSettings {
   readonly requirements: readonly Requirement[];
   /** What did not reach every node, in words; null for nothing. */
   readonly loss: string | null;
+  /** What they do, or may do untested, to membership and failure detection. */
+  readonly warnings: readonly string[];
   /** The objectives, then some key metrics. */
   readonly metrics: readonly ComparedMetric[];
 }

@@ -14,6 +14,8 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   const tried = `${formatCount(Math.min(all, candidates.length - (onGrid ? 0 : 1)))} of ${countOf(all, "combination")}`;
   const complete = candidates.filter((one) => one.seeds === seeds.search.length).length;
   const text = new Text(width);
+  for (const [index, { warnings }] of result.recommended.entries())
+    for (const warning of warnings) text.say(`WARNING${objectives.length > 1 ? ` on ${index + 1}` : ""}: ${warning}`);
   text.say(
     `tried ${tried} in ${countOf(runs.done, "run")}, ${formatCount(complete)} on all ${countOf(seeds.search.length, "seed")}`,
   );
@@ -24,7 +26,7 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   if (result.outcome !== "infeasible" && !result.present.meets)
     text.say(`the present settings fail: ${violationsOf(result.present)}`);
   conclusions[result.outcome](result, text);
-  return `${[...wrap(`${name}: ${formatAim(objectives)}`, width), ...text.lines].join("\n")}\n`;
+  return `${[`${name}: ${formatAim(objectives)}; ${result.subject}`, ...text.lines].join("\n")}\n`;
 }
 
 class Text {

@@ -1,0 +1,61 @@
+import { mean, sumBy } from "../kernel/sum.ts";
+import { formatCount } from "../kernel/units.ts";
+
+/** Two seeds agree too often by chance, above all on times that jump by a whole round or redial. */
+export const minSeedsToRank = 3;
+
+/** For one metric. A verdict covers up to four, and must name a winner among equals in at most 5 % of the cases. */
+const falseAlarms = 0.005;
+
+const maxSeeds = 1000;
+
+/**
+ * Whether the mean of paired differences is clearly not 0, by Student's t test. `tests` is the number of comparisons
+ * from which this one was picked (Bonferroni's correction).
+ */
+export function isSignificant(differences: readonly number[], tests = 1): boolean {
+  const { length } = differences;
+  return length >= minSeedsToRank && wouldShow(effectSize(differences), length, tests);
+}
+
+/** With how many seeds a difference like this one would be clear; null if not even with a thousand. */
+export function seedsToShow(differences: readonly number[], tests = 1): number | null {
+  // A few seeds overrate an effect as often as not.
+  const effect = 0.7 * effectSize(differences);
+  const counts = [5, 10, 20, 50, 100, 200, 500, maxSeeds];
+  return counts.find((count) => count > differences.length && wouldShow(effect, count, tests)) ?? null;
+}
+
+export function formatSeedsToShow(seeds: number | null): string {
+  return seeds === null ? `${formatCount(maxSeeds)} seeds would hardly tell` : `about ${seeds} seeds may tell`;
+}
+
+/** The mean in units of the standard deviation. */
+function effectSize(differences: readonly number[]): number {
+  const centre = mean(differences);
+  const variance = sumBy(differences, (value) => (value - centre) * (value - centre)) / (differences.length - 1);
+  return centre === 0 ? 0 : Math.abs(centre) / Math.sqrt(variance);
+}
+
+function wouldShow(effect: number, seeds: number, tests: number): boolean {
+  return effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / tests;
+}
+
+/** The chance that Student's t exceeds ±`t` (Abramowitz and Stegun, 26.7.3 and 26.7.4). */
+export function studentTails(t: number, freedom: number): number {
+  const cosineSquared = freedom / (freedom + t * t);
+  const isOdd = freedom % 2 === 1;
+  let series = 0;
+  let term = isOdd ? Math.sqrt(cosineSquared) : 1;
+  for (let power = freedom % 2; power <= freedom - 2; power += 2) {
+    series += term;
+    term *= (cosineSquared * (power + 1)) / (power + 2);
+  }
+  const within = Math.sqrt(1 - cosineSquared) * series;
+  return 1 - (isOdd ? (2 / Math.PI) * (arcTangent(t / Math.sqrt(freedom)) + within) : within);
+}
+
+/** Halves the angle until it equals its tangent, since the last digit of the built-in function depends on the engine. */
+function arcTangent(tangent: number): number {
+  return tangent > 1e-8 ? 2 * arcTangent(tangent / (1 + Math.sqrt(1 + tangent * tangent))) : tangent;
+}

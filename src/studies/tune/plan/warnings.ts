@@ -1,0 +1,61 @@
+import { formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../report/format.ts";
+import { shippedIn } from "../../../scenario/protocol/registry.ts";
+import { type SweepRun } from "../../sweep/report/sweep.ts";
+import { type TuningPlan } from "./plan.ts";
+import { meanIn } from "./requirements.ts";
+
+/** Settings whose worth shows only when something fails, and the metrics that would show it. */
+const insurances = [
+  {
+    settings: /probe|suspicion|indirect|tcpPings|awareness|keepalive|heartbeat|failureTimeout|lease/i,
+    metrics: /^detection\./,
+    purpose: "failure detection",
+    test: "a `powerOff` fault and a limit on `detection`",
+  },
+  {
+    settings: /pushPull|rejoin|reconnect|toTheDead|stall|bootstrap|sentinel|linkTimeout/i,
+    metrics: /^recovery\./,
+    purpose: "the repair of membership",
+    test: "a `partition` that ends and a limit on `recovery`",
+  },
+] as const;
+
+/** What a user must know before taking these settings. `usual` are the runs of the present ones. */
+export function warningsOn(
+  { scenario, objectives }: Pick<TuningPlan, "scenario" | "objectives">,
+  settings: readonly string[],
+  runs: readonly SweepRun[],
+  usual: readonly SweepRun[],
+): string[] {
+  const judged = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
+  // Nothing says which options of a user's membership protocol its failure detection depends on.
+  const isOpaque = scenario.cluster.descriptors && shippedIn(scenario) === undefined;
+  const untested = insurances.flatMap(({ settings: names, metrics, purpose, test }, index) => {
+    const changed = settings.filter((setting) => (isOpaque && index === 0) || names.test(setting.split("=")[0] ?? ""));
+    if (changed.length === 0 || (scenario.faults.length > 0 && judged.some((name) => metrics.test(name)))) return [];
+    const gap = scenario.faults.length === 0 ? "no fault tests" : "nothing in `expect` limits";
+    return `${changed.join(", ")} may break ${purpose}, which ${gap}; add ${test}`;
+  });
+  const isUnsteady = judged.some((name) => name.startsWith("steady.")) && runs.some(({ metrics }) => metrics["steady.needs"] !== 0);
+  return [
+    ...untested,
+    ...(scenario.cluster.descriptors ? setbacks(runs, usual) : []),
+    ...(isUnsteady ? ["the rates are not steady; `run` with these settings says what is missing"] : []),
+  ];
+}
+
+/** A time that grows by this factor is worth a warning. */
+const slowdown = 2;
+
+function setbacks(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
+  const incomplete = (some: readonly SweepRun[]) =>
+    some.filter(({ metrics }) => metrics["membership.time"] === null || (metrics["membership.share"] ?? 1) < 1).length;
+  const seeds = `${incomplete(runs)} of ${countOf(runs.length, "seed")} (${incomplete(usual)} with the present settings)`;
+  const slower = ["membership.time", "detection.dead.max", "detection.connections.max"].flatMap((name) => {
+    const [now, before] = [meanIn(runs, name), meanIn(usual, name)];
+    if (now === null || before === null || now <= slowdown * before) return [];
+    return `${name} grows from ${formatDuration(before)} to ${formatDuration(now)}`;
+  });
+  return [...(incomplete(runs) > 0 ? [`membership is incomplete at the end of ${seeds}`] : []), ...slower];
+}
