@@ -1,12 +1,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { BrokenInvariant } from "../simulation/traced.ts";
-
-
-import type { AppErrors } from "./app-errors.ts";
-
-
 import type { Account, DeliveryAccount } from "./account.ts";
-
+import type { AppErrors } from "./app-errors.ts";
 
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
@@ -116,8 +111,7 @@ export interface SettledMeasurement {
 export type ExpectedValue = {
   /** What a reader must know about the value, or why exactly there is none. */
   readonly note?: string;
-} & /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */
-(
+} /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */ & (
   | { readonly value: number; readonly censored?: true; readonly count?: number }
   | { readonly value: null; readonly why: "ended" | "nothing" | "never" }
 );

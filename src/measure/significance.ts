@@ -38,7 +38,9 @@ function effectSize(differences: readonly number[]): number {
 }
 
 function wouldShow(effect: number, seeds: number, tests: number): boolean {
-  return effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / tests;
+  return (
+    effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / tests
+  );
 }
 
 /** The chance that Student's t exceeds ±`t` (Abramowitz and Stegun, 26.7.3 and 26.7.4). */

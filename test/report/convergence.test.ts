@@ -1,4 +1,3 @@
-import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { describe, expect, test } from "vitest";
 import { defineScenario, simulate } from "../../src/index.ts";
 import { type ConvergenceCurves, convergenceCurves, maxCurvePoints } from "../../src/measure/convergence-curves.ts";
@@ -6,6 +5,7 @@ import { formatChange } from "../../src/report/check/headline.ts";
 import { convergencePicture } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
+import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { formatWarnings, sideBySide } from "../../src/report/compare/sides.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { buildReport } from "../../src/report/run/report.ts";

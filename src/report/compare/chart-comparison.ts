@@ -24,8 +24,12 @@ export function comparisonPicture(a: Report, b: Report, names: { readonly a: str
   ];
   const span = formatMeasuredSpan(a.scenario, b.scenario);
   const [ofA, ofB] = [runConditions(a), runConditions(b)];
-  const panels = [membershipPanel(sides), disseminationPanel(sides), ratePanel(sides), componentPanel(sides, span)].filter(
-    ({ curves }) => curves.some(({ points }) => points.length > 0));
+  const panels = [
+    membershipPanel(sides),
+    disseminationPanel(sides),
+    ratePanel(sides),
+    componentPanel(sides, span),
+  ].filter(({ curves }) => curves.some(({ points }) => points.length > 0));
   return {
     file: "comparison",
     title: "membership, dissemination and bytes of both",

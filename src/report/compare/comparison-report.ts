@@ -1,5 +1,3 @@
-import { formatRanking } from "./ranking.ts";
-import { formatSubject } from "../subject.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { renamedInComparison } from "../../scenario/compat/old-names.ts";
 import { withOldNames } from "../../scenario/compat/renamed.ts";
@@ -8,6 +6,7 @@ import { countOf } from "../format.ts";
 import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
+import { formatSubject } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { alignedTable } from "../text-table.ts";
 import { attribute } from "./attribution.ts";
@@ -16,6 +15,7 @@ import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
+import { formatRanking } from "./ranking.ts";
 import type { SettingsDifference } from "./settings-difference.ts";
 import { figuresNote, formatCaveats, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
 
@@ -68,7 +68,12 @@ export function warningLines({ table }: ComparedReports): string[] {
  * Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files
  * are; null for nowhere. `verbose` adds the metrics and the first event in which two sides differ.
  */
-export function comparisonText(compared: ComparedReports, folder: string | null, width: number, verbose = false): string {
+export function comparisonText(
+  compared: ComparedReports,
+  folder: string | null,
+  width: number,
+  verbose = false,
+): string {
   const { table } = compared;
   const pair = onlyPair(compared);
   const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
@@ -80,7 +85,9 @@ export function comparisonText(compared: ComparedReports, folder: string | null,
     ],
     indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
     billLines(table).flatMap((line) => hanging("  ", line, width)),
-    indented(pair === null ? [] : differenceLines(pair, verbose)).concat(folder === null ? [] : `  comparison: ${folder}`),
+    indented(pair === null ? [] : differenceLines(pair, verbose)).concat(
+      folder === null ? [] : `  comparison: ${folder}`,
+    ),
   ];
   const filled = blocks.filter(({ length }) => length > 0);
   return `${filled.map((lines) => lines.join("\n")).join("\n\n")}\n`;

@@ -59,7 +59,11 @@ export interface Change {
 }
 
 /** The seeds differ so much that the mean difference may as well be none; few seeds have to agree. */
-export function isUnclear({ interval, pairs, isWithinNoise }: Pick<Change, "interval" | "pairs" | "isWithinNoise">): boolean {
+export function isUnclear({
+  interval,
+  pairs,
+  isWithinNoise,
+}: Pick<Change, "interval" | "pairs" | "isWithinNoise">): boolean {
   if (isWithinNoise) return true;
   if (interval !== null) return interval[0] <= 0 && interval[1] >= 0;
   const differences = pairs.map(({ before, after }) => (before === null || after === null ? 0 : after - before));

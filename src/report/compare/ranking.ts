@@ -3,12 +3,12 @@ import { formatSeedsToShow, isSignificant, seedsToShow } from "../../measure/sig
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { formatMetric } from "../format.ts";
-import { type ReportedRun } from "../run/report.ts";
+import type { ReportedRun } from "../run/report.ts";
 import { formatRelative } from "./change-words.ts";
-import { type Change, type Comparison } from "./comparison.ts";
+import type { Change, Comparison } from "./comparison.ts";
 import { deliveryGapOf } from "./delivery-gap.ts";
-import { type MeanValue } from "./mean-value.ts";
-import { type SideBySide, type SideFigures } from "./sides.ts";
+import type { MeanValue } from "./mean-value.ts";
+import type { SideBySide, SideFigures } from "./sides.ts";
 
 /** Bytes are ranked on the wire, since protocols differ in what they add to their payload. */
 const contests = [
@@ -49,13 +49,18 @@ export function formatRanking(table: SideBySide): string[] {
     const standing = table.seeds.length === 1 ? null : standingIn(table, metric);
     if (standing === null) return `${topic}: ${formatAgainst(first, others)}`;
     const { leader, rivals, behind, isUndercut } = standing;
-    if (rivals.length === 0) return `${best} ${topic}${isUndercut ? " without delivering less" : ""}: ${formatAgainst(leader, behind)}`;
-    const seeds = rivals.some((rival) => rival.seeds === null) ? null : Math.max(...rivals.map((rival) => rival.seeds ?? 0));
-    const among = behind.length === 0 ? "" : ` between ${[leader, ...rivals].map(({ side }) => side.name).join(" and ")}`;
+    if (rivals.length === 0)
+      return `${best} ${topic}${isUndercut ? " without delivering less" : ""}: ${formatAgainst(leader, behind)}`;
+    const seeds = rivals.some((rival) => rival.seeds === null)
+      ? null
+      : Math.max(...rivals.map((rival) => rival.seeds ?? 0));
+    const among =
+      behind.length === 0 ? "" : ` between ${[leader, ...rivals].map(({ side }) => side.name).join(" and ")}`;
     const rest = behind.length === 0 ? "" : `; behind: ${behind.map((entry) => formatGap(leader, entry)).join(", ")}`;
     return `${topic}: no clear difference${among} (${formatSeedsToShow(seeds)})${rest}`;
   });
-  const single = table.seeds.length === 1 ? ["one seed cannot tell a difference from chance; --seeds 10 ranks the sides"] : [];
+  const single =
+    table.seeds.length === 1 ? ["one seed cannot tell a difference from chance; --seeds 10 ranks the sides"] : [];
   return [...lines, ...single, ...lighterLoads(table)];
 }
 
@@ -130,7 +135,8 @@ function formatAgainst(base: Entry, others: readonly Entry[]): string {
 }
 
 function formatGap({ figure: base }: Entry, { side, figure }: Entry): string {
-  if (!base.value || figure.value === null || base.isCensored || figure.isCensored) return `${side.name}: ${figure.words}`;
+  if (!base.value || figure.value === null || base.isCensored || figure.isCensored)
+    return `${side.name}: ${figure.words}`;
   const factor = figure.value / base.value;
   return `${side.name}: ${factor < 2 ? formatRelative({ relative: factor - 1 }) || "the same" : formatMetric(factor, "ratio")}`;
 }

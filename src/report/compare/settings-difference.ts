@@ -1,8 +1,8 @@
-import { formatShape } from "../../scenario/overlay/overlay-words.ts";
-import { fnv1a } from "../fnv.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import { formatShape } from "../../scenario/overlay/overlay-words.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -19,7 +19,8 @@ export interface SettingsDifference {
 /** The settings that decide how a run goes and are not the same in both. */
 export function settingsDifferences(before: ReportedScenario, after: ReportedScenario): SettingsDifference[] {
   const isSameProtocol = familyOf(before) === familyOf(after);
-  const leaves = (one: ReportedScenario) => leavesOf({ ...one, cluster: withOverlayNamed(one), protocol: asWritten(one, isSameProtocol) });
+  const leaves = (one: ReportedScenario) =>
+    leavesOf({ ...one, cluster: withOverlayNamed(one), protocol: asWritten(one, isSameProtocol) });
   const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => !decidesNothing.test(path));
   return paths

@@ -1,9 +1,9 @@
-import { remarksOn } from "../run/remarks.ts";
-import { rateWarnings } from "../run/unfinished.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { metricNamed } from "../run/record.ts";
+import { remarksOn } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
+import { rateWarnings } from "../run/unfinished.ts";
 import { type DeliveryGap, deliveryGapOf, formatDeliveredLess, formatLoss } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 

@@ -1,4 +1,3 @@
-import { winnersOf } from "../compare/ranking.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Picture } from "../charts/picture.ts";
 import { categoryLooks } from "../charts/style.ts";
@@ -13,6 +12,7 @@ import {
   verdictLines,
   warningLines,
 } from "../compare/comparison-report.ts";
+import { winnersOf } from "../compare/ranking.ts";
 import { figuresNote, type SideBySide } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";

@@ -42,7 +42,10 @@ function formatAccounts(accounts: readonly Account[], excuse: string): string | 
 }
 
 /** What makes the rates of a report doubtful, with a label for each. */
-export function rateWarnings({ runs, scenario }: Pick<Report, "runs" | "scenario">, which: "all" | "at the end" = "all"): [label: string, text: string][] {
+export function rateWarnings(
+  { runs, scenario }: Pick<Report, "runs" | "scenario">,
+  which: "all" | "at the end" = "all",
+): [label: string, text: string][] {
   const all = runs.map(({ measurements }) => measurements);
   const saturated = all.find((run) => run.saturated?.length)?.saturated ?? [];
   const worst = (of: "unsteady" | "unsteadyBeforeFaults") =>

@@ -1,8 +1,8 @@
-import { withoutNoise } from "../../../report/compare/ranking.ts";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { compareRecords } from "../../../report/compare/comparison.ts";
 import { type ComparedPair, comparisonJson, comparisonText } from "../../../report/compare/comparison-report.ts";
+import { withoutNoise } from "../../../report/compare/ranking.ts";
 import { settingsDifferences } from "../../../report/compare/settings-difference.ts";
 import { type NamedReport, type SideFigures, sideBySide } from "../../../report/compare/sides.ts";
 import { recordOf } from "../../../report/run/record.ts";

@@ -72,8 +72,10 @@ function variantsOf(file: string, request: SidesRequest, source: Source): Compar
     throw new UserError(`${file}: --vary applies to scenarios, and this is a report`);
   }
   const variants =
-    vary?.values.map((value) => ({ name: shortSetting(`${vary.path}=${value}`), settings: [`${vary.path}=${value}`] })) ??
-    sweepPoints(readSide(file, both, seeds, source));
+    vary?.values.map((value) => ({
+      name: shortSetting(`${vary.path}=${value}`),
+      settings: [`${vary.path}=${value}`],
+    })) ?? sweepPoints(readSide(file, both, seeds, source));
   return variants.map(({ name, settings }) => ({ ...readSide(file, [...both, ...settings], seeds, source), name }));
 }
 

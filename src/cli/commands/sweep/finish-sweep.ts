@@ -1,9 +1,9 @@
-import { formatSubject } from "../../../report/subject.ts";
-import { settingRemarks } from "../../../report/run/remarks.ts";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { renderPage } from "../../../report/html/page.ts";
+import { settingRemarks } from "../../../report/run/remarks.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { formatSubject } from "../../../report/subject.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
@@ -146,7 +146,8 @@ function usualMetrics(kinds: readonly Scenario[]): MetricName[] {
 
 /** The scenario of one point for each combination of protocol, policy and overlay. */
 function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"]): Scenario[] {
-  const isOfKind = (setting: string) => /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind)?)=/.test(setting);
+  const isOfKind = (setting: string) =>
+    /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind)?)=/.test(setting);
   const firsts = new Map<string, number>();
   for (const point of sweep.points.keys()) {
     const kind = settingsAt(point).filter(isOfKind).join();

@@ -1,9 +1,9 @@
-import { evidenceOn } from "./differences.ts";
-import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
+import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
+import { evidenceOn } from "./differences.ts";
 import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, type SweepResult } from "./sweep.ts";
 import { describeMean, formatPoint, formatSomeLevels } from "./words.ts";
@@ -44,7 +44,13 @@ export function bestOf({ sweep, points }: SweepStatistics): Best | null {
     objective: objectives[0] ?? null,
     groups: groups.map(({ levels, points }) => {
       const best = bestAmong(points, objectives);
-      return { levels, point: best.point, ...tiesOf(best, points, objectives), meets: meetsExpect(best) === true, settings: settingsOf(sweep, best) };
+      return {
+        levels,
+        point: best.point,
+        ...tiesOf(best, points, objectives),
+        meets: meetsExpect(best) === true,
+        settings: settingsOf(sweep, best),
+      };
     }),
   };
 }
@@ -74,12 +80,14 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
 
 function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
   const tests = (points.length * (points.length - 1)) / 2;
-  const ties = withoutLosers(points).filter((point) => point !== best && meetsExpect(point)).flatMap((point) => {
-    const deciding = objectives.find((name) => exactMean(metricAt(point, name)) !== exactMean(metricAt(best, name)));
-    if (deciding === undefined) return { point: point.point, seeds: null };
-    const { isShown, seeds } = evidenceOn(deciding, point, best, tests);
-    return isShown ? [] : { point: point.point, seeds };
-  });
+  const ties = withoutLosers(points)
+    .filter((point) => point !== best && meetsExpect(point))
+    .flatMap((point) => {
+      const deciding = objectives.find((name) => exactMean(metricAt(point, name)) !== exactMean(metricAt(best, name)));
+      if (deciding === undefined) return { point: point.point, seeds: null };
+      const { isShown, seeds } = evidenceOn(deciding, point, best, tests);
+      return isShown ? [] : { point: point.point, seeds };
+    });
   const counts = ties.flatMap(({ seeds }) => seeds ?? []);
   const isDecidable = ties.length > 0 && counts.length === ties.length;
   return { ties: ties.map(({ point }) => point), seedsToDecide: isDecidable ? Math.max(...counts) : null };
@@ -102,19 +110,24 @@ export type SetLine = (settings: readonly string[]) => string;
 
 /** How many points meet `expect`, then the best of each group. */
 export function formatBest({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
-  const lines = groups.slice(0, maxGroups).map(({ levels, point: number, meets, settings, ties, seedsToDecide }): BestLine => {
-    const point = assertDefined(points[number]);
-    const environment = formatSomeLevels(sweep, levels);
-    const where = environment === "" ? "" : ` with ${environment}`;
-    const name = formatPoint(sweep, point.levels);
-    const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
-    if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
-    const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
-    if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
-    const others = countOf(ties.length, "other point");
-    const doubt = sweep.seeds.length === 1 ? `one seed cannot rank it against ${others}` : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
-    return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
-  });
+  const lines = groups
+    .slice(0, maxGroups)
+    .map(({ levels, point: number, meets, settings, ties, seedsToDecide }): BestLine => {
+      const point = assertDefined(points[number]);
+      const environment = formatSomeLevels(sweep, levels);
+      const where = environment === "" ? "" : ` with ${environment}`;
+      const name = formatPoint(sweep, point.levels);
+      const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
+      if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
+      const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
+      if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
+      const others = countOf(ties.length, "other point");
+      const doubt =
+        sweep.seeds.length === 1
+          ? `one seed cannot rank it against ${others}`
+          : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
+      return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
+    });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
   const more = groups.length > maxGroups ? [`and ${groups.length - maxGroups} more in sweep.json`] : [];
   return [{ words: count, settings: null }, ...lines, ...more.map((words) => ({ words, settings: null }))];

@@ -1,6 +1,6 @@
-import { isSignificant, seedsToShow } from "../../../measure/significance.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { meanBy } from "../../../kernel/sum.ts";
+import { isSignificant, seedsToShow } from "../../../measure/significance.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -76,7 +76,12 @@ export function isClear({ interval }: Pick<LevelDifference, "interval">): boolea
  * Whether the seeds show that two points differ in a metric, and if not, how many might. `tests`: from how many
  * comparisons this one was picked.
  */
-export function evidenceOn(name: MetricName, a: PointStatistics | undefined, b: PointStatistics | undefined, tests: number) {
+export function evidenceOn(
+  name: MetricName,
+  a: PointStatistics | undefined,
+  b: PointStatistics | undefined,
+  tests: number,
+) {
   const others = valuesBySeed(metricAt(b, name));
   const differences = metricAt(a, name).values.flatMap(({ seed, value }) => {
     const other = others.get(seed);

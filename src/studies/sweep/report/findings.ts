@@ -1,21 +1,20 @@
-import { evidenceOn } from "./differences.ts";
-import { formatSeedsToShow } from "../../../measure/significance.ts";
-import { second } from "../../../kernel/time.ts";
-import { shownMetrics } from "./sweep.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { sumBy } from "../../../kernel/sum.ts";
+import { second } from "../../../kernel/time.ts";
+import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
 import { deliveryGapOf, formatDeliveredLess, formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { isClear, type LevelDifference } from "./differences.ts";
+import { evidenceOn, isClear, type LevelDifference } from "./differences.ts";
 import { levelAt, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import type { FrontGroup } from "./pareto.ts";
 import type { PowerLaw } from "./power-law.ts";
 import { exactMean, isCensoredAt, metricAt } from "./statistics.ts";
+import { shownMetrics } from "./sweep.ts";
 import { formatPoint, formatSomeLevels } from "./words.ts";
 
 /** Findings about the metrics that are drawn, the most important first. Plain text without a full stop. */
@@ -151,7 +150,8 @@ function effectsOf(
   }
   return {
     clear,
-    unclear: unclear.length > 0 ? [`no clear difference between the levels of ${variable} in ${unclear.join(" or ")}`] : [],
+    unclear:
+      unclear.length > 0 ? [`no clear difference between the levels of ${variable} in ${unclear.join(" or ")}`] : [],
   };
 }
 
@@ -184,7 +184,9 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
   const isDecided = ({ levels, points: [first] }: FrontGroup) => {
     const all = points.filter((point) => levels.every((level, axis) => level === null || level === point.levels[axis]));
     const tests = (all.length * (all.length - 1)) / 2;
-    return all.some((other) => [front.time, front.bytes].some((name) => evidenceOn(name, points[first ?? 0], other, tests).isShown));
+    return all.some((other) =>
+      [front.time, front.bytes].some((name) => evidenceOn(name, points[first ?? 0], other, tests).isShown),
+    );
   };
   if (!front.groups.some(isDecided)) return [];
   const costOf = (point: number, name: MetricName) => {

@@ -42,7 +42,8 @@ export function sweepFront({ sweep, points }: SweepStatistics): Front | null {
       const front = paretoFront(points, (point) => [costOf(point, time), costOf(point, bytes)]);
       const rest = points.filter((point) => !front.includes(point) && costOf(point, time) !== null);
       const isEqual = (a: PointStatistics, b: PointStatistics) =>
-        sweep.seeds.length > 1 && [time, bytes].every((name) => !evidenceOn(name, a, b, (points.length * (points.length - 1)) / 2).isShown);
+        sweep.seeds.length > 1 &&
+        [time, bytes].every((name) => !evidenceOn(name, a, b, (points.length * (points.length - 1)) / 2).isShown);
       const equals = rest.flatMap((point) => {
         const to = front.find((best) => isEqual(best, point));
         return to === undefined ? [] : [{ point: point.point, to: to.point }];

@@ -1,8 +1,7 @@
-import { formatSubject } from "../../../report/subject.ts";
-import { warningsOn } from "./warnings.ts";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatLoss } from "../../../report/compare/delivery-gap.ts";
+import { formatSubject } from "../../../report/subject.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
 import { formatUnderWay } from "../report/under-way.ts";
@@ -14,6 +13,7 @@ import { finishedAmong } from "./candidate-runs.ts";
 import { configurationFor } from "./declared.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
+import { warningsOn } from "./warnings.ts";
 
 /** A candidate that was skipped before its first run. */
 export interface Unrun extends Omit<SkippedCandidate, "settings"> {

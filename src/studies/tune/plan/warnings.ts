@@ -1,8 +1,8 @@
 import { formatDuration } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
-import { type SweepRun } from "../../sweep/report/sweep.ts";
-import { type TuningPlan } from "./plan.ts";
+import type { SweepRun } from "../../sweep/report/sweep.ts";
+import type { TuningPlan } from "./plan.ts";
 import { meanIn } from "./requirements.ts";
 
 /** Settings whose worth shows only when something fails, and the metrics that would show it. */
@@ -37,7 +37,8 @@ export function warningsOn(
     const gap = scenario.faults.length === 0 ? "no fault tests" : "nothing in `expect` limits";
     return `${changed.join(", ")} may break ${purpose}, which ${gap}; add ${test}`;
   });
-  const isUnsteady = judged.some((name) => name.startsWith("steady.")) && runs.some(({ metrics }) => metrics["steady.needs"] !== 0);
+  const isUnsteady =
+    judged.some((name) => name.startsWith("steady.")) && runs.some(({ metrics }) => metrics["steady.needs"] !== 0);
   return [
     ...untested,
     ...(scenario.cluster.descriptors ? setbacks(runs, usual) : []),
