@@ -100,10 +100,10 @@ describe("a version that a live node lacks at the end", () => {
     expect(censored).toContain("dissemination.t100.max");
   });
 
-  test("is counted for as long as a node lacked it that then went down", () => {
+  test("stays missed, for as long as it was lacked, when the node goes down", () => {
     const { metrics, censored } = star([x("10 s")], { faults: [cutOff3("5 s"), { crash: [3], at: "17 s" }] });
-    expect([metrics["dissemination.t100.max"], metrics["dissemination.incomplete"]]).toEqual([7 * second, 0]);
-    expect(censored ?? []).not.toContain("dissemination.t100.max");
+    expect([metrics["dissemination.t100.max"], metrics["dissemination.incomplete"]]).toEqual([7 * second, 1]);
+    expect(censored).toContain("dissemination.t100.max");
   });
 });
 
@@ -182,7 +182,7 @@ describe("a broken cluster", () => {
     const { probes, decidingCase } = decidingCaseProbe(scenario, "dissemination.t99.max");
     run(scenario, { seed: 1, probes });
     expect(decidingCaseText(decidingCase()!)).toMatch(
-      /is > 2[45].* s: \S+, published at 5.*had not reached node \d when/,
+      /is > 2[45].* s: \S+, published at 5.*never reached node \d/,
     );
   });
 

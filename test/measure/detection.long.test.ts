@@ -56,7 +56,7 @@ it("a returned node is known when every live node holds an info that it publishe
   probe.stored!(21, 1, info(21, 0));
   probe.stored!(25, 2, info(5, 3));
   probe.stored!(30, 2, info(21, 1));
-  expect(probe.measurement().returned.count).toBe(0);
+  expect(probe.waits().returned).toEqual([]);
   probe.stored!(44, 3, info(21, 2));
-  expect(probe.measurement().returned).toMatchObject({ count: 1, max: 24 });
+  expect(probe.waits().returned).toEqual([{ time: 24, end: "noticed" }]);
 });

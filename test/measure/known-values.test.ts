@@ -106,6 +106,7 @@ const worlds: [string, object, Known][] = [
       "steady.crossSiteBytesPerSecond": round,
       "steady.crossSiteWirePerSecond": roundOnWire,
       "steady.messagesPerSecond": 3,
+      "steady.needs": 0,
       "infos.sent": 20,
       "infos.received": 20,
       "infos.fresh": 20,

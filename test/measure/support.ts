@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import { buildReport } from "../../src/report/run/report.ts";
@@ -56,12 +58,12 @@ export function measured(scenario: Scenario, options: { seed?: number; wire?: "c
   return { recorded, measurements: measurement.measurements(), fingerprint: measurement.fingerprint() };
 }
 
-/** A scenario of these fields; JSON is YAML. */
+/** A scenario of these fields; JSON is YAML. A module is one of the example protocols. */
 export function scenarioOf(fields: object): Scenario {
   return parseScenario({
     file: "test.yaml",
     text: JSON.stringify({ name: "test", network: { sites: { latency: "1 ms" } }, ...fields }),
-    read: () => "",
+    read: (path) => (path.endsWith(".mjs") ? readFileSync(new URL(`../../examples/protocols/${basename(path)}`, import.meta.url), "utf8") : ""),
   });
 }
 

@@ -1,3 +1,4 @@
+import { accountRows } from "../run/rows.ts";
 import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
@@ -65,6 +66,7 @@ ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
 ${keyFigures(report)}
+${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
 </header>
 ${faultList(report)}
 ${expectationList(report)}
@@ -125,7 +127,7 @@ function olderNote({ format, scenario }: Report): Markup | null {
 
 function warning({ title, text, items }: ReportWarning): Markup {
   const list = items === undefined ? null : html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
-  return html`<div class="warning" role="note"><strong>${title}</strong> ${text}${list}</div>`;
+  return html`<div class="warning" role="note"><strong>${title}</strong> ${codeInText(text)}${list}</div>`;
 }
 
 function noRecording({ scenario }: Report): Markup {

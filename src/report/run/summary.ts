@@ -1,3 +1,6 @@
+import { labelOf } from "../format.ts";
+import { formatSubject } from "../subject.ts";
+import { accountRows } from "./rows.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
@@ -36,7 +39,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   const many = runs.length > 1;
   const window = formatWindow(scenario);
   const parts = [
-    `# ${scenario.name}`,
+    `# ${scenario.name}: ${plain(formatSubject([scenario]))}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
     ...warningsOf(report).flatMap(warning),
     formatSettings(scenario)
@@ -47,6 +50,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
+    accountRows(report).map(([label, text]) => `- ${label}: ${text}.`).join("\n"),
     ...billRows(report).map(([, bill]) => `**Across sites:** ${bill}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, report)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),
@@ -60,12 +64,12 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
 }
 
 function warning({ title, text, items = [] }: ReportWarning): string[] {
-  return [`**${title}** ${plain(text)}`, items.map((item) => `- ${plain(item)}`).join("\n")];
+  return [`**${title}** ${prose(text)}`, items.map((item) => `- ${plain(item)}`).join("\n")];
 }
 
 function metricTable(report: Report, shown: readonly Pick<Metric, "name" | "unit" | "label">[]): string {
   const headings = metricHeadings(report);
-  const rows = shown.map((metric) => [metric.label, ...metricCells(report, metric), code(metric.name)]);
+  const rows = shown.map((metric) => [labelOf(metric), ...metricCells(report, metric), code(metric.name)]);
   return markdownTable(`l${"r".repeat(headings.length)}l`, ["metric", ...headings, "name"], rows);
 }
 
