@@ -1,0 +1,43 @@
+// Content that summary.md and the page share. Each of them only adds its markup.
+import type { Metric } from "../../scenario/metrics/catalog.ts";
+import { countOf, describeMetric } from "../format.ts";
+import { formatLateRuns } from "./real-time.ts";
+import type { Report } from "./report.ts";
+import { refusalsOf } from "./rows.ts";
+import { formatReplication } from "./terminal.ts";
+
+/** Something that the reader must know before trusting the figures. `text` and `items` may hold users' text. */
+export interface ReportWarning {
+  readonly title: string;
+  readonly text: string;
+  readonly items?: readonly string[];
+}
+
+export function warningsOf(report: Report): ReportWarning[] {
+  const { runs, failed = [] } = report;
+  const late = formatLateRuns(report);
+  const incomplete = {
+    title: `Incomplete: ${countOf(failed.length, "run")} failed.`,
+    text: `All metrics are over the other seeds (${runs.map(({ seed }) => seed).join(", ")}).`,
+    items: failed.map(({ seed, reason }) => `seed ${seed}: ${reason}`),
+  };
+  return [
+    ...(failed.length === 0 ? [] : [incomplete]),
+    ...(late === null ? [] : [{ title: "Does not count:", text: `${late}.` }]),
+    ...refusalsOf(report).map((refusal) => ({ title: "Refused:", text: `${refusal}.` })),
+  ];
+}
+
+/** The headings above `metricCells`. */
+export function metricHeadings({ runs }: Report): string[] {
+  return runs.length > 1 ? ["median", "mean", "95 % interval", "worst (seed)"] : ["value"];
+}
+
+/** A metric's value, or its statistics if there are several seeds. */
+export function metricCells({ runs, replications }: Report, metric: Pick<Metric, "name" | "unit">): readonly string[] {
+  const { name } = metric;
+  if (runs.length === 1)
+    return [describeMetric(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
+  const replication = replications.find((candidate) => candidate.name === name);
+  return replication === undefined ? [] : formatReplication(replication);
+}
