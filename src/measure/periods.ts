@@ -6,13 +6,13 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { type Volume, volumesOf } from "../scenario/workload/volume.ts";
 
 /** Periodic traffic, with its estimated share of all traffic. */
-export interface Source extends PeriodicTraffic {
+export interface TrafficSource extends PeriodicTraffic {
   readonly share: number;
 }
 
 /** What a scenario says, before it runs, about when its traffic is regular. */
 export interface Rhythm {
-  readonly sources: readonly Source[];
+  readonly sources: readonly TrafficSource[];
   /** When the workload changes the traffic, and when it is regular again. */
   readonly disturbances: readonly { readonly at: Time; readonly over: Time }[];
 }
@@ -55,21 +55,21 @@ function trafficOf({ key, every, count, size, phases, isRandom }: Volume): Perio
 }
 
 /** The share by which a rate over `length` may be off, because a period of this source is cut short. */
-function errorOf({ period, share, phases = 1 }: Source, length: Duration): number {
+function errorOf({ period, share, phases = 1 }: TrafficSource, length: Duration): number {
   if (length % period === 0) return 0;
   const cut = period / length;
   return share * (phases === 1 ? cut : Math.min(cut / 2, Math.sqrt(cut)) / Math.sqrt(phases));
 }
 
 /** The slowest source that a window of this length misrepresents; undefined if it does justice to all. */
-export function misfit(sources: readonly Source[], length: Duration): Source | undefined {
+export function misfit(sources: readonly TrafficSource[], length: Duration): TrafficSource | undefined {
   return sources
     .filter((source) => (source.share >= minShare && length < source.period) || errorOf(source, length) > maxError)
     .sort((a, b) => b.period - a.period)[0];
 }
 
 /** The window of whole bins, up to `room`, that fits all sources best: whole periods before length. Null if none fits. */
-export function bestFit(sources: readonly Source[], room: Duration, bin: Duration): Duration | null {
+export function bestFit(sources: readonly TrafficSource[], room: Duration, bin: Duration): Duration | null {
   let best: { readonly length: Duration; readonly error: number } | null = null;
   for (let length = Math.floor(room / bin) * bin; length > (best === null ? 0 : 0.8 * room); length -= bin) {
     if (misfit(sources, length) !== undefined) continue;
@@ -80,7 +80,7 @@ export function bestFit(sources: readonly Source[], room: Duration, bin: Duratio
 }
 
 /** The shortest window of whole bins, from `least` on, that fits all sources. */
-export function shortestFit(sources: readonly Source[], least: Duration, bin: Duration): Duration {
+export function shortestFit(sources: readonly TrafficSource[], least: Duration, bin: Duration): Duration {
   const slowest = Math.max(least, ...sources.map(({ share, period }) => (share >= minShare ? period : 0)));
   const step = Math.ceil(slowest / bin / 1000) * bin;
   let length = Math.ceil(slowest / bin) * bin;

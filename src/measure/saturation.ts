@@ -1,4 +1,4 @@
-import { type Duration, second } from "../kernel/time.ts";
+import { type Duration, second, type Time } from "../kernel/time.ts";
 import type { LimitedQueue, QueueLoad } from "../network/fabric/host-queue.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
@@ -11,20 +11,29 @@ export interface Saturation extends Pick<LimitedQueue, "ends"> {
   readonly count: number;
   /** The longest that the worst one was busy without a pause. */
   readonly busyFor: Duration;
-  /** Whether it was still saturated when the run ended. */
+  /** The share of the run for which it was busy. */
+  readonly busyShare: number;
+  /** Whether it was still falling behind when the run ended. */
   readonly atEnd: boolean;
   /** What waited in all of these links at the end. */
   readonly queuedBytes: number;
 }
 
-/** A link or a processor is saturated once it has had no pause for as long as a delivery may take, or half the run. */
+/** Senders that shed load, or wait for answers, leave short pauses on a link that is full. */
+const maxShare = 0.8;
+
+/**
+ * A link or a processor is saturated if it is busy most of the time, or has had no pause for as long as a delivery may
+ * take (or half the run).
+ */
 export function saturationProbe({ scenario, timing }: Driver): Probe & { measurement(): Saturation[] } {
   const limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
   const processors = new Map<number, ProcessorLoad>();
   const found = new Map<Saturation["kind"], Saturation>();
-  const note = (kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
-    if (load.backlog < limit) return;
-    const own = { kind, ends, busyFor: load.backlog, atEnd: load.currentBacklog >= limit };
+  const note = (end: Time, kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
+    const busyShare = Math.min(1, load.busy / end);
+    if (load.backlog < limit && (end < limit || busyShare < maxShare)) return;
+    const own = { kind, ends, busyFor: load.backlog, busyShare, atEnd: load.currentBacklog >= limit };
     const others = found.get(kind) ?? { ...own, count: 0, queuedBytes: 0 };
     const queuedBytes = others.queuedBytes + ("queuedBytes" in load ? load.queuedBytes : 0);
     found.set(kind, { ...(worstFirst(own, others) < 0 ? own : others), count: others.count + 1, queuedBytes });
@@ -32,8 +41,8 @@ export function saturationProbe({ scenario, timing }: Driver): Probe & { measure
   return {
     nodeUp: (_, node, __, load) => void processors.set(node, load),
     queues(time, queues) {
-      for (const { kind, ends, queue } of queues) note(kind, ends, queue.loadAt(time));
-      for (const [node, load] of processors) note("processor", [node], load);
+      for (const { kind, ends, queue } of queues) note(time, kind, ends, queue.loadAt(time));
+      for (const [node, load] of processors) note(time, "processor", [node], load);
     },
     measurement: () => [...found.values()].sort(worstFirst),
   };

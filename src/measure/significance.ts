@@ -1,29 +1,28 @@
 import { mean, sumBy } from "../kernel/sum.ts";
 import { formatCount } from "../kernel/units.ts";
 
-/** Two seeds agree too often by chance, above all on times that jump by a whole round or redial. */
-export const minSeedsToRank = 3;
+/** Which difference is tested, and the number of comparisons from which it was picked (Bonferroni's correction). */
+export interface Hypothesis {
+  readonly metric: string;
+  readonly tests: number;
+}
 
 /** For one metric. A verdict covers up to four, and must name a winner among equals in at most 5 % of the cases. */
 const falseAlarms = 0.005;
 
 const maxSeeds = 1000;
 
-/**
- * Whether the mean of paired differences is clearly not 0, by Student's t test. `tests` is the number of comparisons
- * from which this one was picked (Bonferroni's correction).
- */
-export function isSignificant(differences: readonly number[], tests = 1): boolean {
-  const { length } = differences;
-  return length >= minSeedsToRank && wouldShow(effectSize(differences), length, tests);
+/** Whether the mean of paired differences is clearly not 0, by Student's t test. */
+export function isSignificant(differences: readonly number[], hypothesis: Hypothesis): boolean {
+  return wouldShow(effectSize(differences), differences.length, hypothesis);
 }
 
 /** With how many seeds a difference like this one would be clear; null if not even with a thousand. */
-export function seedsToShow(differences: readonly number[], tests = 1): number | null {
+export function seedsToShow(differences: readonly number[], hypothesis: Hypothesis): number | null {
   // A few seeds overrate an effect as often as not.
   const effect = 0.7 * effectSize(differences);
   const counts = [5, 10, 20, 50, 100, 200, 500, maxSeeds];
-  return counts.find((count) => count > differences.length && wouldShow(effect, count, tests)) ?? null;
+  return counts.find((count) => count > differences.length && wouldShow(effect, count, hypothesis)) ?? null;
 }
 
 export function formatSeedsToShow(seeds: number | null): string {
@@ -37,9 +36,20 @@ function effectSize(differences: readonly number[]): number {
   return centre === 0 ? 0 : Math.abs(centre) / Math.sqrt(variance);
 }
 
-function wouldShow(effect: number, seeds: number, tests: number): boolean {
+/**
+ * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other the
+ * higher in a quarter of the seeds. Three seeds make that rare for one pair; what one event decides needs another seed
+ * for each fourfold of pairs.
+ */
+function minSeeds({ metric, tests }: Hypothesis): number {
+  const isOfOneEvent = /^(?:membership|settled|coldStart|detection|recovery)\.|\.(?:max|p99|delivered)$/.test(metric);
+  return isOfOneEvent && tests > 1 ? 1 + minSeeds({ metric, tests: tests / 4 }) : 3;
+}
+
+function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {
+  if (seeds < minSeeds(hypothesis)) return false;
   return (
-    effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / tests
+    effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / hypothesis.tests
   );
 }
 

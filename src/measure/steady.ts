@@ -1,13 +1,13 @@
 import { type Duration, second, type Time } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
 import type { Timing } from "../protocols/timing.ts";
-import { timingOf } from "../scenario/protocol/timing.ts";
+import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
 import { type Deadlines, derivedDeadlines } from "./deadlines.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
-import { bestFit, misfit, type Rhythm, rhythmOf, type Source, shortestFit } from "./periods.ts";
+import { bestFit, misfit, type Rhythm, rhythmOf, type TrafficSource, shortestFit } from "./periods.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
 
@@ -132,7 +132,7 @@ export function steadyRate({ traffic, unsteady }: SteadyState): number | undefin
 }
 
 /** A duration that gives a steady rate, for a scenario without faults whose cluster settles in the usual time. */
-export function steadyDuration(scenario: Scenario, timing: Timing = timingOf(scenario)): Duration {
+export function steadyDuration(scenario: Scenario, timing: Timing = protocolTiming(scenario)): Duration {
   const { cluster, measure } = scenario;
   const { sources, disturbances } = rhythmOf(scenario, timing);
   const { join, delivery } = derivedDeadlines(scenario, timing);
@@ -159,7 +159,7 @@ export function formatUnsteady(
   return `${reason}; use \`duration: ${time}\`${stop === null ? "" : " without `stop`"}`;
 }
 
-function whatIsMissing(sources: readonly Source[], from: Time, to: Time): string {
+function whatIsMissing(sources: readonly TrafficSource[], from: Time, to: Time): string {
   const source = misfit(sources, Math.max(minLength, to - from));
   const what = source
     ? `whole periods of ${source.name} (${formatDuration(source.period)})`

@@ -171,7 +171,7 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly configuration?: ConfigurationReader;
   /** As `Protocol.tunable`, for one scenario. */
   tunable?(context: TuningContext): Tunable;
-  /** Its periods in a cluster of this size, whose workload publishes so many updates per second. */
+  /** Its periods in a cluster of this size, whose workload publishes at so many different moments per second. */
   timing?(options: Options, cluster: { readonly nodes: number; readonly updateRate: number }): Timing;
   /** The defaults of the options that no preset holds, as a scenario would write them. */
   readonly defaults?: Readonly<Record<string, OptionValue>>;

@@ -31,7 +31,8 @@ export function columns(rows: readonly (readonly string[])[], rest: "l" | "r" = 
  * Spaces, but for those after a number ("20 s", "2 min 5 s"), before one ("> 55 s", "node 3"), in a setting to copy
  * ("start: { ids: at-start }"), or before "::", which a CI runner obeys at the start of a line.
  */
-const breaks = /(?<!\d(?= [\p{L}%×])|(?:[>±]|\bnodes?|\bseed)(?= \d)|\d (?:min|h|d)(?= \d)) (?!::|\{|[^{}]{0,40}\})/u;
+const breaks =
+  /(?<!\d(?= [\p{L}%×])|(?:[>±]|`[\w.]{1,30}:|\bnodes?|\bseed)(?= \d)|\d (?:min|h|d)(?= \d)) (?!::|\{|[^{}]{0,40}\})/u;
 
 /**
  * Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's

@@ -1,7 +1,7 @@
 import { kindsOf } from "../protocols/declarations.ts";
 import type { Protocol } from "../protocols/protocol.ts";
 import type { Timing } from "../protocols/timing.ts";
-import { timingOf } from "../scenario/protocol/timing.ts";
+import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";
@@ -26,7 +26,7 @@ export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
     kinds: kindsOf(protocol),
     parts: protocol.parts ?? [],
     metrics: protocol.metrics ?? {},
-    timing: timingOf(scenario, code),
+    timing: protocolTiming(scenario, code),
     hasOverlay: code.hasOverlay ?? false,
     invariants: () => code.watch?.() ?? declaredInvariants(scenario),
   };

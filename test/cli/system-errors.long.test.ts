@@ -93,6 +93,15 @@ describe.skipIf(process.platform !== "linux")("the operating system refuses", ()
       err: "",
     });
   });
+
+  test("a closed pipe does not turn a violated expectation into success", () => {
+    const folder = folderWith({
+      "a.yaml": `${tiny}expect: { bytes.total: { max: 1 B } }`,
+      "b.yaml": tiny.replace("tiny", "b"),
+    });
+    const { code } = shell(folder, "set -o pipefail; gossipsim run a.yaml b.yaml --no-charts --no-html -j 1 | true");
+    expect([1, 141]).toContain(code);
+  });
 });
 
 describe.skipIf(process.platform !== "linux")("what is not a regular file is refused without waiting for it", () => {

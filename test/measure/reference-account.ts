@@ -71,7 +71,9 @@ export function referenceDetections(events, { delivery, join, detection, isStric
     const next = events.findIndex((line, at) => at > from && isChange(line));
     const to = next < 0 ? events.length - 1 : next;
     const allKnow = (state) =>
-      Object.entries(state).every(([other, peers]) => Number(other) === node || peers.includes(node) === (event === "up"));
+      Object.entries(state).every(
+        ([other, peers]) => Number(other) === node || peers.includes(node) === (event === "up"),
+      );
     const doneAt = events.find((_, at) => at >= from && at < to && allKnow(states[at]))?.time;
     const due = time + (event === "up" ? join + delivery : detection);
     enter(account, { doneAt, closedAt: events[to].time, due, survives: next < 0 }, isStrict);

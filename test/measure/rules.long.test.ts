@@ -14,7 +14,8 @@ const protocols = {
   regional: { preset: "cockroach-25.4", policy: "regional" },
   memberlist: { preset: "memberlist-lan", compression: false },
   consul: { preset: "consul-lan", compression: false },
-  dskit: { preset: "dskit", compression: false },
+  // With its three writers, dskit drops packets instead of building up a backlog.
+  dskit: { preset: "dskit", compression: false, maxConcurrentWrites: 100 },
   push: { module: "./push.mjs" },
   "push-pull": { module: "./push-pull.mjs", options: { interval: "500 ms" } },
 };
@@ -44,7 +45,10 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     seed,
     protocol,
     cluster: { nodes, start: { order: "ids" } },
-    workload: [...(isCockroach ? [{ use: protocol.preset }] : []), { key: "k:{node}", from: "all", size: "64 B", ...load }],
+    workload: [
+      ...(isCockroach ? [{ use: protocol.preset }] : []),
+      { key: "k:{node}", from: "all", size: "64 B", ...load },
+    ],
     ...more,
   });
   const delivered = (fields) => {
@@ -58,49 +62,80 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   test.skipIf(name === "regional")("a reference that reads only the events agrees on deliveries and detections", () => {
     const fields = {
       times: fc.uniqueArray(between(0, 299), { minLength: 6, maxLength: 6 }),
-      outages: fc.array(fc.tuple(fc.constantFrom("crash", "powerOff"), between(1, 290), between(1, 250)), { minLength: 1, maxLength: 2 }),
+      outages: fc.array(fc.tuple(fc.constantFrom("crash", "powerOff"), between(1, 290), between(1, 250)), {
+        minLength: 1,
+        maxLength: 2,
+      }),
       loss: fc.constantFrom("0 %", "25 %"),
       limit: fc.constantFrom({}, {}, { deadline: "300 ms" }),
     };
-    holds(fields, ({ seed, nodes, times, outages, loss, limit }) => {
-      const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
-      const { events, deadlines, measured } = eventsOf({
-        seed,
-        duration: "30 s",
-        protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
-        cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
-        network: { sites: { latency: "40 ms" }, loss },
-        measure: limit,
-        workload: times.toSorted((a, b) => a - b).map((at, index) => ({ key: `k${index % 2}`, from: 1 + (index % 2), at: `${100 * at} ms`, size: `${sizeStep * (1 + (index >> 1))} B` })),
-        faults: outages.map(([kind, at, down], index) => ({ [kind]: 2 + index, at: `${100 * at + 20} ms`, ...(comesBack(at, down) && { restart: `${100 * down} ms` }) })),
-      });
-      expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
-      if (isModule || (isCockroach && seed % 2 === 0)) return;
-      const { account, longestOutage } = referenceDetections(events, deadlines);
-      expect(measured.detection.account).toMatchObject(account);
-      expect([longestOutage, null]).toContain((measured.protocol?.views.dead ?? measured.detection.connections).max);
-    }, 60, 8);
+    holds(
+      fields,
+      ({ seed, nodes, times, outages, loss, limit }) => {
+        const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
+        const { events, deadlines, measured } = eventsOf({
+          seed,
+          duration: "30 s",
+          protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
+          cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
+          network: { sites: { latency: "40 ms" }, loss },
+          measure: limit,
+          workload: times
+            .toSorted((a, b) => a - b)
+            .map((at, index) => ({
+              key: `k${index % 2}`,
+              from: 1 + (index % 2),
+              at: `${100 * at} ms`,
+              size: `${sizeStep * (1 + (index >> 1))} B`,
+            })),
+          faults: outages.map(([kind, at, down], index) => ({
+            [kind]: 2 + index,
+            at: `${100 * at + 20} ms`,
+            ...(comesBack(at, down) && { restart: `${100 * down} ms` }),
+          })),
+        });
+        expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
+        if (isModule || (isCockroach && seed % 2 === 0)) return;
+        const { account, longestOutage } = referenceDetections(events, deadlines);
+        expect(measured.detection.account).toMatchObject(account);
+        expect([longestOutage, null]).toContain((measured.protocol?.views.dead ?? measured.detection.connections).max);
+      },
+      60,
+      8,
+    );
   });
 
   test("a node that is cut off for good never meets `delivered: 100 %`, even if it crashes", () => {
     const cuts = [{ linkDown: { nodes: 3 } }, { partition: [] }, { pause: 3 }];
-    holds({ cut: fc.constantFrom(...cuts), at: between(0, 10), crashes: fc.boolean() }, ({ cut, at, crashes, ...size }) => {
-      const others = Array.from({ length: size.nodes }, (_, index) => index + 1).filter((id) => id !== 3);
-      const fault = "partition" in cut ? { partition: [[3], others] } : cut;
-      const faults = [{ ...fault, at: `${at + 0.2} s` }, ...(crashes ? [{ crash: 3, at: "11.8 s" }] : [])];
-      expect(delivered(world(size, { every: "1 s" }, { duration: "12 s", faults })).met).toBe(false);
-    }, 20, 3);
+    holds(
+      { cut: fc.constantFrom(...cuts), at: between(0, 10), crashes: fc.boolean() },
+      ({ cut, at, crashes, ...size }) => {
+        const others = Array.from({ length: size.nodes }, (_, index) => index + 1).filter((id) => id !== 3);
+        const fault = "partition" in cut ? { partition: [[3], others] } : cut;
+        const faults = [{ ...fault, at: `${at + 0.2} s` }, ...(crashes ? [{ crash: 3, at: "11.8 s" }] : [])];
+        expect(delivered(world(size, { every: "1 s" }, { duration: "12 s", faults })).met).toBe(false);
+      },
+      20,
+      3,
+    );
   });
 
   test("a growing backlog never meets it, is named, and leaves the wire bytes within the uplinks", () => {
-    holds({ rate: between(4, 15), duration: between(15, 30) }, ({ rate, duration, ...size }) => {
-      const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
-      const { met, bytes, saturated } = delivered(world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }));
-      const capacity = size.nodes * rate * 125;
-      expect([met, saturated[0]?.kind]).toEqual([false, "uplink"]);
-      expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
-      expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
-    }, 15, 2);
+    holds(
+      { rate: between(4, 15), duration: between(15, 30) },
+      ({ rate, duration, ...size }) => {
+        const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
+        const { met, bytes, saturated } = delivered(
+          world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }),
+        );
+        const capacity = size.nodes * rate * 125;
+        expect([met, saturated[0]?.kind]).toEqual([false, "uplink"]);
+        expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
+        expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
+      },
+      15,
+      2,
+    );
   });
 
   // memberlist stops after a few transmissions, and so misses a node now and then.
@@ -112,27 +147,52 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       loss: fc.constantFrom("0 %", "2 %"),
       overlay: fc.constantFrom("self-organizing", ...(name === "regional" ? [] : ["self-organizing", "line", "star"])),
     };
-    holds(fields, ({ end, latency, loss, overlay, ...size }) => {
-      const more = { duration: `${end} ms`, network: { sites: { latency }, loss }, cluster: { nodes: size.nodes, overlay } };
-      const { met, dissemination } = delivered(world(size, { every: "900 ms", phase: "random" }, more));
-      expect([met, dissemination.account.misses]).toEqual([true, []]);
-    }, 60, 5);
+    holds(
+      fields,
+      ({ end, latency, loss, overlay, ...size }) => {
+        const more = {
+          duration: `${end} ms`,
+          network: { sites: { latency }, loss },
+          cluster: { nodes: size.nodes, overlay },
+        };
+        const { met, dissemination } = delivered(world(size, { every: "900 ms", phase: "random" }, more));
+        expect([met, dissemination.account.misses]).toEqual([true, []]);
+      },
+      60,
+      5,
+    );
   });
 
   test("a steady rate is within 15 % of that of a run ten times as long, and the advised duration gives one", () => {
-    const fields = { duration: between(5, 45), every: fc.constantFrom(1, 3, 7, 20), at: between(0, 4), phase: fc.constantFrom("fixed", "random") };
+    const fields = {
+      duration: between(5, 45),
+      every: fc.constantFrom(1, 3, 7, 20),
+      at: between(0, 4),
+      phase: fc.constantFrom("fixed", "random"),
+    };
     let compared = 0;
-    holds(fields, ({ duration, every, at, phase, ...size }) => {
-      // Serf's push/pull grows for 512 events, which at a low rate would take hours.
-      const load = { every: `${name === "consul" ? 1 : every} s`, at: `${at} s`, phase };
-      const bytesIn = (seconds: number) => reportOf(world(size, load, { duration: `${seconds} s` })).measurements.bytes;
-      const seconds = bytesIn(duration).unsteady?.needs / 1e9 || duration;
-      const { steady, unsteady } = bytesIn(seconds);
-      expect(unsteady?.needs ?? null).toBeNull();
-      if (unsteady !== undefined) return;
-      compared++;
-      expect(Math.abs(steady.bytesPerSecond / bytesIn(10 * seconds).steady.bytesPerSecond - 1)).toBeLessThan(0.15);
-    }, name === "consul" ? 3 : 15, name === "consul" ? 1 : 2);
+    holds(
+      fields,
+      ({ duration, every, at, phase, ...size }) => {
+        // Serf's push/pull grows for 512 events, which at a low rate would take hours.
+        const load = {
+          every: `${every} s`,
+          at: `${at} s`,
+          phase,
+          ...(name === "consul" && { every: "100 ms", from: 1, size: "8 B" }),
+        };
+        const bytesIn = (seconds: number) =>
+          reportOf(world(size, load, { duration: `${seconds} s` })).measurements.bytes;
+        const seconds = bytesIn(duration).unsteady?.needs / 1e9 || duration;
+        const { steady, unsteady } = bytesIn(seconds);
+        expect(unsteady?.needs ?? null).toBeNull();
+        if (unsteady !== undefined) return;
+        compared++;
+        expect(Math.abs(steady.bytesPerSecond / bytesIn(10 * seconds).steady.bytesPerSecond - 1)).toBeLessThan(0.15);
+      },
+      name === "consul" ? 3 : 15,
+      name === "consul" ? 1 : 2,
+    );
     expect(compared).toBeGreaterThan(0);
   });
 

@@ -63,7 +63,10 @@ export function scenarioOf(fields: object): Scenario {
   return parseScenario({
     file: "test.yaml",
     text: JSON.stringify({ name: "test", network: { sites: { latency: "1 ms" } }, ...fields }),
-    read: (path) => (path.endsWith(".mjs") ? readFileSync(new URL(`../../examples/protocols/${basename(path)}`, import.meta.url), "utf8") : ""),
+    read: (path) =>
+      path.endsWith(".mjs")
+        ? readFileSync(new URL(`../../examples/protocols/${basename(path)}`, import.meta.url), "utf8")
+        : "",
   });
 }
 

@@ -12,10 +12,11 @@ test("a healthy run answers in a few lines", { tags: "slow" }, () => {
   const expectations = "expect: { membership.time: { max: 5 s }, bytes.total: { max: 1 KiB } }";
   const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
   expect(text.trimEnd().split("\n")).toEqual([
-    "small: 4 nodes, seed 1, 12 s of virtual time",
+    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, shipped policy, self-organizing",
     expect.stringMatching(/^ {2}membership +complete at /),
     expect.stringMatching(/^ {2}dissemination +99 % of nodes reached in /),
-    expect.stringMatching(/^ {2}traffic +[\d.]+ KiB\/s steady, /),
+    expect.stringMatching(/^ {2}deliveries +(\d+) of \1 done; deadline /),
+    expect.stringMatching(/^ {2}traffic +payload [\d.]+ KiB\/s steady, /),
     expect.stringMatching(/^ {2}✓ membership.time: /),
     expect.stringMatching(/^ {2}✗ bytes.total: /),
     "  report          a.html",
@@ -92,7 +93,7 @@ faults: [{ at: 8 s, crash: [2] }]`,
       "cluster: { nodes: 3 }\nnetwork: { connectTimeout: 1 s, sites: { latency: 600 ms } }",
       "exceed `network.connectTimeout`",
     ],
-    ["cluster: { nodes: 6 }\nnetwork: { host: { up: 2 kbit/s }, sites: { latency: 5 ms } }", "`network.host`"],
+    ["cluster: { nodes: 6 }\nnetwork: { host: { up: 2 kbit/s }, sites: { latency: 5 ms } }", "`network.host.up`"],
   ])("%j", (fields, cause) => {
     const defaults = [fields.includes("duration") ? "" : "duration: 12 s", fields.includes("network") ? "" : network];
     const report = reportOf([...defaults, fields].join("\n"));

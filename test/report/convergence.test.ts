@@ -76,7 +76,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
     { name: "healed", report: healed },
     { name: "split", report: split },
   ]);
-  expect(formatRanking(table).join()).not.toContain("split");
+  expect(formatRanking(table).join()).not.toMatch(/(fastest|fewest)[^:]*: split/);
   expect(formatWarnings(table)).toEqual([expect.stringMatching(/^split delivered less: /)]);
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));

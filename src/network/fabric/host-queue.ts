@@ -9,10 +9,11 @@ export class HostQueue {
   readonly isUnlimited: boolean;
   readonly #bitsPerSecond: number;
   #emptyAt: Time = 0;
-  /** The latest stretch of work without a pause, and the longest one before it. They affect no packet. */
+  /** The latest stretch of work without a pause, and the longest and the sum of those before it. They affect no packet. */
   #busyFrom: Time = 0;
   #busyUntil: Time = 0;
   #longestBusy: Duration = 0;
+  #busyBefore: Duration = 0;
 
   /** `bitsPerSecond` may be Infinity. */
   constructor(bitsPerSecond: number) {
@@ -51,6 +52,7 @@ export class HostQueue {
   loadAt(now: Time): QueueLoad {
     const latest = Math.max(0, Math.min(now, this.#busyUntil) - this.#busyFrom);
     return {
+      busy: this.#busyBefore + latest,
       backlog: Math.max(this.#longestBusy, latest),
       currentBacklog: this.#busyUntil >= now ? latest : 0,
       queuedBytes: Math.floor((Math.max(0, this.#busyUntil - now) * this.#bitsPerSecond) / (8 * second)),
@@ -61,6 +63,7 @@ export class HostQueue {
   #work(start: Time, bytes: number): Time {
     if (start > this.#busyUntil) {
       this.#longestBusy = Math.max(this.#longestBusy, this.#busyUntil - this.#busyFrom);
+      this.#busyBefore += this.#busyUntil - this.#busyFrom;
       this.#busyFrom = start;
     }
     this.#busyUntil = start + this.serialization(bytes);
@@ -74,6 +77,7 @@ export class HostQueue {
 }
 
 export interface QueueLoad {
+  readonly busy: Duration;
   /** The longest that it has been busy without a pause, and for how long it has been until now. */
   readonly backlog: Duration;
   readonly currentBacklog: Duration;

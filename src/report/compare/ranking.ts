@@ -73,7 +73,7 @@ export function withoutNoise(comparison: Comparison, sides: number): Comparison 
     const differences = change.pairs.map(({ before, after }) => (after ?? 0) - (before ?? 0));
     // Counts and rare events repeat by chance, so outside the verdict a few agreeing seeds show nothing.
     const hasSeeds = isRanked || change.pairs.length >= minSeedsForInterval;
-    const isClear = hasSeeds && isSignificant(comings.some(Boolean) ? comings : differences, tests);
+    const isClear = hasSeeds && isSignificant(comings.some(Boolean) ? comings : differences, { metric: change.metric.name, tests });
     return isClear ? change : { ...change, direction: "neither", isWithinNoise: change.pairs.length > 1 };
   });
   return { ...comparison, changes };
@@ -97,16 +97,16 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
     .filter((entry) => entry !== leader)
     .map((entry) => {
       const gaps = differencesIn(metric, entry.side, leader.side);
-      const isWorse = (differences: number[]) => mean(differences) > 0 && isSignificant(differences, tests);
-      const hasLost = deliveryMetrics.some((name) => isWorse(differencesIn(name, leader.side, entry.side)));
-      return { ...entry, isBehind: isWorse(gaps), hasLost, gaps };
+      const isWorse = (name: string, differences: number[]) => mean(differences) > 0 && isSignificant(differences, { metric: name, tests });
+      const hasLost = deliveryMetrics.some((name) => isWorse(name, differencesIn(name, leader.side, entry.side)));
+      return { ...entry, isBehind: isWorse(metric, gaps), hasLost, gaps };
     });
   const rivals = others.filter(({ isBehind, hasLost }) => !isBehind && !hasLost);
   // A side that is clearly cheaper, but lost something in a few seeds, is neither the winner nor a draw.
-  if (rivals.some(({ gaps }) => isSignificant(gaps, tests))) return null;
+  if (rivals.some(({ gaps }) => isSignificant(gaps, { metric, tests }))) return null;
   return {
     leader,
-    rivals: rivals.map((rival) => ({ ...rival, seeds: seedsToShow(rival.gaps, tests) })),
+    rivals: rivals.map((rival) => ({ ...rival, seeds: seedsToShow(rival.gaps, { metric, tests }) })),
     behind: others.filter(({ isBehind }) => isBehind),
     isUndercut: others.some(({ isBehind, hasLost }) => hasLost && !isBehind),
   };

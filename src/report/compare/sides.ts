@@ -1,6 +1,6 @@
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { metricNamed } from "../run/record.ts";
-import { remarksOn } from "../run/remarks.ts";
+import { runRemarks } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
 import { rateWarnings } from "../run/unfinished.ts";
@@ -92,7 +92,7 @@ export function formatCaveats({ sides }: SideBySide): string[] {
     .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
   return [
-    ...new Set(sides.flatMap(({ report }) => remarksOn(report))),
+    ...new Set(sides.flatMap(({ report }) => runRemarks(report))),
     ...ofRates.map(({ name, label, text }) => `${name} is ${label}: ${text}`),
   ];
 }

@@ -1,4 +1,3 @@
-import { accountRows } from "../run/rows.ts";
 import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
@@ -11,7 +10,7 @@ import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
-import { formatWindow } from "../run/rows.ts";
+import { accountRows, formatWindow } from "../run/rows.ts";
 import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "../run/sections.ts";
 import { formatSettings } from "../run/settings.ts";
 import { formatMembership } from "../run/terminal.ts";

@@ -11,5 +11,6 @@ export function crossSiteRate({ scenario, runs, replications }: Report): number 
 /** The summary's row on traffic between sites, if there is any to report. */
 export function billRows(report: Report): (readonly [label: string, text: string])[] {
   const rate = crossSiteRate(report);
-  return rate === null ? [] : [["across sites", formatBill(rate, report.scenario)]];
+  const doubt = report.runs.some(({ measurements }) => measurements.bytes.unsteady) ? " (not steady)" : "";
+  return rate === null ? [] : [["across sites", formatBill(rate, report.scenario) + doubt]];
 }

@@ -33,7 +33,7 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
 
 /** The first cause that the run gives evidence for. Those that a longer run would not remove are tried first. */
 export function evidentObstacle(run: Measurements, scenario: ReportedScenario): string | null {
-  const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, noSentinel, lateStart, overload];
+  const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, lateStart, overload, noSentinel];
   const obstacles: readonly Obstacle[] = isCockroachRun(run)
     ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, splitOverlay]
     : [lastingSplit, lossyPaths, lateStart, overload];

@@ -10,7 +10,7 @@ import type { ReportedScenario } from "./reported-scenario.ts";
 // baselines hold.
 
 /** Those that the scenario and its runs give cause for. */
-export function remarksOn({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
+export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
   const all = runs.map(({ measurements }) => measurements);
   const isIgnored = !joinsOnly(scenario) && all.some(({ leftOverlay }) => leftOverlay);
   const ignored = `${scenario.protocol.preset} sends to nodes that are not neighbours in \`cluster.overlay\`, so results and bounds are not those of the overlay; pick peers from \`host.neighbours\``;
@@ -46,6 +46,8 @@ export function formatOversized(run: Measurements, { protocol }: ReportedScenari
     room > 65_535
       ? "a broadcast holds less than 64 KiB"
       : `a value must fit into \`protocol.udpBufferSize\` (${room} B) with its headers`;
-  const limit = protocol.options.delegate === "serf" ? "Serf allows 512 B for an event, with its name" : ofPackets;
+  const limit = ["serf", "consul"].includes(`${protocol.options.delegate}`)
+    ? "Serf allows 512 B for an event, with its name"
+    : ofPackets;
   return `${countOf(count, "value was", "values were")} too large to broadcast: ${limit}`;
 }

@@ -5,7 +5,7 @@ import { countOf } from "../format.ts";
 import { formatSubject } from "../subject.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatClock, formatLateRuns } from "./real-time.ts";
-import { remarksOn } from "./remarks.ts";
+import { runRemarks } from "./remarks.ts";
 import { countSeeds, type Report } from "./report.ts";
 import { formatDeliveries, formatDetections } from "./unfinished.ts";
 
@@ -44,7 +44,7 @@ export function warningRows(report: Report): Row[] {
   return [
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
-    ...[...report.scenario.remarks, ...remarksOn(report)].map((remark): Row => ["remark", remark]),
+    ...[...report.scenario.remarks, ...runRemarks(report)].map((remark): Row => ["remark", remark]),
   ];
 }
 

@@ -1,6 +1,3 @@
-import { labelOf } from "../format.ts";
-import { formatSubject } from "../subject.ts";
-import { accountRows } from "./rows.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
@@ -9,9 +6,10 @@ import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { countOf, formatMetric, formatStatistic, shareOf } from "../format.ts";
+import { countOf, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
+import { formatSubject } from "../subject.ts";
 import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
@@ -19,7 +17,7 @@ import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { formatClock, formatLag } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
-import { formatWindow } from "./rows.ts";
+import { accountRows, formatWindow } from "./rows.ts";
 import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "./sections.ts";
 import { formatSettings } from "./settings.ts";
 import { formatMembership, noMembership } from "./terminal.ts";
@@ -50,7 +48,9 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
-    accountRows(report).map(([label, text]) => `- ${label}: ${text}.`).join("\n"),
+    accountRows(report)
+      .map(([label, text]) => `- ${label}: ${text}.`)
+      .join("\n"),
     ...billRows(report).map(([, bill]) => `**Across sites:** ${bill}.`),
     ...(many ? resultOfMany(report) : resultOfOne(first, report)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),

@@ -1,5 +1,5 @@
 import { sumBy } from "../../kernel/sum.ts";
-import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
+import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Account } from "../../measure/account.ts";
 import type { Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
@@ -58,15 +58,15 @@ export function rateWarnings(
       formatUnsteady(after, scenario, scenario.measure.to === undefined ? "run" : "window"),
     ]);
   else if (which === "all" && before !== undefined && all[0]?.faults[0]?.from)
-    warnings.push(["not steady", `before the fault, ${formatUnsteady(before, scenario, "fault")}`]);
+    warnings.push(["recovery", `traffic before the fault is not steady: ${formatUnsteady(before, scenario, "fault")}`]);
   return warnings;
 }
 
 export function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
-  const { count, busyFor, atEnd, queuedBytes } = saturation;
-  const others = count > 1 ? `, and ${formatCount(count - 1)} more` : "";
+  const { count, busyFor, busyShare, atEnd, queuedBytes } = saturation;
+  const others = count > 1 ? `; also ${formatCount(count - 1)} more` : "";
   const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} of wire bytes still queued at the end` : "";
-  return `${nameOfSaturated(saturation, scenario)}, busy for ${formatDuration(busyFor)} without a pause${others}${queued}`;
+  return `${nameOfSaturated(saturation, scenario)}, busy ${formatPercent(busyShare)} of the run and ${formatDuration(busyFor)} without a pause${others}${queued}`;
 }
 
 /** The link or processor, with the setting that sizes it. */

@@ -15,10 +15,12 @@ interface LoadedModule {
 }
 
 /** The periods of a scenario's protocol. Those of a user's module are known only once it is `loaded`. */
-export function timingOf(scenario: Scenario, loaded?: LoadedModule): Timing {
+export function protocolTiming(scenario: Scenario, loaded?: LoadedModule): Timing {
   const { protocol, cluster, workload } = scenario;
   if (isCockroach(protocol)) return cockroachTiming(scenario);
-  const updateRate = sumBy(volumesOf(workload), ({ count, every }) => (every === null ? 0 : (count * second) / every));
+  const updateRate = sumBy(volumesOf(workload), ({ phases, every }) =>
+    every === null ? 0 : (phases * second) / every,
+  );
   const shipped = shippedIn(scenario)?.timing?.(protocol.options, { nodes: cluster.nodes.length, updateRate });
   if (shipped !== undefined) return shipped;
   const round = (loaded && roundOf(loaded)) || second;

@@ -87,8 +87,8 @@ export function evidenceOn(
     const other = others.get(seed);
     return other === undefined ? [] : value - other.value;
   });
-  const isShown = isSignificant(differences, tests);
-  return { isShown, seeds: isShown ? null : seedsToShow(differences, tests) };
+  const isShown = isSignificant(differences, { metric: name, tests });
+  return { isShown, seeds: isShown ? null : seedsToShow(differences, { metric: name, tests }) };
 }
 
 function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {

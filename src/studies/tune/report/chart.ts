@@ -56,7 +56,13 @@ function picture(result: TuningResult, file: string, note: string | null, panel:
     ...(note === null ? [] : [note]),
   ];
   const curves = panel.curves.filter(({ points }) => points.length > 0);
-  return { file, title, heading: `${name}: ${title}`, notes: [result.subject, notes.join("; ")], panels: [{ ...panel, curves }] };
+  return {
+    file,
+    title,
+    heading: `${name}: ${title}`,
+    notes: [result.subject, notes.join("; ")],
+    panels: [{ ...panel, curves }],
+  };
 }
 
 function triedCurves(

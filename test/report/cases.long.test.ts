@@ -1,0 +1,173 @@
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { folderWith, gossipsim } from "../cli/support.ts";
+import { reportOf } from "../measure/support.ts";
+
+const cases = fileURLToPath(new URL("cases/", import.meta.url));
+
+async function said(command: string, ...more: string[]) {
+  const quiet = { validate: [], tune: ["--out", folderWith()], explain: [] }[command.split(" ")[0]] ?? [
+    "--out",
+    folderWith(),
+    "--no-charts",
+    "--no-html",
+  ];
+  const { code, out, err } = await gossipsim(cases, [...command.split(" "), ...more, "--allow-code", ...quiet], {
+    textWidth: () => 1000,
+  });
+  return { code, text: out + err };
+}
+
+describe("a run says what is wrong, and following its advice helps", () => {
+  test.each([
+    ["overload", 1, /cause .*the uplink of node 1 \(`network.host.up`\) was saturated/, "network.host.up=10Mbit/s"],
+    ["wrong-cause", 1, /cause .*`network.host.up`\) was saturated/, "network.host.up=1Gbit/s"],
+    ["udp-over-capacity", 0, /1\.7\d MiB on the wire\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
+    ["overlay-ignored", 0, /remark +`cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
+    ["line", 0, /remark +`cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
+    ["first-broadcast", 1, /✗ .*published before the other nodes started/, "workload.0.at=5s"],
+    ["cut-then-crash", 1, /1 missed[\s\S]*cause .*link down/, "faults.0.for=6s"],
+    ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
+    ["big-value", 0, /remark .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
+    ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
+    ["slow-rounds", 1, /4 under way; deadline[\s\S]*✗ .*still under way.*`duration: 61 s`/, "duration=61s"],
+    ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*no steady rate before\)\n/, "faults.0.at=60s"],
+  ])("%s", async (name, code, problem, remedy) => {
+    expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
+    const mended = await said(`run ${name}.yaml --set ${remedy}`);
+    expect(mended).toEqual({ code: 0, text: expect.not.stringMatching(problem) });
+    expect(mended.text).not.toMatch(/ missed|saturated|stayed higher/);
+  });
+
+  test("a rate before the first push/pull is not called steady, and the advised duration shows the true one", async () => {
+    expect((await said("run early-steady.yaml")).text).toMatch(/expected; not steady: .*push\/pull.*`duration: 60 s`/);
+    expect(await said("run early-steady.yaml --set duration=60s")).toEqual({
+      code: 1,
+      text: expect.stringMatching(/KiB\/s steady/),
+    });
+  });
+
+  test("a workload of another release gets a remark, and the first line names the protocol", async () => {
+    const mixed = "run second.yaml --set";
+    const { text } = await said(mixed, "workload=[{ use: cockroach-25.4 }]");
+    expect(text).toMatch(
+      /^second: .*; cockroach-2.1, shipped policy, self-organizing\n +remark .*`protocol.preset: cockroach-25.4`/,
+    );
+    expect(
+      (await said(mixed, "workload=[{ use: cockroach-25.4 }]", "--set", "protocol.preset=cockroach-25.4")).text,
+    ).not.toContain("remark");
+  });
+
+  test("a module that ignores the overlay gets a remark, and an endless loop is its own mistake", async () => {
+    expect((await said("run noise.yaml --seed 1 --set cluster.overlay=line")).text).toMatch(
+      /remark .*`host.neighbours`/,
+    );
+    expect(await said("run timer-loop.yaml")).toEqual({
+      code: 2,
+      text: expect.stringMatching(/timer-loop.mjs: node 1 .*endless loop/),
+    });
+  });
+});
+
+test.each([
+  { module: "./push.mjs" },
+  { module: "./push-pull.mjs" },
+  { module: "./rumour.mjs", options: { k: 20 } },
+  { preset: "memberlist-lan" },
+])("the time bound holds for %j on a line, which the examples keep to", (protocol) => {
+  const { metrics, measurements } = reportOf({
+    duration: "40 s",
+    protocol,
+    cluster: { nodes: 12, overlay: "line" },
+    network: { sites: { latency: "200 ms" } },
+    workload: [{ key: "k", from: 1, at: "20 s", size: "64 B" }],
+  });
+  expect(metrics["bound.stretch.max"]).toBeGreaterThanOrEqual(1);
+  expect([measurements.leftOverlay, metrics["bound.time"] > 2.2e9]).toEqual(
+    protocol.module ? [undefined, true] : [true, false],
+  );
+});
+
+test("an announced leave loses no membership, nor does a rolling restart at round intervals slow gossip down", async () => {
+  expect((await said("run clean-leave.yaml")).code).toBe(0);
+  const restarted = (fault: object) =>
+    reportOf({
+      duration: "4 min",
+      protocol: { preset: "memberlist-lan", compression: false },
+      cluster: { nodes: 16, join: { first: 3 }, start: { within: "5 s" } },
+      workload: [{ key: "k:{node}", from: "all", size: "9 B", at: "10 s", every: "15 s", phase: "random" }],
+      faults: [{ at: "70 s", each: "6 s", restart: "3 s", ...fault }],
+    });
+  const { metrics, measurements } = restarted({ stop: "all", drain: "2 s" });
+  expect([metrics["membership.lost"], measurements.faults.at(-1).impact.spread.recovered]).toEqual([0, true]);
+  expect(restarted({ crash: [5] }).metrics["membership.lost"]).toBe(1);
+});
+
+test("the rate per node is per live node", () => {
+  const { metrics } = reportOf({ duration: "20 s", cluster: { nodes: 6 }, faults: [{ crash: [5, 6], at: "5 s" }] });
+  expect(metrics["steady.bytesPerSecondPerNode"]).toBe(metrics["steady.bytesPerSecond"] / 4);
+});
+
+test("the steady window of memberlist follows its push/pull period, which grows with the cluster", () => {
+  const { bytes } = reportOf({
+    duration: "70 s",
+    protocol: { preset: "memberlist-lan", compression: false },
+    cluster: { nodes: 40 },
+  }).measurements;
+  expect(bytes.unsteady.reason).toContain("push/pull (1 min)");
+});
+
+test("a dense random overlay is drawn", async () => {
+  expect(await said("validate dense-random.yaml --print")).toMatchObject({ code: 0 });
+});
+
+test("explain ranks causes by their sums over all hops", async () => {
+  const { text } = await said(
+    "explain second.yaml --key k --set cluster.nodes=14 --set cluster.overlay=line --set protocol.batchDelay=50ms --set",
+    "workload=[{ key: k, from: 1, at: 2 s, size: 9 B }]",
+  );
+  expect(text).toMatch(/because +node \d+ had it and waited[^;]*on\s+12 more\s+hops/);
+});
+
+describe("compare", () => {
+  test("does not call an unnoticed outage better, and it violates the limit", async () => {
+    const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
+    expect(text).toMatch(/fastest failure detection: unnoticed-outage, .* \(suspicionMult=20: > 15 s\)/);
+    expect(text).toContain("suspicionMult=20 violates detection.dead.max: > 15 s");
+  });
+
+  test("names no winner among equal protocols, and says how many seeds would help", async () => {
+    const { text } = await said("compare noise.yaml --vary protocol.options.salt=0,1,2,3");
+    expect(text).toMatch(/dissemination: no clear difference \(.*seeds/);
+    expect(text).not.toMatch(/fastest|fewest|behind/);
+  });
+
+  test("ranks protocols by wire bytes, and with one seed only states the difference", async () => {
+    const command = "compare payload-or-wire.yaml --vary protocol.preset=memberlist-lan,dskit";
+    expect((await said(command)).text).toMatch(/fewest wire bytes: preset=memberlist-lan, [\s\S]* payload +wire/);
+    const { text } = await said(`${command} --seed 1 --verbose`);
+    expect(text).toMatch(/ wire bytes: preset=memberlist-lan, .*\(preset=dskit: /);
+    expect(text).not.toMatch(/fastest|fewest|better|worse/);
+  });
+
+  test("answers in about ten lines, and counts an overlay as one setting", async () => {
+    const { text } = await said("compare second.yaml --set cluster.overlay=random --set-both duration=12s");
+    expect(text).toContain("cluster.overlay: not fixed → random graph of degree 4");
+    expect(text.split("\n").filter(Boolean).length).toBeLessThanOrEqual(14);
+  });
+});
+
+test("tune warns first of settings that no fault has tested, and not once one does", async () => {
+  const command = "tune tune-probes.yaml --minimize bytes.wire --runs 60";
+  expect((await said(command)).text).toMatch(
+    /^.*\n +WARNING: protocol.probeInterval=1 h may break failure detection, which no fault tests/,
+  );
+  const { text } = await said(
+    command,
+    "--set",
+    "faults=[{ powerOff: 6, at: 3 s }]",
+    "--set",
+    "expect.detection.dead.max=11s",
+  );
+  expect(text).not.toMatch(/may break failure detection|--set '?protocol.probeInterval=1 h/);
+});
