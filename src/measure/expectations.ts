@@ -196,7 +196,7 @@ function instruments(
     },
     {
       of: ["steady."],
-      make: () => ({ probes: [], read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part).traffic) }) }),
+      make: () => ({ probes: [], read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part)) }) }),
     },
     // These two need events from outside their part of the run too, and select what counts themselves.
     { of: ["dissemination.", "hops.", "bound."], make: () => spreadInstrument(conditions, part) },

@@ -1,9 +1,10 @@
 import { sum, sumBy } from "../kernel/sum.ts";
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
 import { isApplicable } from "../scenario/metrics/meaning.ts";
-import type { Measurements, ProtocolCounts, RecoveryTimes, SteadyTraffic, ViewCounts } from "./measurements.ts";
+import type { Measurements, ProtocolCounts, RecoveryTimes, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
 import { rankOf, ratioOf, type Summary } from "./statistics.ts";
+import type { SteadyState } from "./steady.ts";
 
 /**
  * The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing
@@ -95,7 +96,6 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
   const { coldStart } = m.bytes;
   const { overlay } = m.connections;
   const { connections, liveness, returned } = m.detection;
-  const needs = m.bytes.unsteady === undefined ? 0 : m.bytes.unsteady.needs;
   return {
     "membership.time": m.membership.time,
     "membership.share": membershipShare(m),
@@ -107,8 +107,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "coldStart.bytes": coldStart?.total ?? null,
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
-    ...steadyValues(m.bytes.steady),
-    "steady.needs": needs,
+    ...steadyValues({ ...m.bytes, traffic: m.bytes.steady }),
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
     callbacks: m.callbacks,
@@ -163,8 +162,9 @@ export function viewValues(counts: ViewCounts): Values {
   return named("membership", counts);
 }
 
-export function steadyValues(steady: SteadyTraffic | null): Values {
+export function steadyValues({ traffic: steady, unsteady }: SteadyState): Values {
   return {
+    "steady.needs": unsteady === undefined ? 0 : unsteady.needs,
     "steady.bytesPerSecond": steady?.bytesPerSecond ?? null,
     "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
     "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,

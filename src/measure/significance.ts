@@ -49,7 +49,8 @@ function minSeeds({ metric, tests }: Hypothesis): number {
 function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {
   if (seeds < minSeeds(hypothesis)) return false;
   return (
-    effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / hypothesis.tests
+    effect === Number.POSITIVE_INFINITY ||
+    studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / hypothesis.tests
   );
 }
 

@@ -7,7 +7,7 @@ import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
 import { type Deadlines, derivedDeadlines } from "./deadlines.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
-import { bestFit, misfit, type Rhythm, rhythmOf, type TrafficSource, shortestFit } from "./periods.ts";
+import { bestFit, misfit, type Rhythm, rhythmOf, shortestFit, type TrafficSource } from "./periods.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
 

@@ -301,6 +301,12 @@ const worlds: [string, object, Known][] = [
     },
     { "recovery.bytes": (round + x) / round },
   ],
+  // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
+  [
+    "a period that outlasts the run",
+    { workload: [sentinel, publish("z", 1, "2 s", { every: "60 s" })] },
+    { "steady.needs": 65e9 },
+  ],
 ];
 
 test.each(worlds)("%s", (_, fields, known) => {

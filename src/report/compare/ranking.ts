@@ -73,7 +73,8 @@ export function withoutNoise(comparison: Comparison, sides: number): Comparison 
     const differences = change.pairs.map(({ before, after }) => (after ?? 0) - (before ?? 0));
     // Counts and rare events repeat by chance, so outside the verdict a few agreeing seeds show nothing.
     const hasSeeds = isRanked || change.pairs.length >= minSeedsForInterval;
-    const isClear = hasSeeds && isSignificant(comings.some(Boolean) ? comings : differences, { metric: change.metric.name, tests });
+    const isClear =
+      hasSeeds && isSignificant(comings.some(Boolean) ? comings : differences, { metric: change.metric.name, tests });
     return isClear ? change : { ...change, direction: "neither", isWithinNoise: change.pairs.length > 1 };
   });
   return { ...comparison, changes };
@@ -97,7 +98,8 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
     .filter((entry) => entry !== leader)
     .map((entry) => {
       const gaps = differencesIn(metric, entry.side, leader.side);
-      const isWorse = (name: string, differences: number[]) => mean(differences) > 0 && isSignificant(differences, { metric: name, tests });
+      const isWorse = (name: string, differences: number[]) =>
+        mean(differences) > 0 && isSignificant(differences, { metric: name, tests });
       const hasLost = deliveryMetrics.some((name) => isWorse(name, differencesIn(name, leader.side, entry.side)));
       return { ...entry, isBehind: isWorse(metric, gaps), hasLost, gaps };
     });

@@ -1,10 +1,13 @@
 // Content that summary.md and the page share. Each of them only adds its markup.
+
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { countOf, describeMetric } from "../format.ts";
 import { formatLateRuns } from "./real-time.ts";
+import { runRemarks } from "./remarks.ts";
 import type { Report } from "./report.ts";
 import { refusalsOf } from "./rows.ts";
 import { formatReplication } from "./terminal.ts";
+import { rateWarnings } from "./unfinished.ts";
 
 /** Something that the reader must know before trusting the figures. `text` and `items` may hold users' text. */
 export interface ReportWarning {
@@ -24,6 +27,11 @@ export function warningsOf(report: Report): ReportWarning[] {
   return [
     ...(failed.length === 0 ? [] : [incomplete]),
     ...(late === null ? [] : [{ title: "Does not count:", text: `${late}.` }]),
+    ...runRemarks(report).map((remark) => ({ title: "Remark:", text: `${remark}.` })),
+    ...rateWarnings(report).map(([label, text]) => ({
+      title: `${label.charAt(0).toUpperCase()}${label.slice(1)}:`,
+      text: `${text}.`,
+    })),
     ...refusalsOf(report).map((refusal) => ({ title: "Refused:", text: `${refusal}.` })),
   ];
 }

@@ -113,7 +113,7 @@ const list = [
       metric("steady.messagesPerSecond", "count", "steady messages per second"),
     ],
   ),
-  metric("steady.needs", "ns", "duration needed for a steady rate", { worse: "neither" }),
+  metric("steady.needs", "ns", "duration needed for a steady rate", { worse: "neither", qualifiers: ["window"] }),
 
   ...by(
     ["nodes", "window"],
