@@ -2,7 +2,7 @@ import type { Protocol, ShippedProtocol } from "../protocol.ts";
 import type { Tunable, TuningContext } from "../tunable.ts";
 import { memberlistCounters } from "./context.ts";
 import { programWith } from "./import/programs.ts";
-import { consulBlock, dskitBlock } from "./import/recognise.ts";
+import { isConfiguration } from "./import/recognise.ts";
 import { writeMemberlistConfiguration } from "./import/write.ts";
 import { memberlistInvariants } from "./invariants.ts";
 import { MemberlistNode } from "./node.ts";
@@ -34,6 +34,7 @@ function memberlistTunable({ preset, metrics }: TuningContext): Tunable {
   const isAsked = (names: RegExp) => metrics.some((name) => names.test(name));
   const all = {
     ...dissemination,
+    ...(preset === "dskit" && isAsked(/crossSite/) ? { zoneAwareRouting: [false, true] } : {}),
     ...(isAsked(/^recovery\./) ? repair : {}),
     ...(isAsked(/^detection\.dead/) ? detection : {}),
   };
@@ -61,10 +62,11 @@ export const memberlist: ShippedProtocol<MemberlistOptions> = {
   protocol,
   presets: memberlistPresets,
   configuration: {
-    reads: "a configuration file with a `memberlist:` block (Mimir, Loki) or `gossip_lan` (Consul)",
-    recognises: (text) => dskitBlock.test(text) || consulBlock.test(text),
+    reads:
+      "the configuration, Helm values or manifests of Mimir, Loki, Tempo, Cortex or Consul (name the product with --as)",
+    recognises: isConfiguration,
     // Loaded on demand, since a thread that simulates needs no YAML parser.
-    read: async (files) => (await import("./import/read.ts")).readMemberlistConfiguration(files),
+    read: async (files, options) => (await import("./import/read.ts")).readMemberlistConfiguration(files, options),
     write: writeMemberlistConfiguration,
   },
   tunable: memberlistTunable,

@@ -32,9 +32,13 @@ import {
 /** Makes a scenario from the gossip data or the configuration of a real cluster, or prints the data. */
 export async function importCluster(request: ImportRequest, io: Io): Promise<number> {
   const { what, out, force } = request;
-  const configuration = await findConfiguration(request.files, io);
+  const configuration = await findConfiguration(request, io);
   if (configuration !== null) return importConfiguration(configuration, request, io);
   const cluster = await readCluster(request.files, io);
+  if (request.nodes !== null || request.product !== null)
+    throw new UserError(
+      "--as and --nodes go with configuration files; resize this scenario with --set cluster.nodes=N",
+    );
   if (what !== "scenario") {
     io.out(what === "json" ? clusterJson(cluster) : clusterInFull(cluster));
     return exitCode.ok;

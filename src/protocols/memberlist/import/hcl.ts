@@ -1,5 +1,5 @@
-import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
-import type { ConfigurationEntry } from "./entry.ts";
+import { ConfigurationError, type ConfigurationPlace, type ConfigurationText } from "../../configuration.ts";
+import { type Entry, entryAt } from "./entry.ts";
 
 interface HclToken {
   readonly text: string;
@@ -14,12 +14,12 @@ const maxDepth = 50;
  * The settings of a file in HCL 1 or in JSON, as Consul reads both. A list of objects counts as its objects. (The HCL
  * parsers on npm are Go programs compiled to megabytes, and give no lines.)
  */
-export function hclEntries(file: ConfigurationText): ConfigurationEntry[] {
+export function hclEntries(file: ConfigurationText): Entry[] {
   return new HclReader(file).entries;
 }
 
 class HclReader {
-  readonly entries: ConfigurationEntry[] = [];
+  readonly entries: Entry[] = [];
   readonly #file: string;
   readonly #tokens: HclToken[];
   #at = 0;
@@ -42,7 +42,7 @@ class HclReader {
     const key = this.#next("the name of a setting");
     if (!this.#takes("=") && !this.#takes(":")) {
       while (this.#tokens[this.#at]?.isValue && this.#tokens[this.#at]?.line === key.line) this.#at++;
-      if (this.#tokens[this.#at]?.text !== "{") this.#fail(key, `expected "=" or "{" after ${key.text}`);
+      if (this.#tokens[this.#at]?.text !== "{") this.#fail(key, 'expected "=" or "{" after the name of a setting');
     }
     this.#value([...path, key.text], key.line, depth);
     this.#takes(",");
@@ -53,10 +53,10 @@ class HclReader {
     if (depth > maxDepth) this.#fail(place, "nested too deeply");
     if (this.#takes("{")) this.#object(path, depth);
     else if (this.#takes("[")) this.#list(path, place, depth);
-    else this.entries.push({ ...place, value: this.#next(`a value for ${place.name}`).text });
+    else this.entries.push(entryAt(place, path, this.#scalar(place.name)));
   }
 
-  #list(path: readonly string[], place: Omit<ConfigurationEntry, "value">, depth: number): void {
+  #list(path: readonly string[], place: ConfigurationPlace, depth: number): void {
     let hasValues = false;
     while (!this.#takes("]")) {
       if (this.#tokens[this.#at]?.isValue) {
@@ -67,7 +67,12 @@ class HclReader {
       }
       this.#takes(",");
     }
-    if (hasValues) this.entries.push({ ...place, value: null });
+    if (hasValues) this.entries.push(entryAt(place, [...path, "0"], ""));
+  }
+
+  #scalar(name: string): string | null {
+    const { text } = this.#next(`a value for ${name}`);
+    return text === "null" ? null : text;
   }
 
   #takes(punctuation: string): boolean {
@@ -91,7 +96,7 @@ class HclReader {
 
 function hclTokens({ name, text }: ConfigurationText): HclToken[] {
   const token =
-    /\s+|(?:#|\/\/).*|\/\*[\s\S]*?\*\/|"(?<string>(?:\\.|[^"\\\n])*)"|<<-?(?<end>\w+)\r?\n(?<document>[\s\S]*?)^\s*\k<end>\b|(?<word>[\w.+-]+)|(?<mark>[{}[\]=:,])/my;
+    /\s+|(?:#|\/\/).*|\/\*[\s\S]*?\*\/|"(?<string>(?:\\.|[^"\\\n])*)"|<<-?(?<end>\w+)\r?\n(?<document>[\s\S]*?)^\s*\k<end>\b|(?<word>[\w.+-]+|\$\{[^{}\n]*\}|\{\{[^{}\n]*\}\})|(?<mark>[{}[\]=:,])/my;
   const tokens: HclToken[] = [];
   for (let line = 1; token.lastIndex < text.length; ) {
     const at = token.lastIndex;

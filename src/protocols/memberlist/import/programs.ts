@@ -5,13 +5,9 @@ import type { memberlistPresets } from "../presets.ts";
 export interface ConfiguredProgram {
   readonly name: string;
   readonly preset: keyof typeof memberlistPresets;
-  /**
-   * By the setting's name. An option that is a size gets the length of the value, and `encryption` whether there is
-   * one.
-   */
+  /** By the setting's name. An option that is a size gets the length of the value. */
   readonly options: Readonly<Record<string, keyof MemberlistOptions>>;
-  /** The settings that concern gossip; each that is not used is listed. */
-  readonly related: RegExp;
+  /** Why the other settings about gossip are not used. */
   readonly reasons: readonly (readonly [RegExp, string])[];
 }
 
@@ -33,17 +29,29 @@ export const dskitProgram: ConfiguredProgram = {
     "memberlist.packet_dial_timeout": "packetDialTimeout",
     "memberlist.max_concurrent_writes": "maxConcurrentWrites",
     "memberlist.acquire_writer_timeout": "acquireWriterTimeout",
+    "memberlist.min_join_backoff": "joinRetryInterval",
+    "memberlist.max_join_backoff": "maxJoinBackoff",
+    "memberlist.max_join_retries": "joinAttempts",
+    "memberlist.zone_aware_routing.enabled": "zoneAwareRouting",
   },
-  related: /^memberlist/,
   reasons: [
-    [/join_members|bind_|advertise_|\.service\./, addresses],
+    [/\.ring\.(?:heartbeat_period|num_tokens|store|enabled)$/, "no imported node gossips this ring"],
+    [/\.ring\./, "only a ring's store, tokens and heartbeat period affect the model"],
+    [/join_members|seed_nodes|bind_|advertise_|app_protocol|\.service\./, addresses],
     [/node_name/, "names differ by node; set their length as `protocol.nameSize`"],
     [/leave_timeout/, "give it as the `drain` of a `stop` fault"],
-    [/join_backoff|join_retries|abort_if/, "a join is retried for ever, every `protocol.joinRetryInterval`"],
+    [/abort_if/, "a simulated node keeps running after a failed join"],
     [/dead_node_reclaim_time/, "a simulated node keeps its address"],
-    [/tls_/, "TLS is not modelled"],
-    [/zone_aware/, "zone-aware routing is not modelled"],
+    [/tls_/, "TLS is not modelled; it adds a handshake to every packet"],
+    [
+      /routing\.(?:role|instance_availability_zone)$/,
+      "it describes one process; `cluster.groups` has the zones and bridges",
+    ],
     [/compression_algorithm/, "only LZW is modelled"],
+    [
+      /(?:queue|buffer)_(?:size|bytes)$|(?:write|read|ingesters|entries|tombstone)_timeout$|notify_interval|on_shutdown$|verification_disabled$|delay_tracker|transport_debug/,
+      "the model has no such setting",
+    ],
   ],
 };
 
@@ -61,15 +69,28 @@ export const consulProgram: ConfiguredProgram = {
     reconnect_timeout: "reconnectTimeout",
     retry_interval: "joinRetryInterval",
   },
-  related: /^(?:gossip_|serf_|encrypt_|retry_|start_join|reconnect_|rejoin_|node_name|segment)/,
   reasons: [
-    [/_wan/, "only the LAN pool is imported; for the WAN pool, start from the preset `memberlist-wan`"],
-    [/_join|^serf_/, addresses],
+    [/_wan/, "only the LAN pool is imported; for the WAN pool, start from the preset `consul-wan`"],
+    [/_join|^join|serf_/, addresses],
+    [/retry_max/, "set `protocol.joinAttempts` to one more"],
+    [/leave/, "a node leaves on a `stop` fault with a `drain`, and forgets its peers"],
     [/node_name/, "names differ by node; set their length as `protocol.nameSize`"],
+    [/^(?!gossip_lan)/, "the model has no such setting"],
   ],
+};
+
+const consulWanProgram: ConfiguredProgram = {
+  ...consulProgram,
+  preset: "consul-wan",
+  options: Object.fromEntries(
+    Object.entries(consulProgram.options).map(([name, option]) => [
+      name.includes("_lan") ? name.replace("_lan", "_wan") : `${name}_wan`,
+      option,
+    ]),
+  ),
 };
 
 /** Undefined for the library's own presets. */
 export function programWith(preset: string): ConfiguredProgram | undefined {
-  return [dskitProgram, consulProgram].find((program) => program.preset === preset);
+  return [dskitProgram, consulProgram, consulWanProgram].find((program) => program.preset === preset);
 }

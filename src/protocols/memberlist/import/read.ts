@@ -1,119 +1,83 @@
-import { exactDuration, parseDuration, QuantityError } from "../../../kernel/units.ts";
 import {
   ConfigurationError,
   type ConfigurationText,
   type ReadConfiguration,
-  type ReadSetting,
+  type ReadOptions,
 } from "../../configuration.ts";
-import { type MemberlistOptions, memberlistOptions } from "../options.ts";
-import type { ConfigurationEntry } from "./entry.ts";
-import { hclEntries } from "./hcl.ts";
+import { readConsul } from "./consul.ts";
+import { documentsOf } from "./documents.ts";
+import { dskitProducts } from "./dskit/products.ts";
+import { readDskit } from "./dskit/read.ts";
+import type { Entry } from "./entry.ts";
+import { Findings } from "./findings.ts";
+import { chooseProduct } from "./product.ts";
 import { type ConfiguredProgram, consulProgram, dskitProgram } from "./programs.ts";
-import { consulBlock, dskitBlock } from "./recognise.ts";
-import { memberlistBlocks } from "./yaml-blocks.ts";
+import type { Setting } from "./settings.ts";
+import { flagsIn } from "./workloads.ts";
 
-/** Reads the files of one Consul agent, or of one program built on dskit. */
-export function readMemberlistConfiguration(files: readonly ConfigurationText[]): ReadConfiguration {
-  const consul = files.find(({ text }) => consulBlock.test(text));
-  const dskit = files.find(({ text }) => dskitBlock.test(text));
-  if (consul !== undefined && dskit !== undefined && consul !== dskit)
-    throw new ConfigurationError(
-      { file: dskit.name, line: 1 },
-      `${consul.name} is Consul's: import one program at a time`,
-    );
-  return dskit === undefined
-    ? configurationOf(consulProgram, files.flatMap(hclEntries))
-    : configurationOf(dskitProgram, files.flatMap(dskitEntries));
-}
-
-/**
- * Helm values may also have a `memberlist:` about the chart's service, so only blocks with a setting that is used
- * compete.
- */
-function dskitEntries(file: ConfigurationText): ConfigurationEntry[] {
-  const blocks = memberlistBlocks(file);
-  const usedOf = (entries: readonly ConfigurationEntry[]) =>
-    entries
-      .flatMap(({ name, value }) => (Object.hasOwn(dskitProgram.options, name) ? [`${name}=${value}`] : []))
-      .sort()
-      .join();
-  const [first, ...others] = blocks.filter(({ entries }) => usedOf(entries) !== "");
-  const rival = first && others.find(({ entries }) => usedOf(entries) !== usedOf(first.entries));
-  if (first !== undefined && rival !== undefined) {
-    const problem = `this memberlist block differs from the one in line ${first.line}; import a file with one of them`;
-    throw new ConfigurationError({ file: file.name, line: rival.line }, problem);
-  }
-  return blocks.filter((block) => !others.includes(block)).flatMap(({ entries }) => entries);
-}
-
-function configurationOf(program: ConfiguredProgram, entries: readonly ConfigurationEntry[]): ReadConfiguration {
-  const settings = new Map<string, ReadSetting>();
-  const unused: ReadConfiguration["unused"][number][] = [];
-  let unrelated = 0;
-  for (const entry of entries) {
-    const { value, ...from } = entry;
-    if (value === "null") continue;
-    const option = Object.hasOwn(program.options, from.name) ? program.options[from.name] : undefined;
-    if (option !== undefined) {
-      const earlier = settings.get(option)?.from;
-      if (earlier !== undefined) unused.push({ ...earlier, reason: `overridden by ${from.file}:${from.line}` });
-      settings.set(option, { option, value: optionValue(option, entry), from });
-    } else if (program.related.test(from.name)) {
-      const [, reason = "the model has no such setting"] =
-        program.reasons.find(([names]) => names.test(from.name)) ?? [];
-      unused.push({ ...from, reason });
-    } else {
-      unrelated++;
-    }
-  }
-  const assumed = [
-    `what the files do not set is as in the preset ${program.preset}; command-line flags and the defaults of your release may differ`,
-    "names have 8 bytes; set their real length as protocol.nameSize",
-  ];
+/** Reads the configuration files, Helm values or manifests of Consul, or of one program built on dskit. */
+export function readMemberlistConfiguration(
+  files: readonly ConfigurationText[],
+  options: ReadOptions,
+): ReadConfiguration {
+  const findings = new Findings();
+  const parsed = documentsOf(files, findings);
+  const prose = parsed.flat().find(({ path, value }) => path.length === 0 && value !== null);
+  if (prose !== undefined)
+    throw new ConfigurationError(prose, "expected settings in YAML, JSON or HCL, found plain text");
+  const { product, documents } = chooseProduct(parsed, options.product, findings);
+  const reading = { documents, nodes: options.nodes, findings };
+  const program = product === "consul" ? consulProgram : dskitProgram;
+  const { related, ...read } = product === "consul" ? readConsul(reading) : readDskit(dskitProducts[product], reading);
+  listUnused(
+    related.filter((setting) => !findings.has(setting)),
+    program,
+    options,
+    findings,
+  );
+  const others = documents.flat().filter((entry) => entry.value !== null && !findings.has(entry));
+  const unrelated = others.filter((entry) => !listStray(entry, findings)).length;
+  findings.assumed.add(`whatever the files leave unset has the default of a current ${read.program}`);
   return {
-    program: program.name,
+    ...read,
     preset: program.preset,
-    settings: [...settings.values()],
-    unused,
+    defaults: read.defaults.filter(({ option }) => !read.settings.some((setting) => setting.option === option)),
+    unused: findings.unused(),
     unrelated,
-    assumed,
+    assumed: [...findings.assumed],
   };
 }
 
-function optionValue(option: keyof MemberlistOptions, entry: ConfigurationEntry): string {
-  const spec = memberlistOptions[option];
-  const { value } = entry;
-  if (value === null) return refuse(entry, "expected one value, found a list");
-  // The key is a secret: it appears in no message.
-  if (option === "encryption") return String(value !== "");
-  if (/\$\{|\{\{/.test(value)) return refuse(entry, `${value} is filled in elsewhere; put its value here`);
-  const text = value.trim();
-  if (spec.type === "duration") return exactDuration(durationOf(entry, text, spec.min ?? 0));
-  if (spec.type === "size") {
-    const bytes = encodeURIComponent(value).replace(/%../g, "x").length;
-    return bytes <= (spec.max ?? bytes) ? `${bytes} B` : refuse(entry, `longer than ${spec.max} bytes`);
-  }
-  if (spec.type === "integer") {
-    const { min = 0, max = Number.MAX_SAFE_INTEGER } = spec;
-    if (/^(?:0|[1-9]\d*)(?:\.0+)?$/.test(text) && Number(text) >= min && Number(text) <= max)
-      return String(Number(text));
-    return refuse(entry, `expected a whole number from ${min} to ${max}, found "${value}"`);
-  }
-  // Go's YAML library also reads the words of YAML 1.1.
-  if (/^(?:true|yes|on|y)$/i.test(text)) return "true";
-  return /^(?:false|no|off|n)$/i.test(text) ? "false" : refuse(entry, `expected true or false, found "${value}"`);
-}
+/** Looking for a near name is slow, and a file with more unknown keys than this has another problem. */
+const maxSuggestions = 100;
 
-function durationOf(entry: ConfigurationEntry, text: string, min: number): number {
-  try {
-    const duration = text === "0" ? 0 : parseDuration(text);
-    return duration >= min ? duration : refuse(entry, `expected at least ${exactDuration(min)}, found "${text}"`);
-  } catch (error) {
-    if (error instanceof QuantityError) refuse(entry, error.message);
-    throw error;
+function listUnused(
+  settings: readonly Setting[],
+  program: ConfiguredProgram,
+  { nearestName }: ReadOptions,
+  findings: Findings,
+): void {
+  const lastStep = (key: string) => key.slice(key.lastIndexOf(".") + 1);
+  const known = [...Object.keys(program.options).map(lastStep), "join_members"];
+  for (const [index, setting] of settings.entries()) {
+    const { key } = setting;
+    const reason = Object.hasOwn(program.options, key)
+      ? "no imported node has it"
+      : program.reasons.find(([names]) => names.test(key))?.[1];
+    const meant = reason === undefined && index < maxSuggestions ? nearestName(lastStep(key), known) : undefined;
+    findings.skip(setting, reason ?? `unknown setting${meant === undefined ? "" : `; did you mean ${meant}?`}`);
   }
 }
 
-function refuse(entry: ConfigurationEntry, problem: string): never {
-  throw new ConfigurationError(entry, `${entry.name}: ${problem}`);
+/** Lists what mentions gossip in a place where no reader looks; false if the entry is about something else. */
+function listStray(entry: Entry, findings: Findings): boolean {
+  const isAboutGossip = (name: string) =>
+    /gossip|memberlist|heartbeat.period|num.tokens|partition.ring|ha.tracker/i.test(name);
+  if (entry.path.some((step) => step === "metadata" || step === "selector")) return false;
+  const at = entry.path.findLastIndex((step) => /^(?:extraArgs|args|command)$/.test(step));
+  const places = at < 0 ? [entry] : flagsIn([{ ...entry, path: entry.path.slice(at + 1) }]);
+  const strays = places.filter(({ name }) => isAboutGossip(name));
+  for (const stray of strays)
+    findings.skip(stray, at < 0 ? "the model has no such setting" : "no imported node has this flag");
+  return strays.length > 0;
 }

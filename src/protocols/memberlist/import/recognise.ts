@@ -1,6 +1,21 @@
-/** The key `memberlist` of YAML or JSON outside a comment; Loki's Helm chart calls the block `memberlistConfig`. */
-export const dskitBlock =
-  /(?:^[ \t]*|^[^#\n]{0,200}?[{,][ \t]*)["']?memberlist(?:Config)?["']?[ \t]*:(?:\s|\{|$)|[{,]"memberlist":/m;
+export const productNames = ["mimir", "loki", "tempo", "cortex", "consul"] as const;
+export type ProductName = (typeof productNames)[number];
 
-/** `gossip_lan` or `gossip_wan` as a key of HCL or JSON. */
-export const consulBlock = /(?:^|[{,])[ \t]*"?gossip_[lw]an"?\s*[:={]/m;
+const keys = [
+  ...productNames.map((name) => `${name}(?:-distributed|\\.ya?ml)?`),
+  "memberlist|memberlistConfig|extraMemberlistConfig|structuredConfig|deploymentMode|singleBinary",
+  "ingester|distributor|store_gateway|blocks_storage|schema_config|metrics_generator",
+  "gossip_[lw]an|gossipEncryption|retry_join|retry_interval|reconnect_timeout|bootstrap_expect|bootstrapExpect|encrypt|data_dir",
+].join("|");
+
+const signs = [
+  new RegExp(`(?:^|[{,]|\\\\n)[ \\t]*\\\\?["']?(?:${keys})\\\\?["']?[ \\t]*(?::(?:[\\s{["\\d\\\\]|$)|=|\\{)`, "m"),
+  // CockroachDB's localities have data centres too, but not at the start of a line.
+  /^\{?[ \t]*"?datacenter"?[ \t]*(?:= *"|:)/m,
+  /^storage:\s+trace:|-memberlist\.[a-z]|\b(?:grafana|cortexproject|hashicorp)\/(?:mimir|loki|tempo|cortex|consul)(?![\w/-])/m,
+];
+
+/** A quick look for a key, flag or image that only these products have. */
+export function isConfiguration(text: string): boolean {
+  return signs.some((sign) => sign.test(text));
+}

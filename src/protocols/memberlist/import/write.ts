@@ -1,6 +1,6 @@
 import { millisecond, second } from "../../../kernel/time.ts";
 import type { ConfigurationToWrite, WrittenConfiguration } from "../../configuration.ts";
-import { type MemberlistOptions, memberlistOptions } from "../options.ts";
+import { type MemberlistOptions, memberlistOptions, routingDefaults } from "../options.ts";
 import { memberlistPresets } from "../presets.ts";
 import { type ConfiguredProgram, dskitProgram, programWith } from "./programs.ts";
 
@@ -12,12 +12,17 @@ export function writeMemberlistConfiguration({
   options: given,
   chosen,
 }: ConfigurationToWrite): WrittenConfiguration {
-  const options = given as MemberlistOptions;
-  const usual: MemberlistOptions = memberlistPresets[preset as keyof typeof memberlistPresets].options;
+  const options = { ...routingDefaults, ...given } as MemberlistOptions;
+  const usual: MemberlistOptions = {
+    ...routingDefaults,
+    ...memberlistPresets[preset as keyof typeof memberlistPresets].options,
+  };
   const program = programWith(preset);
   const names = program === undefined ? goFields : settingsOf(program);
+  // Cortex has no pool of writers, and no setting for one.
+  const isSettable = (option: Option) => names.has(option) && (option !== "maxConcurrentWrites" || options[option] > 0);
   const wanted = (Object.keys(memberlistOptions) as Option[]).filter(
-    (option) => chosen.includes(option) || (names.has(option) && options[option] !== usual[option]),
+    (option) => chosen.includes(option) || (isSettable(option) && options[option] !== usual[option]),
   );
   const settings = wanted.flatMap((option) => {
     const name = names.get(option);
@@ -27,7 +32,11 @@ export function writeMemberlistConfiguration({
   });
   const lacking = wanted.filter((option) => !names.has(option));
   const lines =
-    program === undefined ? settings.map(inGo) : program === dskitProgram ? inYaml(settings) : inHcl(settings);
+    program === undefined
+      ? settings.map(inGo)
+      : program === dskitProgram
+        ? inYaml(settings)
+        : inHcl(settings, preset.replace("consul-", "gossip_"));
   const note = `${program === undefined ? "//" : "#"} not set here: ${lacking.join(", ")}`;
   return { program: program?.name ?? "memberlist.Config (Go)", lines: lacking.length === 0 ? lines : [...lines, note] };
 }
@@ -85,14 +94,14 @@ function inGo({ name, value, isDuration }: ProgramSetting): string {
 
 function inYaml(settings: readonly ProgramSetting[]): string[] {
   const line = ({ name, value, isDuration }: ProgramSetting) =>
-    `  ${name.replace("memberlist.", "")}: ${isDuration ? goDuration(Number(value)) : value}`;
-  return ["memberlist:", ...settings.map(line)];
+    `  ${name.replace("memberlist.", "").replace(".", ":\n    ")}: ${isDuration ? goDuration(Number(value)) : value}`;
+  return ["memberlist:", ...settings.flatMap((setting) => line(setting).split("\n"))];
 }
 
-function inHcl(settings: readonly ProgramSetting[]): string[] {
-  const block = "gossip_lan.";
+function inHcl(settings: readonly ProgramSetting[], pool: string): string[] {
+  const block = `${pool}.`;
   const line = ({ name, value, isDuration }: ProgramSetting) =>
     `${name.replace(block, "  ")} = ${isDuration ? `"${goDuration(Number(value))}"` : value}`;
   const inside = settings.filter(({ name }) => name.startsWith(block));
-  return ["gossip_lan {", ...inside.map(line), "}", ...settings.filter((one) => !inside.includes(one)).map(line)];
+  return [`${pool} {`, ...inside.map(line), "}", ...settings.filter((one) => !inside.includes(one)).map(line)];
 }

@@ -1,0 +1,39 @@
+import { sumBy } from "../../../kernel/sum.ts";
+import { exactDuration } from "../../../kernel/units.ts";
+import type { ConfigurationPlace, DeployedGroup, ReadConfiguration } from "../../../protocols/configuration.ts";
+import { countOf } from "../../../report/format.ts";
+import { visibleText } from "../../../report/safe-text.ts";
+
+/** What `import` took from a configuration, what it left out, and what it assumed. */
+export function configurationSummary(read: ReadConfiguration): string {
+  const { program, preset, settings, defaults, deployment, unused, unrelated, assumed } = read;
+  const at = ({ name, file, line }: ConfigurationPlace) => `${name}, ${file}:${line}`;
+  return textOf([
+    `settings of ${program}, over the preset ${preset}:`,
+    ...settings.map(({ option, value, from }) => `  ${option}: ${value}  (${at(from)})`),
+    ...defaults.map(({ option, value, reason }) => `  ${option}: ${value}  (${reason})`),
+    ...(unused.length + unrelated === 0 ? [] : ["not used:"]),
+    ...unused.map((setting) => `  ${at(setting)}: ${setting.reason}`),
+    ...(unrelated === 0 ? [] : [`  ${countOf(unrelated, "setting")} not about gossip`]),
+    `${countOf(
+      sumBy(deployment.groups, ({ nodes }) => nodes),
+      "node",
+    )} in ${deployment.zones.join(", ")}:`,
+    ...deployment.groups.map(formatGroup),
+    "assumed:",
+    ...assumed.map((assumption) => `  ${assumption}`),
+  ]);
+}
+
+function formatGroup({ name, nodes, zone, source, heartbeats }: DeployedGroup): string {
+  const rings = heartbeats.map(({ ring, tokens, period }) => {
+    const when = period === 0 ? "once" : `every ${exactDuration(period)}`;
+    return `${countOf(tokens, "token")} ${when}${ring === name ? "" : ` as ${ring}`}`;
+  });
+  return `  ${nodes} × ${name}${zone === null ? "" : ` in ${zone}`}${rings.length === 0 ? "" : `: ${rings.join(", ")}`}  (${source})`;
+}
+
+/** Names come from the user's files: a line break in one must not end a comment. */
+export function textOf(lines: readonly string[]): string {
+  return lines.map((line) => `${visibleText(line.replaceAll("\n", " "))}\n`).join("");
+}

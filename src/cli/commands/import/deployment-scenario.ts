@@ -1,0 +1,129 @@
+import { sumBy } from "../../../kernel/sum.ts";
+import { type Duration, minute, second } from "../../../kernel/time.ts";
+import { exactDuration } from "../../../kernel/units.ts";
+import { parseScenario } from "../../../library/scenarios.ts";
+import { steadyDuration } from "../../../measure/steady.ts";
+import type { Deployment, ReadConfiguration } from "../../../protocols/configuration.ts";
+import { countOf } from "../../../report/format.ts";
+import { textOf } from "./configuration-summary.ts";
+
+export const networkAssumption = "0.5 ms between zones and 0.1 ms within, without loss; processing takes no time";
+
+/** All nodes have joined by then. */
+const firstHeartbeat = 10 * second;
+/** Lets a small cluster be resized to a few hundred nodes, whose push/pulls are further apart. */
+const minDuration = 4 * minute;
+/** The terminal lists them all. */
+const maxUnused = 100;
+
+/** The text of a scenario that runs a deployment at rest, for long enough to give a steady rate. */
+export function deploymentScenario(read: ReadConfiguration, name: string, source: string): string {
+  const deployment = withPlainNames(read.deployment);
+  const lasting = (duration: Duration) =>
+    textOf([
+      `# The gossip of ${read.program}, from ${source}.`,
+      ...read.assumed.map((assumption) => `# assumed: ${assumption}`),
+      `name: ${JSON.stringify(name)}`,
+      `duration: ${exactDuration(duration)}`,
+      ...[
+        protocolLines(read),
+        clusterLines(deployment),
+        networkLines(deployment),
+        workloadLines(deployment),
+        faultLines(deployment, duration),
+      ].flatMap((lines) => ["", ...lines]),
+    ]);
+  return lasting(Math.max(minDuration, steadyDuration(parseScenario(lasting(minDuration)))));
+}
+
+/** Names that need no quotes, and that no two groups or zones share. */
+function withPlainNames({ zones, groups, seeds }: Deployment): Deployment {
+  const taken = new Set(["all", "even", "round-robin", "true", "false", "null"]);
+  const unique = (wanted: string, kind: string) => {
+    const word = wanted
+      .toLowerCase()
+      .replace(/[^a-z\d]+/g, "-")
+      .slice(0, 60);
+    const base = /^[a-z]/.test(word) ? word : `${kind}-${word}`;
+    let name = base;
+    for (let count = 2; taken.has(name); count++) name = `${base}-${count}`;
+    taken.add(name);
+    return name;
+  };
+  const sites = new Map<string | null, string>(zones.map((zone) => [zone, unique(zone, "zone")]));
+  const named = groups.map((group) => {
+    const zone = sites.get(group.zone) ?? null;
+    return { ...group, zone, name: unique(zone === null ? group.name : `${group.name}-${zone}`, "group") };
+  });
+  return { zones: [...sites.values()], groups: named, seeds };
+}
+
+function protocolLines({ preset, settings, defaults, unused }: ReadConfiguration): string[] {
+  return [
+    "protocol:",
+    `  preset: ${preset}`,
+    ...settings.map(({ option, value, from }) => `  ${option}: ${value}   # ${from.name}`),
+    ...defaults.map(({ option, value, reason }) => `  ${option}: ${value}   # ${reason}`),
+    ...unused.slice(0, maxUnused).map(({ name, reason }) => `  # not used: ${name}: ${reason}`),
+    ...(unused.length > maxUnused ? [`  # not used: ${unused.length - maxUnused} more`] : []),
+  ];
+}
+
+function clusterLines(deployment: Deployment): string[] {
+  const { groups, seeds } = deployment;
+  const total = sumBy(groups, ({ nodes }) => nodes);
+  return [
+    "cluster:",
+    ...(groups.length === 1
+      ? [`  nodes: ${total}   # resize with --set cluster.nodes=N`, "  placement: round-robin"]
+      : groupLines(deployment)),
+    `  join: ${seeds === "all" ? "{ lists: { all: [all] } }" : `{ first: ${Math.min(seeds, total)} }`}`,
+    "  start: { within: 5 s, order: ids }",
+  ];
+}
+
+/** Every round-robin group begins in the first zone, so single pods take turns from the last. */
+function groupLines({ groups, zones }: Deployment): string[] {
+  let singles = 0;
+  return [
+    "  groups:   # grow all with --set cluster.nodes=N, or resize one with --set cluster.groups.0.nodes=N",
+    ...groups.map(({ name, nodes, zone }) => {
+      const site = zone ?? (nodes === 1 ? zones.at(-1 - (singles++ % zones.length)) : "round-robin");
+      return `    - { name: ${name}, nodes: ${nodes}, site: ${site} }`;
+    }),
+  ];
+}
+
+function networkLines({ zones }: Deployment): string[] {
+  const latencies = zones.length === 1 ? "latency: 0.1 ms" : "latency: 0.5 ms, within: 0.1 ms";
+  return [
+    "network:",
+    `  sites: { names: [${zones.join(", ")}], ${latencies} }`,
+    "  # pricePerGB: 0.02   # what your provider charges between zones, both ends together",
+    "host: { processing: { message: 0 us, info: 0 us } }",
+  ];
+}
+
+function workloadLines({ groups }: Deployment): string[] {
+  const items = groups.flatMap(({ name, heartbeats }) =>
+    heartbeats.map(({ ring, tokens, bytes, period }) => {
+      const what = `key: "${ring}:{node}", size: ${bytes} B, from: ${groups.length === 1 ? "all" : name}`;
+      const again = period === 0 ? "" : `, every: ${exactDuration(period)}, phase: random`;
+      return `  - { ${what}, at: ${exactDuration(firstHeartbeat)}${again} }   # ${countOf(tokens, "token")}`;
+    }),
+  );
+  return items.length === 0 ? ["workload: []"] : ["workload:", ...items];
+}
+
+function faultLines({ zones, groups }: Deployment, duration: Duration): string[] {
+  const at = duration - minute;
+  const [first] = groups;
+  const needed = at + (first?.nodes ?? 0) * 20 * second + duration;
+  const occupied = zones.slice(0, Math.max(...groups.map(({ nodes }) => nodes))).at(-1);
+  return [
+    `# To try a rolling restart or a lost zone, uncomment it; with a duration of ${exactDuration(needed)} the recovery shows too.`,
+    "# faults:",
+    `#   - { at: ${exactDuration(at)}, stop: ${groups.length === 1 ? "all" : first?.name}, each: 20 s, drain: 10 s, restart: 5 s }`,
+    `#   - { at: ${exactDuration(at)}, powerOff: ${occupied} }`,
+  ];
+}

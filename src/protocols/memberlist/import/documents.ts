@@ -1,0 +1,124 @@
+import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
+import { childrenOf, type Entry, entryAt, isIndex, lookUp } from "./entry.ts";
+import type { Findings } from "./findings.ts";
+import { hclEntries } from "./hcl.ts";
+import { isConfiguration } from "./recognise.ts";
+import { type ChartValues, fillIn, renderPlainly } from "./template.ts";
+import { type YamlEntry, yamlDocuments } from "./yaml.ts";
+
+/** A configuration file, a chart's values, or one Kubernetes object. */
+export type ConfigurationDocument = readonly Entry[];
+
+declare function atob(base64: string): string;
+
+const fileName = /\.(?:ya?ml|json|hcl)$/;
+const maxNesting = 3;
+
+/** Parses the files, and the files inside them: in ConfigMaps, Secrets and the strings of Helm values. */
+export function documentsOf(files: readonly ConfigurationText[], findings: Findings): ConfigurationDocument[] {
+  const documents = files
+    .flatMap(parse)
+    .flatMap(objectsIn)
+    .filter((one) => kindOf(one) !== "CustomResourceDefinition");
+  const plain = documents.filter((one) => kindOf(one) === undefined).flat();
+  return documents.map((document) => {
+    const kind = kindOf(document);
+    const entries = kind === "Secret" ? document.map(decoded) : document;
+    // Helm merges values files, and a later file's string replaces an earlier one's as a whole.
+    return unpacked(entries, kind === undefined ? plain : entries, findings, 0);
+  });
+}
+
+export function kindOf(document: ConfigurationDocument): string | undefined {
+  return lookUp(document, "kind")?.value ?? undefined;
+}
+
+function parse({ name, text: written }: ConfigurationText): YamlEntry[][] {
+  const text = written.replace(/\r\n?/g, "\n");
+  const [first = ""] = /^[ \t]*[^#\s].{0,200}/m.exec(text) ?? [];
+  const isCommentedJson = /^\s*\{/.test(first) && /^[ \t]*\/[/*]/m.test(text);
+  const isHcl = name.endsWith(".hcl") || /^\s*(?:\/[/*]|"?\w[\w-]*"?\s*(?:=|(?:"[^"]*"\s*)*\{))/.test(first);
+  return isHcl || isCommentedJson ? [hclEntries({ name, text })] : yamlDocuments({ name, text });
+}
+
+/** `kubectl get` wraps objects in a list. */
+function objectsIn(document: YamlEntry[]): YamlEntry[][] {
+  if (!kindOf(document)?.endsWith("List")) return [document];
+  const objects = [...childrenOf(document, ["items"]).values()];
+  return objects.map((object) => object.map((entry) => ({ ...entry, ...entryAt(entry, entry.path, entry.value) })));
+}
+
+function decoded(entry: YamlEntry): YamlEntry {
+  if (entry.path[0] !== "data" || !fileName.test(entry.name)) return entry;
+  try {
+    return { ...entry, value: atob(entry.value ?? ""), isBlock: false };
+  } catch {
+    throw new ConfigurationError(entry, `${entry.name}: expected base64, as in every Secret's data`);
+  }
+}
+
+function unpacked(entries: readonly YamlEntry[], scope: readonly Entry[], findings: Findings, depth: number): Entry[] {
+  return entries.flatMap((entry) => {
+    if (depth === maxNesting || !isEmbeddedFile(entry)) return withValuesFilledIn(entry, scope);
+    const last = lookUp(scope, entry.path.join(".")) ?? entry;
+    if (last.file !== entry.file) {
+      findings.skip(entry, `overridden by ${last.file}:${last.line}`);
+      return [];
+    }
+    const inner = embeddedIn(entry, valuesFor(entry, scope), findings);
+    return unpacked(inner, inner, findings, depth + 1);
+  });
+}
+
+const aboutGossip = /memberlist|gossip|heartbeat|num_tokens|retransmit|pull_push|rejoin|compression_enabled|store:/i;
+
+function withValuesFilledIn(entry: Entry, scope: readonly Entry[]): Entry {
+  if (!entry.value?.includes(".Values.") || !aboutGossip.test(entry.name)) return entry;
+  return { ...entry, value: fillIn(entry.value, valuesFor(entry, scope)) };
+}
+
+function isEmbeddedFile({ path, name, value }: Entry): boolean {
+  if (value === null || isIndex(path.at(-1)) || path.includes("annotations")) return false;
+  if (fileName.test(name) || /(?:config|values|valuesContent)$/i.test(name)) return isConfiguration(value);
+  return /^\{?[ \t]*"?(?:memberlist|gossip_lan)"? *[:={]/m.test(value);
+}
+
+/** A subchart's values begin at some ancestor of the template. */
+function valuesFor({ path }: Entry, scope: readonly Entry[]): ChartValues {
+  return (dotted) => {
+    for (let depth = 0; depth < path.length; depth++) {
+      const wanted = [...path.slice(0, depth).filter((step) => !isIndex(step)), dotted].join(".");
+      const inside = `${wanted}.`;
+      const found = scope.findLast(({ name }) => name === wanted || name.startsWith(inside));
+      if (found !== undefined) return found.name === wanted ? (found.value ?? "") : "{{ … }}";
+    }
+    return undefined;
+  };
+}
+
+function embeddedIn(outer: YamlEntry, values: ChartValues, findings: Findings): YamlEntry[] {
+  const placeOf = (line: number) => ({ file: outer.file, line: outer.line + (outer.isBlock ? line : 0) });
+  const written = outer.value ?? "";
+  const isTemplate = written.includes("{{") && !/values\w*$/.test(outer.name);
+  const { text, undecided } = isTemplate ? renderPlainly(written, values) : { text: written, undecided: [] };
+  const advice = "import the output of `helm template` to be exact";
+  try {
+    const entries = parse({ name: outer.name, text }).flat();
+    if (isTemplate) findings.skip(outer, `template: not read beyond its plain lines and simple values; ${advice}`);
+    for (const [line, source] of undecided) {
+      const [, name] = /^\s*(\w+):/.exec(source) ?? [];
+      if (name !== undefined && aboutGossip.test(source))
+        findings.skip({ ...placeOf(line), name }, "its template condition could not be evaluated");
+    }
+    return entries.map(({ line, path, value, isBlock }) => ({
+      ...entryAt(placeOf(line), [...outer.path, ...path], value),
+      isBlock: Boolean(isBlock && outer.isBlock),
+    }));
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error;
+    if (!isTemplate) throw new ConfigurationError(placeOf(error.line), `in ${outer.name}: ${error.problem}`);
+    findings.skip(outer, `template: not read, since it does not parse without its chart; ${advice}`);
+    findings.assumed.add(`${outer.name}, which could not be read, changes nothing about gossip`);
+    return [];
+  }
+}

@@ -1,0 +1,103 @@
+import { ConfigurationError } from "../../configuration.ts";
+import { type ConfigurationDocument, kindOf } from "./documents.ts";
+import { type Entry, lookUp } from "./entry.ts";
+import type { Findings } from "./findings.ts";
+import { type ProductName, productNames } from "./recognise.ts";
+
+/** Keys that give a product away; the first line whose patterns all occur decides. */
+const marks: readonly (readonly [ProductName, ...RegExp[]])[] = [
+  ["tempo", /\b(?:storage\.trace|distributor\.receivers|metrics_generator|metricsGenerator|traces\.otlp|live_store)\b/],
+  [
+    "loki",
+    /\b(?:schema_config|limits_config|storage_config|common\.(?:ring|path_prefix)|deploymentMode|singleBinary|indexGateway|write\.replicas)\b/,
+  ],
+  ["mimir", /\bingester\.ring\b/],
+  [
+    "cortex",
+    /\b(?:blocks_storage|store_gateway|limits\.ingestion\w+)\b|^config\.ingester/,
+    /\b(?:lifecycler|auth_enabled|sharding_enabled)\b/,
+  ],
+  ["mimir", /\b(?:blocks_storage|store_gateway|ingest_storage)\b/],
+];
+
+const consulKey =
+  /\b(?:gossip_[lw]an|gossipEncryption|retry_join|bootstrap_expect|bootstrapExpect|(?:server|client)\.extraConfig)\b|^(?:global\.|data\..*\.(?:json|hcl)\.)?(?:datacenter|data_dir|encrypt|retry_interval|reconnect_timeout)$/;
+
+/** Which product the files configure, and the part of them that does. "dskit" is any program built on it. */
+export function chooseProduct(
+  documents: readonly ConfigurationDocument[],
+  asked: string | null,
+  findings: Findings,
+): { product: ProductName | "dskit"; documents: readonly ConfigurationDocument[] } {
+  const entries = documents.flat();
+  const found = productsIn(entries);
+  const chosen = productNames.find((name) => name === asked);
+  const [first, second] = found;
+  if (second === undefined) {
+    if (chosen && first && first[0] !== chosen && first[0] !== "dskit")
+      findings.assumed.add(`the product is ${chosen}, as --as says, although the files look like ${first[0]}'s`);
+    const own = first?.[0] === "dskit" ? undefined : first?.[0];
+    return { product: chosen ?? own ?? guessed(entries, findings), documents };
+  }
+  if (chosen === undefined)
+    throw new ConfigurationError(
+      second[1],
+      `found ${[...found.keys()].join(" and ")}: import one program at a time, or choose with --as`,
+    );
+  for (const [other, place] of found) if (other !== chosen) findings.skip({ ...place, name: other }, "another product");
+  return { product: chosen, documents: documents.map((document) => partFor(chosen, document)) };
+}
+
+/** Each with the first entry that shows it. */
+function productsIn(entries: readonly Entry[]): Map<ProductName | "dskit", Entry> {
+  const found = new Map<ProductName | "dskit", Entry>();
+  for (const entry of entries) {
+    const product = sectionOf(entry) ?? imageOf(entry) ?? (consulKey.test(entry.name) ? "consul" : undefined);
+    if (product !== undefined && !found.has(product)) found.set(product, entry);
+  }
+  if (found.size > Number(found.has("consul"))) return found;
+  const first = (pattern: RegExp) => entries.find(({ name }) => pattern.test(name));
+  const [product = "dskit", mark = /\bmemberlist\b/] = marks.find(([, ...patterns]) => patterns.every(first)) ?? [];
+  const entry = first(mark);
+  return entry === undefined ? found : found.set(product, entry);
+}
+
+/** A chart's own section, a subchart, or a file in a ConfigMap. */
+function sectionOf({ path }: Entry): ProductName | undefined {
+  const key = path.find((step) => !/^(?:data|stringData|spec|sources?|helm|values\w*|\d+)$/.test(step)) ?? "";
+  const name = key.replace(/-distributed$|\.ya?ml$/, "");
+  return productNames.find((product) => product === name);
+}
+
+export function imageOf({ name, value }: Entry): ProductName | undefined {
+  if (!/\b(?:image|image\.repository|chart)$/.test(name)) return undefined;
+  const [, image] = /(?:^|\/)(\w+)(?:-distributed|-enterprise)?(?:[:@][^/]*)?$/.exec(value ?? "") ?? [];
+  return productNames.find((product) => product === image);
+}
+
+function partFor(product: ProductName, document: ConfigurationDocument): ConfigurationDocument {
+  const owners: string[] = [...productsIn(document).keys()].filter((owner) => owner !== "dskit");
+  if (owners.length === 0 && kindOf(document) !== undefined)
+    owners.push(...namedIn(lookUp(document, "metadata.name")?.value ?? ""));
+  if (owners.length > 0 && !owners.includes(product)) return [];
+  return document.filter((entry) => (sectionOf(entry) ?? product) === product);
+}
+
+function namedIn(text: string): ProductName[] {
+  const words = text.toLowerCase().split(/[^a-z]+/);
+  return productNames.filter((name) => words.includes(name));
+}
+
+function guessed(entries: readonly Entry[], findings: Findings): ProductName | "dskit" {
+  const files = new Set(entries.map(({ file }) => file.replace(/.*[/\\]/, "")));
+  const addresses = entries.filter(({ name }) => name.endsWith("join_members")).map(({ value }) => value);
+  const [product, rival] = namedIn([...files, ...addresses].join()).filter((name) => name !== "consul");
+  if (product !== undefined && rival === undefined) {
+    findings.assumed.add(`the product is ${product}, going by the name of a file or join address; --as overrides that`);
+    return product;
+  }
+  findings.assumed.add(
+    "dskit's own defaults, since the files do not show the product; name it with --as mimir|loki|tempo|cortex",
+  );
+  return "dskit";
+}

@@ -1,0 +1,26 @@
+import type { ReadConfiguration } from "../../configuration.ts";
+import type { ConfigurationDocument } from "./documents.ts";
+import type { Findings } from "./findings.ts";
+import type { Setting } from "./settings.ts";
+
+/** What the reader of a product gets. */
+export interface Reading {
+  readonly documents: readonly ConfigurationDocument[];
+  /** From `--nodes`. */
+  readonly nodes: number | null;
+  readonly findings: Findings;
+}
+
+export interface ReadProduct extends Pick<ReadConfiguration, "program" | "settings" | "defaults" | "deployment"> {
+  /** All settings about gossip, used or not. */
+  readonly related: readonly Setting[];
+}
+
+export const defaultNodes = 30;
+export const defaultZones = ["zone-a", "zone-b", "zone-c"];
+export const defaultSeeds = 3;
+
+export function assumedZones(findings: Findings): string[] {
+  findings.assumed.add("three zones with equal shares of the nodes, since the files name none (network.sites.names)");
+  return defaultZones;
+}

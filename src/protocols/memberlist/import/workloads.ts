@@ -1,0 +1,110 @@
+import { type ConfigurationDocument, kindOf } from "./documents.ts";
+import { childrenOf, type Entry, isIndex, lookUp, under } from "./entry.ts";
+import { imageOf } from "./product.ts";
+
+/** A set of identical pods that run the product. */
+export interface Workload {
+  readonly name: string;
+  readonly place: Entry;
+  readonly isDaemonSet: boolean;
+  /** Its own count, or its autoscaler's minimum. */
+  readonly replicas: Entry | undefined;
+  readonly flags: readonly Entry[];
+  readonly environment: ReadonlyMap<string, string>;
+  /** The zone that it is scheduled in, or else the one of its label. */
+  readonly zone: string | undefined;
+  /** Labelled as a member of the gossip service. */
+  readonly isLabelled: boolean;
+}
+
+const workloadKinds = ["Deployment", "StatefulSet", "DaemonSet", "Rollout"];
+const pod = ["spec", "template", "spec"];
+
+/** `isOwnFlag` tells the product's container from sidecars where its image has another name. */
+export function workloadsIn(documents: readonly ConfigurationDocument[], isOwnFlag: RegExp): Workload[] {
+  return documents.flatMap((document) => {
+    const kind = lookUp(document, "kind");
+    if (kind === undefined || !workloadKinds.includes(kind.value ?? "")) return [];
+    const flagsOf = (container: Entry[]) => flagsIn([...under(container, ["command"]), ...under(container, ["args"])]);
+    const container = [...childrenOf(document, [...pod, "containers"]).values()].find(
+      (one) => one.some(imageOf) || flagsOf(one).some(({ name }) => isOwnFlag.test(name)),
+    );
+    if (container === undefined) return [];
+    const name = lookUp(document, "metadata.name")?.value ?? "";
+    const labels = under(document, ["spec", "template", "metadata", "labels"]);
+    return {
+      name,
+      place: { ...kind, name: `${kind.value} ${name}`.trim() },
+      isDaemonSet: kind.value === "DaemonSet",
+      replicas: lookUp(document, "spec.replicas") ?? autoscaledMinimum(documents, name),
+      flags: flagsOf(container),
+      environment: environmentIn(container, ["env"]),
+      zone: scheduledZone(under(document, pod)) ?? lookUp(labels, "zone")?.value ?? undefined,
+      isLabelled: labels.some(({ name, value }) => value === "memberlist" || name.endsWith("gossip_ring_member")),
+    };
+  });
+}
+
+function autoscaledMinimum(documents: readonly ConfigurationDocument[], name: string): Entry | undefined {
+  const isScaler = (one: ConfigurationDocument) => /Autoscaler|ScaledObject/.test(kindOf(one) ?? "");
+  const scaler =
+    documents.find((one) => isScaler(one) && lookUp(one, "spec.scaleTargetRef.name")?.value === name) ?? [];
+  return lookUp(scaler, "spec.minReplicas") ?? lookUp(scaler, "spec.minReplicaCount");
+}
+
+export function scheduledZone(spec: readonly Entry[]): string | undefined {
+  return lookUp(spec, "nodeSelector.topology.kubernetes.io/zone")?.value ?? undefined;
+}
+
+/** A variable from a Secret or a field stays a placeholder, so that its default is not mistaken for its value. */
+export function environmentIn(entries: readonly Entry[], list: readonly string[]): Map<string, string> {
+  const variables = [...childrenOf(entries, list).values()];
+  return new Map(variables.map((one) => [lookUp(one, "name")?.value ?? "", lookUp(one, "value")?.value ?? "{{ … }}"]));
+}
+
+/** The flags in a list of arguments, a shell command, or a chart's mapping of flags. Each is named `-flag`. */
+export function flagsIn(entries: readonly Entry[]): Entry[] {
+  const words = entries.flatMap((entry) => {
+    const { path, value } = entry;
+    if (path.length > 0 && !isIndex(path[0])) return [{ entry, word: `-${path.join(".")}=${value ?? "true"}` }];
+    const found = value?.match(/(?:\{\{[^{}]*\}\}|"[^"]*"|'[^']*'|[^\s"'\\])+/g) ?? [];
+    return found.map((word) => ({ entry, word }));
+  });
+  return words.flatMap(({ entry, word }, at) => {
+    const [, flag, attached] = /^-+([a-z][\w.-]*)(?:=(.*))?$/s.exec(unquoted(word)) ?? [];
+    if (flag === undefined) return [];
+    const next = words[at + 1]?.word ?? "-";
+    return {
+      ...entry,
+      name: `-${flag}`,
+      path: [flag],
+      value: unquoted(attached ?? (next.startsWith("-") ? "true" : next)),
+    };
+  });
+}
+
+function unquoted(word: string): string {
+  return word.replace(/^(["'])(.*)\1$/s, "$2");
+}
+
+/**
+ * The values of a chart, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application.
+ * The shallowest component with a key of charts shows where they begin.
+ */
+export function chartValues(
+  documents: readonly ConfigurationDocument[],
+  isComponent: (key: string) => boolean,
+): Entry[] {
+  const chartKey =
+    /^(?:replicas|zoneAwareReplication|extraArgs|extraEnv|extraConfig|autoscaling|kedaAutoscaling|gossipEncryption)$/;
+  return documents.flatMap((document) => {
+    const roots = document.flatMap(({ path }) => {
+      const at = path.findIndex(
+        (step, index) => chartKey.test(path[index + 1] ?? "") && (step === "global" || isComponent(step)),
+      );
+      return at < 0 ? [] : [path.slice(0, at)];
+    });
+    const [root] = roots.sort((a, b) => a.length - b.length);
+    return root === undefined && kindOf(document) !== undefined ? [] : under(document, root ?? []);
+  });
+}
