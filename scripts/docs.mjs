@@ -1,6 +1,7 @@
 // @ts-check
 // npm run docs [-- PART …] [-- --check]
 // Writes the generated tables and pictures of the manual. With --check it writes nothing, and fails if any is out of date.
+import { deployments } from "./docs/deployments.mjs";
 import { parseArgs } from "node:util";
 import { costs } from "./docs/costs.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
@@ -30,6 +31,7 @@ const parts = {
   screenshot: { make: screenshot, dependsOnMachine: true },
   fidelity: { make: fidelity },
   memberlist: { make: memberlist },
+  deployments: { make: deployments },
   releases: { make: releases },
 };
 

@@ -1,5 +1,6 @@
 // @ts-check
-// What the worker threads do for memberlist.mjs.
+// What the worker threads do for memberlist.mjs and deployments.mjs.
+import { simulateDeployment } from "../fidelity/deployments/programme.mjs";
 import { simulateCluster, simulateJoin } from "../fidelity/memberlist/programme.mjs";
 
 /** @typedef {{ setUp: import("../fidelity/memberlist/programme.mjs").SetUp, seed: number }} Task */
@@ -20,3 +21,10 @@ export const cluster = async ({ setUp, seed }) => simulateCluster(await simulato
 
 /** @type {(task: Task) => Promise<{ joinMs: number }>} */
 export const join = async ({ setUp, seed }) => simulateJoin(await simulator(), setUp, seed);
+
+/** @param {{ recording: import("../fidelity/deployments/programme.mjs").Recording, seed: number }} task */
+export async function deployment({ recording, seed }) {
+  const { readMemberlistConfiguration: read } = await import("#built/protocols/memberlist/import/read");
+  const { deploymentScenario: write } = await import("#built/cli/commands/import/deployment-scenario");
+  return simulateDeployment({ ...(await simulator()), read, write }, recording, seed);
+}

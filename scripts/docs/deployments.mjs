@@ -1,0 +1,37 @@
+// @ts-check
+import { errorOf, recordings, tolerances } from "../fidelity/deployments/programme.mjs";
+import { table } from "./blocks.mjs";
+import { forSeeds } from "./pool.mjs";
+
+const seeds = 10;
+
+/** @type {[keyof typeof tolerances, string][]} */
+const columns = [["bytes", "steady payload"], ["wireBytes", "on the wire"], ["crossZoneBytes", "across zones"], ["t100Ms", "t100"], ["allDeadMs", "all see it dead"], ["droppedPackets", "dropped packets"]];
+
+/**
+ * The errors of imported configurations against the recorded dskit and Consul clusters.
+ *
+ * @returns {Promise<import("./outputs.mjs").Output[]>}
+ */
+export async function deployments() {
+  const head = ["configuration and nodes", "recorded clusters", ...columns.map(([, title]) => title), "false deaths (recorded)"];
+  const rows = await Promise.all(recordings.map(rowOf));
+  return [{ block: "deployment-fidelity", text: table("l".padEnd(head.length, "r"), head, rows) }];
+}
+
+/** @type {(recording: import("../fidelity/deployments/programme.mjs").Recording) => Promise<string[]>} */
+async function rowOf(recording) {
+  /** @type {import("../fidelity/deployments/programme.mjs").Figures[]} */
+  const runs = await forSeeds("memberlist-runs.mjs", "deployment", { recording }, seeds);
+  const { name, figures } = recording;
+  const errors = columns.map(([figure]) => {
+    const recorded = figures[figure];
+    if (recorded === undefined) return "";
+    const error = errorOf(recorded, runs.map((run) => run[figure]));
+    if (error === 0 && !recorded.some(Boolean)) return "none";
+    const text = `${error < 0 ? "−" : "+"}${Math.abs(100 * error).toFixed(1)} %`;
+    return Math.abs(error) <= tolerances[figure] ? text : `**${text}**`;
+  });
+  const deaths = figures.falseDeaths && `${Math.max(...runs.map((run) => run.falseDeaths))} (${Math.max(...figures.falseDeaths)})`;
+  return [name, String(figures.bytes?.length), ...errors, deaths ?? ""];
+}
