@@ -30,6 +30,14 @@ const compressedHeader = 12;
 const longestBareAck = 22;
 
 /**
+ * Values are random bytes, which LZW inflates by an eighth in short input and by over a third in long input. Where they
+ * are four fifths of a message, the rest cannot make up for that, so there is no need to try.
+ */
+function isIncompressible(values: number, whole: number): boolean {
+  return 5 * values >= 4 * whole;
+}
+
+/**
  * Computes what messages weigh once they are packed, compressed, checksummed, encrypted and labelled, in that order.
  * The nodes of a run share one.
  */
@@ -68,7 +76,8 @@ export class Envelopes {
     const items: Item[] = [];
     let saved = 0;
     let kind = "gossip";
-    let plain = messages.length > 1 ? compound.header + compound.perMessage * messages.length : 0;
+    const framing = messages.length > 1 ? compound.header + compound.perMessage * messages.length : 0;
+    let plain = framing;
     for (const message of messages) {
       const { length } = message.bytes;
       plain += length;
@@ -87,40 +96,47 @@ export class Envelopes {
       }
     }
     const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
-    const packed =
-      this.#lzw === null || plain <= longestBareAck ? plain : Math.min(plain, this.#compress(this.#lzw, messages));
+    const values = plain - framing - parts.probes - parts.membership - parts.delegate;
+    const lzw = plain <= longestBareAck || isIncompressible(values, plain) ? null : this.#lzw;
+    const packed = lzw === null ? plain : Math.min(plain, this.#compress(lzw, messages));
     return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts };
   }
 
   tcpProbe({ type, bytes }: ProbeMessage): Size {
     this.#lzw?.write(bytes);
     const kind = type === "ping" ? "tcpPing" : "tcpAck";
-    return { kind, parts: { probes: bytes.length }, ...this.#stream(bytes.length, type === "ping") };
+    return { kind, parts: { probes: bytes.length }, ...this.#stream(this.#lzw, bytes.length, type === "ping") };
   }
 
   pushPull(message: PushPullMessage, isRequest: boolean): Size {
     const { members, user } = message;
     const header = this.#codec.pushPullHeader(message);
-    this.#lzw?.write(header);
+    const entries: Uint8Array[] = [];
     let membership = 0;
     for (let at = 0; at < members.length; at += 3) {
       const entry = this.#codec.pushPullEntry(members[at]!, members[at + 1]!, members[at + 2]!);
-      this.#lzw?.write(entry);
+      entries.push(entry);
       membership += entry.length;
     }
-    if (user !== null) this.#lzw?.write(user.bytes);
     const userBytes = user?.bytes.length ?? 0;
     const saved = user?.saved ?? 0;
-    const items = user?.messages.flatMap(({ item }) => item ?? []) ?? [];
+    const items = user?.messages.map(({ item }) => item).filter((item) => item !== null) ?? [];
     const parts = { membership, delegate: items.reduce((rest, item) => rest - item.bytes, userBytes + saved) };
-    const { bytes, compressed } = this.#stream(header.length + membership + userBytes, isRequest);
+    const plain = header.length + membership + userBytes;
+    const lzw = this.#mayInflate || !isIncompressible(userBytes - parts.delegate, plain) ? this.#lzw : null;
+    if (lzw !== null) {
+      lzw.write(header);
+      for (const entry of entries) lzw.write(entry);
+      if (user !== null) lzw.write(user.bytes);
+    }
+    const { bytes, compressed } = this.#stream(lzw, plain, isRequest);
     return { kind: "pushPull", items, parts, bytes: bytes + saved, compressed };
   }
 
   /** Only the side that dialled sends the label. */
-  #stream(plain: number, isRequest: boolean): { bytes: number; compressed: number } {
+  #stream(lzw: LzwLength | null, plain: number, isRequest: boolean): { bytes: number; compressed: number } {
     const around = this.#aroundStream + (isRequest ? this.#label : 0);
-    const packed = this.#lzw === null ? plain : compressedHeader + rawLength(this.#lzw.finish());
+    const packed = lzw === null ? plain : compressedHeader + rawLength(lzw.finish());
     return { bytes: plain + around, compressed: (this.#mayInflate ? packed : Math.min(plain, packed)) + around };
   }
 
