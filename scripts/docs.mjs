@@ -1,9 +1,10 @@
 // @ts-check
 // npm run docs [-- PART …] [-- --check]
 // Writes the generated tables and pictures of the manual. With --check it writes nothing, and fails if any is out of date.
-import { deployments } from "./docs/deployments.mjs";
+
 import { parseArgs } from "node:util";
 import { costs } from "./docs/costs.mjs";
+import { deployments } from "./docs/deployments.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
 import { memberlist } from "./docs/memberlist.mjs";
 import { publish } from "./docs/outputs.mjs";

@@ -6,7 +6,14 @@ import { forSeeds } from "./pool.mjs";
 const seeds = 10;
 
 /** @type {[keyof typeof tolerances, string][]} */
-const columns = [["bytes", "steady payload"], ["wireBytes", "on the wire"], ["crossZoneBytes", "across zones"], ["t100Ms", "t100"], ["allDeadMs", "all see it dead"], ["droppedPackets", "dropped packets"]];
+const columns = [
+  ["bytes", "steady payload"],
+  ["wireBytes", "on the wire"],
+  ["crossZoneBytes", "across zones"],
+  ["t100Ms", "t100"],
+  ["allDeadMs", "all see it dead"],
+  ["droppedPackets", "dropped packets"],
+];
 
 /**
  * The errors of imported configurations against the recorded dskit and Consul clusters.
@@ -14,7 +21,12 @@ const columns = [["bytes", "steady payload"], ["wireBytes", "on the wire"], ["cr
  * @returns {Promise<import("./outputs.mjs").Output[]>}
  */
 export async function deployments() {
-  const head = ["configuration and nodes", "recorded clusters", ...columns.map(([, title]) => title), "false deaths (recorded)"];
+  const head = [
+    "configuration and nodes",
+    "recorded clusters",
+    ...columns.map(([, title]) => title),
+    "runs with false deaths (recorded)",
+  ];
   const rows = await Promise.all(recordings.map(rowOf));
   return [{ block: "deployment-fidelity", text: table("l".padEnd(head.length, "r"), head, rows) }];
 }
@@ -27,11 +39,16 @@ async function rowOf(recording) {
   const errors = columns.map(([figure]) => {
     const recorded = figures[figure];
     if (recorded === undefined) return "";
-    const error = errorOf(recorded, runs.map((run) => run[figure]));
+    const error = errorOf(
+      recorded,
+      runs.map((run) => run[figure]),
+    );
     if (error === 0 && !recorded.some(Boolean)) return "none";
     const text = `${error < 0 ? "−" : "+"}${Math.abs(100 * error).toFixed(1)} %`;
     return Math.abs(error) <= tolerances[figure] ? text : `**${text}**`;
   });
-  const deaths = figures.falseDeaths && `${Math.max(...runs.map((run) => run.falseDeaths))} (${Math.max(...figures.falseDeaths)})`;
+  const deaths =
+    figures.falseDeaths &&
+    `${runs.filter((run) => run.falseDeaths > 0).length} (${figures.falseDeaths.filter(Boolean).length})`;
   return [name, String(figures.bytes?.length), ...errors, deaths ?? ""];
 }

@@ -5,7 +5,15 @@ import { parse, stringify } from "yaml";
 import { mean } from "../memberlist/programme.mjs";
 
 /** The relative error allowed in a mean. Rates are per node and second; only `wireBytes` includes headers. */
-export const tolerances = { bytes: 0.1, wireBytes: 0.1, crossZoneBytes: 0.15, t100Ms: 0.15, bytesAfterEvents: 0.1, allDeadMs: 0.25, droppedPackets: 0.25 };
+export const tolerances = {
+  bytes: 0.1,
+  wireBytes: 0.1,
+  crossZoneBytes: 0.15,
+  t100Ms: 0.15,
+  bytesAfterEvents: 0.1,
+  allDeadMs: 0.25,
+  droppedPackets: 0.25,
+};
 
 /** @typedef {Record<keyof typeof tolerances | "falseDeaths", number>} Figures */
 
@@ -36,7 +44,8 @@ const s = 1e9;
 export const recordings = JSON.parse(textOf("recordings.json"));
 
 /** @type {(recorded: readonly number[], simulated: readonly number[]) => number} */
-export const errorOf = (recorded, simulated) => (mean(recorded) === mean(simulated) ? 0 : mean(simulated) / mean(recorded) - 1);
+export const errorOf = (recorded, simulated) =>
+  mean(recorded) === mean(simulated) ? 0 : mean(simulated) / mean(recorded) - 1;
 
 /** @type {(simulator: Simulator, recording: Recording, seed: number) => Figures} */
 export function simulateDeployment(simulator, recording, seed) {
@@ -46,7 +55,10 @@ export function simulateDeployment(simulator, recording, seed) {
   const imported = parse(simulator.write(read, "recorded", config));
   const plan = ring === 0 ? consulPlan(recording) : dskitPlan(recording, imported);
   const scenario = simulator.parse(stringify({ ...imported, ...plan.changes }));
-  const { probe, figures } = observer(plan, scenario.cluster.nodes.map(({ site }) => site));
+  const { probe, figures } = observer(
+    plan,
+    scenario.cluster.nodes.map(({ site }) => site),
+  );
   simulator.run(scenario, { seed, probes: [probe] });
   return figures();
 }
@@ -64,16 +76,39 @@ function dskitPlan({ nodes, ring, off }, { cluster, workload }) {
     duration: off > 0 ? "300 s" : "150 s",
     faults: off > 0 ? [{ at: "150 s", powerOff: ids(nodes - off + 1, nodes) }] : [],
     // A configuration cannot say that some nodes are in no ring.
-    ...(cluster.nodes === ring && ring < nodes && { cluster: { ...cluster, nodes }, workload: workload.map((item) => ({ ...item, from: ids(1, ring) })) }),
+    ...(cluster.nodes === ring &&
+      ring < nodes && {
+        cluster: { ...cluster, nodes },
+        workload: workload.map((item) => ({ ...item, from: ids(1, ring) })),
+      }),
   };
-  return { changes, steady: [75, 135], updates: [75, 135], afterEvents: [75, 135], faultAt: 150, survivors: nodes - off };
+  return {
+    changes,
+    steady: [75, 135],
+    updates: [75, 135],
+    afterEvents: [75, 135],
+    faultAt: 150,
+    survivors: nodes - off,
+  };
 }
 
 /** @type {(recording: Recording) => Plan} */
 function consulPlan({ nodes }) {
-  const workload = ids(0, 29).map((event) => ({ key: `e${event}`, size: "100 B", from: 1 + (event % nodes), at: `${180_000 + 2037 * event} ms` }));
+  const workload = ids(0, 29).map((event) => ({
+    key: `e${event}`,
+    size: "100 B",
+    from: 1 + (event % nodes),
+    at: `${180_000 + 2037 * event} ms`,
+  }));
   const changes = { duration: "340 s", workload, faults: [{ at: "320 s", crash: nodes }] };
-  return { changes, steady: [60, 180], updates: [180, 250], afterEvents: [250, 310], faultAt: 320, survivors: nodes - 1 };
+  return {
+    changes,
+    steady: [60, 180],
+    updates: [180, 250],
+    afterEvents: [250, 310],
+    faultAt: 320,
+    survivors: nodes - 1,
+  };
 }
 
 /** @type {(time: number, span: Span) => boolean} */
@@ -81,7 +116,15 @@ const isIn = (time, [from, to]) => time >= from * s && time < to * s;
 
 /** @type {(plan: Plan, sites: number[]) => { probe: import("../../../src/simulation/trace.ts").Probe, figures: () => Figures }} */
 function observer(plan, sites) {
-  const sums = { bytes: 0, wireBytes: 0, crossZoneBytes: 0, bytesAfterEvents: 0, allDeadMs: 0, droppedPackets: 0, falseDeaths: 0 };
+  const sums = {
+    bytes: 0,
+    wireBytes: 0,
+    crossZoneBytes: 0,
+    bytesAfterEvents: 0,
+    allDeadMs: 0,
+    droppedPackets: 0,
+    falseDeaths: 0,
+  };
   const spread = spreadTimes(plan.updates, sites.length);
   /** @type {(bytes: number, time: number, span: Span) => number} */
   const rate = (bytes, time, span) => (isIn(time, span) ? bytes / (span[1] - span[0]) / sites.length : 0);

@@ -88,3 +88,17 @@ faults:
   - { at: 16 s, stop: 4, drain: 4 s, restart: 2 s }`;
   expect(metricsOf(10, "200 s", `preset: ${preset}`, rest)["membership.share"]).toBe(1);
 });
+
+test.each([
+  ["crash: [2, 3, 4]", true],
+  ["stop: [2, 3, 4], drain: 5 s", false],
+])("after { %s }, Consul agents find each other without their seed: %s", (fault, isWhole) => {
+  const faults = `faults: [{ at: 40 s, crash: 1 }, { at: 60 s, ${fault}, restart: 5 s }]`;
+  expect(metricsOf(4, "180 s", "preset: consul-lan", faults)["membership.share"] === 1).toBe(isWhole);
+});
+
+test.each([false, true])("with UDP blocked, only TCP pings keep a node alive (disabled: %s)", (isDisabled) => {
+  const faults = "faults: [{ at: 20 s, for: 60 s, linkDown: { nodes: 5, only: udp } }]";
+  const metrics = metricsOf(5, "200 s", `${lan}, disableTcpPings: ${isDisabled}, rejoinInterval: 30 s`, faults);
+  expect([metrics["protocol.indirectProbes"] > 0, metrics["membership.falseDeaths"] > 0]).toEqual([true, isDisabled]);
+});

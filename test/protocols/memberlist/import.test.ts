@@ -42,12 +42,16 @@ async function settingsOf(files: Record<string, string>) {
 describe("import of a configuration", () => {
   test("takes Mimir's settings, says what it did not use, and writes a valid scenario", async () => {
     const { folder, out } = await imported({ "mimir.yaml": mimir });
-    expect(out.split("\n").slice(0, 8)).toEqual([
-      "settings of dskit (Mimir, Loki, Tempo), over the preset dskit:",
+    expect(out.split("\n").slice(0, 12)).toEqual([
+      "settings of Mimir, over the preset dskit:",
       "  retransmitMult: 2  (memberlist.retransmit_factor, mimir.yaml:5)",
       "  pushPullInterval: 90 s  (memberlist.pull_push_interval, mimir.yaml:6)",
       "  compression: false  (memberlist.compression_enabled, mimir.yaml:7)",
       "  labelSize: 7 B  (memberlist.cluster_label, mimir.yaml:8)",
+      "  packetDialTimeout: 500 ms  (default of Mimir)",
+      "  maxConcurrentWrites: 5  (default of Mimir)",
+      "  acquireWriterTimeout: 1 s  (default of Mimir)",
+      "  nameSize: 26 B  (assumed)",
       "not used:",
       expect.stringContaining("memberlist.join_members, mimir.yaml:4: addresses are not simulated"),
       "  memberlist.leave_timeout, mimir.yaml:9: give it as the `drain` of a `stop` fault",
@@ -83,13 +87,40 @@ describe("import of a configuration", () => {
     ],
     ["a ConfigMap", { "m.yaml": "kind: A\n---\ndata:\n  mimir.yaml: |\n    memberlist:\n      gossip_nodes: 5\n" }, 6],
     ["an anchor", { "a.yaml": "base: &b { gossip_nodes: 5 }\nmemberlist: { <<: *b }" }, 1],
+    ["Loki's extra block", { "v.yaml": "loki:\n  extraMemberlistConfig: { gossip_nodes: 5 }" }, 2],
+    ["nested JSON", { "n.json": '{ "consul": { "config": { "gossip_lan": { "gossip_nodes": 5 } } } }' }, 1],
+    ["Consul's values", { "v.yaml": 'server:\n  extraConfig: |\n    { "gossip_lan": { "gossip_nodes": 5 } }' }, 3],
+    [
+      "a quoted file",
+      { "m.json": JSON.stringify({ kind: "ConfigMap", data: { "c.yaml": "a: 1\nmemberlist:\n  gossip_nodes: 5" } }) },
+      1,
+    ],
+    ["a Secret", { "s.yaml": `kind: Secret\ndata:\n  cortex.yaml: ${btoa("memberlist: { gossip_nodes: 5 }")}` }, 3],
+    ["a variable's default", { "e.yaml": `memberlist:\n  join_members: [\${PEER}]\n  gossip_nodes: \${N:-5}` }, 3],
+    [
+      "structuredConfig, over config",
+      {
+        "v.yaml":
+          "mimir:\n  structuredConfig: { memberlist: { gossip_nodes: 5 } }\n  config: |\n    memberlist: { gossip_nodes: 2 }",
+      },
+      2,
+    ],
+    [
+      "the branch of a template that applies",
+      {
+        "v.yaml":
+          "wide: true\nn: 5\nconfig: |\n  memberlist:\n  {{- if .Values.wide }}\n    gossip_nodes: {{ .Values.n }}\n  {{- else }}\n    gossip_nodes: 2\n  {{- end }}",
+      },
+      6,
+    ],
   ])("finds a setting in %s", async (_, files, line) => {
     expect(await settingsOf(files)).toEqual([`${line} gossipNodes: 5`]);
   });
 
   test.each([
     ["memberlist:\n  gossip_interval: 200", "2: memberlist.gossip_interval: expected a duration"],
-    ["memberlist:\n  gossip_nodes: $\u007bNODES}", "2: memberlist.gossip_nodes: $\u007bNODES} is filled in elsewhere"],
+    ["mimir: {}\nloki: {}", "2: found mimir and loki"],
+    ["memberlist: &a { b: *a }", "1: too many settings, or nested too deeply"],
     ["memberlist:\n  retransmit_factor: 0", "2: memberlist.retransmit_factor: expected a whole number from 1"],
     ["memberlist:\n  gossip_nodes: [1", "2: not YAML"],
     ["a:\n  memberlist: { gossip_nodes: 1 }\nmemberlist: { gossip_nodes: 2 }", "3: this memberlist block differs"],

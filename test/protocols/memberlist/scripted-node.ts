@@ -10,7 +10,7 @@ export const ms = 1e6;
 export const quiet = { probeInterval: 1e15, gossipInterval: 0, pushPullInterval: 0 };
 
 /** Node 1, which knows `count` members, among peers that say only what the test makes them say. */
-export function scripted(count: number, changes: Partial<MemberlistOptions> = {}) {
+export function scripted(count: number, changes: Partial<MemberlistOptions> = {}, surroundings: Partial<Host> = {}) {
   const scheduler = new Scheduler();
   const random = new Random("node");
   const sent: { ms: number; to: number; parts: readonly PacketPart[] }[] = [];
@@ -29,6 +29,7 @@ export function scripted(count: number, changes: Partial<MemberlistOptions> = {}
     sees: (peer, state) => seen.push(`${scheduler.now / ms}: ${peer} ${state}`),
     exit: () => seen.push(`${scheduler.now / ms}: exit`),
     count: (name) => counted.push(name),
+    ...surroundings,
   };
   const node = new MemberlistNode(host, { ...memberlistPresets["memberlist-lan"].options, ...changes });
   const { codec, members } = node.context;
@@ -58,3 +59,17 @@ export const item = (key: string, bytes: number, version = 1): Item => ({
   origin: 1,
   expires: 1e15,
 });
+
+/** What a peer gossips of one instance in a ring of dskit. */
+export function ringEntry(ring: string, slot: number, bytes: number, version = 1) {
+  const published = item(`${ring}:${slot}`, bytes, version);
+  return {
+    type: "user",
+    item: published,
+    origin: 2,
+    clock: version,
+    bytes: new Uint8Array(1 + bytes),
+    slot,
+    ring,
+  } as const;
+}

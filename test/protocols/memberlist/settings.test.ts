@@ -1,7 +1,7 @@
 // What each preset and setting does to one node whose peers say only what the test makes them say.
 import { describe, expect, test } from "vitest";
 import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts";
-import { item, ms, quiet, scripted, words } from "./scripted-node.ts";
+import { item, ms, quiet, ringEntry, scripted, words } from "./scripted-node.ts";
 
 // Times in milliseconds, as the library and the programs document them.
 const lan = { probe: 1000, timeout: 500, helpers: 3, suspicionMult: 4, retransmitMult: 4, round: 200, fanout: 3 };
@@ -139,10 +139,13 @@ test("dskit splits a packet at 255 messages, and sends its own updates first", (
   const { options } = memberlistPresets.dskit;
   const changes = { ...options, ...quiet, gossipInterval: 200 * ms, gossipNodes: 1, packetTransport: "udp" } as const;
   const { node, hear, until, sent } = scripted(5, changes);
-  hear(2, { type: "user", item: item("forwarded", 500), origin: 2, clock: 0, bytes: new Uint8Array(501) });
+  hear(2, ringEntry("forwarded", 300, 500));
   for (let key = 0; key < 300; key++) node.publish(item(`${key}`, 100));
   until(200);
-  expect([sent.map(({ parts }) => parts.length), words(sent[1]!.parts.at(-1)!)]).toEqual([[255, 46], "user forwarded"]);
+  expect([sent.map(({ parts }) => parts.length), words(sent[1]!.parts.at(-1)!)]).toEqual([
+    [255, 46],
+    "user forwarded:300",
+  ]);
 });
 
 test("Consul puts a coordinate into direct acks only, and lingers for 3 s after its leave is sent", () => {
