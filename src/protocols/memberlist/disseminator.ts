@@ -61,8 +61,8 @@ export class Disseminator {
   }
 
   send(to: number, parts: readonly PacketPart[], hasChecksum: boolean): Blocked | null {
-    // A datagram has no room for a message that is too long for a compound.
-    const isOnePacket = parts.length <= compound.maxMessages && (this.#tcp === null || parts.every(fitsCompound));
+    const mayHaveLong = this.#context.envelopes.room > compound.maxLength;
+    const isOnePacket = parts.length <= compound.maxMessages && (!mayHaveLong || parts.every(fitsCompound));
     return isOnePacket ? this.#sendPacket(to, parts, hasChecksum) : this.#sendSplit(to, parts, hasChecksum);
   }
 

@@ -131,11 +131,11 @@ test("rejoins go to all pods behind a service, and only to the listed ones other
 
 test("reads consul.d in the order of its names, and publishes nothing", async () => {
   const folder = folderWith({
-    "consul.d/b.json": '{"gossip_lan":{"gossip_nodes":5}}',
-    "consul.d/a.hcl": "gossip_lan { gossip_nodes = 4 }",
-    "consul.d/consul.env": "?",
+    "b.json": '{"gossip_lan":{"gossip_nodes":5}}',
+    "a.hcl": "gossip_lan { gossip_nodes = 4 }",
+    "consul.env": "?",
   });
-  await gossipsim(folder, ["import", "consul.d", "--nodes", "2"]);
+  await gossipsim(folder, ["import", ".", "--nodes", "2"]);
   expect(loadScenario(join(folder, "cluster.yaml"))).toMatchObject({
     protocol: { options: { gossipNodes: 5 } },
     workload: [],

@@ -57,7 +57,7 @@ describe("dskit", () => {
       site: id <= 4 ? "a" : "b",
       group: bridges.includes(id) ? "bridge" : "cambridge",
     });
-    const one = scripted(8, { ...visible, zoneAwareRouting: true }, { placeOf });
+    const one = scripted(8, { ...visible, probeInterval: 5000 * ms, zoneAwareRouting: true }, { placeOf });
     const picks = (count: number) =>
       [...new Set(Array.from({ length: 100 }, () => one.node.context.route(count, () => true)).flat())].sort();
     return { ...one, picks };

@@ -1,5 +1,5 @@
 import { sumBy } from "../../../kernel/sum.ts";
-import { type Duration, minute, second } from "../../../kernel/time.ts";
+import { type Duration, millisecond, minute, second } from "../../../kernel/time.ts";
 import { exactDuration } from "../../../kernel/units.ts";
 import { parseScenario } from "../../../library/scenarios.ts";
 import { steadyDuration } from "../../../measure/steady.ts";
@@ -116,14 +116,14 @@ function workloadLines({ groups }: Deployment): string[] {
 }
 
 function faultLines({ zones, groups }: Deployment, duration: Duration): string[] {
-  const at = duration - minute;
+  const at = duration - 90 * second;
   const [first] = groups;
-  const needed = at + (first?.nodes ?? 0) * 20 * second + duration;
+  const each = Math.max(1, Math.floor(60_000 / (first?.nodes ?? 1))) * millisecond;
   const occupied = zones.slice(0, Math.max(...groups.map(({ nodes }) => nodes))).at(-1);
   return [
-    `# To try a rolling restart or a lost zone, uncomment it; with a duration of ${exactDuration(needed)} the recovery shows too.`,
+    "# A rolling restart within a minute, and a lost zone. Uncomment one; double the duration for a steady rate after it.",
     "# faults:",
-    `#   - { at: ${exactDuration(at)}, stop: ${groups.length === 1 ? "all" : first?.name}, each: 20 s, drain: 10 s, restart: 5 s }`,
+    `#   - { at: ${exactDuration(at)}, stop: ${groups.length === 1 ? "all" : first?.name}, each: ${exactDuration(each)}, drain: 5 s, restart: 5 s }`,
     `#   - { at: ${exactDuration(at)}, powerOff: ${occupied} }`,
   ];
 }

@@ -70,7 +70,7 @@ function unpacked(entries: readonly YamlEntry[], scope: readonly Entry[], findin
   });
 }
 
-const aboutGossip = /memberlist|gossip|heartbeat|num_tokens|retransmit|pull_push|rejoin|compression_enabled|store:/i;
+const aboutGossip = /memberlist|gossip|heartbeat|num_tokens|retransmit|pull_push|rejoin|compression_enabled|\bstore:/i;
 
 function withValuesFilledIn(entry: Entry, scope: readonly Entry[]): Entry {
   if (!entry.value?.includes(".Values.") || !aboutGossip.test(entry.name)) return entry;

@@ -73,7 +73,8 @@ function listUnused(
 function listStray(entry: Entry, findings: Findings): boolean {
   const isAboutGossip = (name: string) =>
     /gossip|memberlist|heartbeat.period|num.tokens|partition.ring|ha.tracker/i.test(name);
-  if (entry.path.some((step) => step === "metadata" || step === "selector")) return false;
+  // Labels are not settings, and the readers have looked at the charts' two switches.
+  if (entry.path.some((step) => /^(?:metadata|selector|gossipEncryption|joinMemberlist)$/.test(step))) return false;
   const at = entry.path.findLastIndex((step) => /^(?:extraArgs|args|command)$/.test(step));
   const places = at < 0 ? [entry] : flagsIn([{ ...entry, path: entry.path.slice(at + 1) }]);
   const strays = places.filter(({ name }) => isAboutGossip(name));

@@ -11,11 +11,11 @@ export const memberlistKinds = ["gossip", "ping", "indirectPing", "ack", "nack",
 export const memberlistParts = ["probes", "membership", "delegate"];
 
 /** A compound has a type byte and a count, and then two bytes for the length of each message. */
-export const compound = { header: 2, perMessage: 2, maxMessages: 255 } as const;
+export const compound = { header: 2, perMessage: 2, maxMessages: 255, maxLength: 65_535 } as const;
 
 /** A compound states the length of a message in 16 bits. */
 export function fitsCompound({ bytes }: PacketPart): boolean {
-  return bytes.length <= 65_535;
+  return bytes.length <= compound.maxLength;
 }
 
 export type PacketSize = Required<Omit<Size, "smallWrites">>;

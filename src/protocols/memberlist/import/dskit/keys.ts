@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../../../configuration.ts";
 import type { ConfigurationDocument } from "../documents.ts";
 import { type Entry, snakeCase } from "../entry.ts";
+import type { Findings } from "../findings.ts";
 import { dskitProgram } from "../programs.ts";
 import type { Setting } from "../settings.ts";
 
@@ -38,11 +39,15 @@ export function settingOf(entry: Entry): Setting[] {
 }
 
 /** The settings that all processes share, the strongest last. */
-export function sharedSettings(documents: readonly ConfigurationDocument[]): Setting[] {
+export function sharedSettings(documents: readonly ConfigurationDocument[], findings: Findings): Setting[] {
   const isConfiguration = ({ path }: Entry) => !path.some((step) => /^(?:extraArgs|metadata|selector)$/.test(step));
   const layers = documents.map((document) => document.filter(isConfiguration).flatMap(settingOf));
   refuseRivals(layers);
-  return layers.flat().sort((a, b) => rankOf(a) - rankOf(b));
+  const settings = layers.flat().sort((a, b) => rankOf(a) - rankOf(b));
+  if (!settings.some(({ path }) => path.includes("memberlistConfig"))) return settings;
+  const isExtra = ({ path }: Entry) => path.includes("extraMemberlistConfig");
+  for (const extra of settings.filter(isExtra)) findings.skip(extra, "Loki's chart ignores it beside memberlistConfig");
+  return settings.filter((setting) => !isExtra(setting));
 }
 
 /** Charts merge `structuredConfig` over their own keys, and those over the base configuration. */

@@ -27,7 +27,10 @@ export function readDskit(bare: DskitProduct, reading: Reading): ReadProduct {
   const isRendered = workloads.length > 0;
   const pods = isRendered ? podsOfManifests(workloads, bare, findings) : podsOfChart(values, bare, findings);
   const product = isRendered ? bare : withChart(bare, values, pods.length > 0, findings);
-  const shared = [...sharedSettings(documents), ...flagsIn(under(values, ["global", "extraArgs"])).flatMap(settingOf)];
+  const shared = [
+    ...sharedSettings(documents, findings),
+    ...flagsIn(under(values, ["global", "extraArgs"])).flatMap(settingOf),
+  ];
   const processes = sized(pods, reading).map((one): Process => {
     const environment = new Map([...environmentIn(values, ["global", "extraEnv"]), ...one.environment]);
     return { ...one, settings: new Settings([...shared, ...one.flags.flatMap(settingOf)], environment, findings) };
@@ -77,7 +80,7 @@ function withChart(
   const hasBase = values.some(({ path }) => /^(?:(?:.*\.)?(?:mimir|loki)\.)?config\./.test(path.join(".")));
   if (!isChart || hasBase) return product;
   findings.assumed.add(
-    "the current official chart, with only the components that the files mention; to be exact, put the output of `helm show values` first",
+    "the current official chart, with only the components that the files mention; to be exact, also import `helm show values`, as the first file",
   );
   const { name, options, rings, chart } = product;
   return {
