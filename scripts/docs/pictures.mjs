@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { chromium } from "playwright-core";
+import { launchChromium } from "../chromium.mjs";
 import { gossipsim, inTemporaryFolder } from "./command-line.mjs";
 
 /** @typedef {import("./outputs.mjs").Output} Output */
@@ -33,14 +33,33 @@ export function pictures() {
 export function screenshot() {
   return inTemporaryFolder(async (out) => {
     await gossipsim(["run", "scenarios/partition.yaml", "--no-charts", "--out", out]);
-    const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium" });
+    const browser = await launchChromium();
     try {
       const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
       await page.goto(`${pathToFileURL(join(out, "partition/report.html"))}#t=30.25s&key=setting`);
       await page.getByText("Cluster at 30.25 s").waitFor();
-      return [{ image: "html-report.png", bytes: await page.screenshot() }];
+      return [
+        { image: "html-report.png", bytes: await page.screenshot() },
+        { image: "playground.png", bytes: await playground(page, out) },
+      ];
     } finally {
       await browser.close();
     }
   });
+}
+
+/**
+ * The playground with a healthy grid pinned beside a partitioned one.
+ *
+ * @param {import("playwright-core").Page} page
+ * @param {string} out
+ * @returns {Promise<Buffer>}
+ */
+async function playground(page, out) {
+  await gossipsim(["play", "--out", out]);
+  await page.setViewportSize({ width: 1440, height: 940 });
+  await page.goto(`${pathToFileURL(join(out, "playground.html"))}`);
+  for (const name of ["Pin result", "Partition"]) await page.getByRole("button", { name, exact: true }).click();
+  await page.locator("[data-state=done]").waitFor();
+  return page.screenshot();
 }

@@ -98,7 +98,7 @@ export class PanelChart {
 
   /** The element has to be on the page. */
   draw(): void {
-    if (this.#drawn !== null || !this.element.isConnected) return;
+    if (this.#drawn !== null) return;
     const points = this.#panel.series.map((series) => series.points());
     this.#drawn = { points, chart: this.#makeChart(points) };
     this.showValues();
@@ -276,6 +276,16 @@ export function drawInTurn(charts: readonly PanelChart[]): void {
   };
   // Not before the first frame: the browser may be idle while it waits for that.
   requestAnimationFrame(() => whenIdle(drawNext));
+}
+
+/** For charts that may well be replaced before anybody scrolls to them. */
+export function drawWhenSeen(charts: readonly PanelChart[], signal: AbortSignal): void {
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target, isIntersecting } of entries)
+      if (isIntersecting) charts.find(({ element }) => element === target)?.draw();
+  });
+  for (const { element } of charts) observer.observe(element);
+  signal.addEventListener("abort", () => observer.disconnect());
 }
 
 function whenIdle(action: () => void): void {

@@ -77,18 +77,26 @@ const speeds: readonly (readonly [label: string, nanosecondsPerSecond: number])[
 
 function speedChoice(store: ViewStore): Shown {
   const options = [["", "speed: auto"], ...speeds.map(([label, size]) => [String(size), label] as const)] as const;
-  return choice("speed", options, (value) => store.update({ speed: value === "" ? null : Number(value) }));
+  return plain(choice("speed", options, (value) => store.update({ speed: value === "" ? null : Number(value) })));
 }
 
 function colourChoice(store: ViewStore, run: RunModel): Shown {
   const colours = (Object.keys(colourNames) as NodeColour[]).filter(
     (colour) => (colour !== "known" || run.header.hasMembership) && (categoriesOf(run, colour)?.length ?? 2) > 1,
   );
-  return choice(
+  const element = choice(
     "colour nodes by",
     colours.map((name) => [name, `colours: ${colourNames[name]}`] as const),
     (value) => store.update({ colour: value as NodeColour, key: null }),
   );
+  element.append(make("option", { value: "", hidden: true }, "colours: followed key"));
+  return {
+    element,
+    show({ key, colour }) {
+      const value = key === null ? colour : "";
+      if (element.value !== value) element.value = value;
+    },
+  };
 }
 
 function nodeField(store: ViewStore, run: RunModel): Shown {
@@ -143,12 +151,12 @@ function choice(
   label: string,
   options: readonly (readonly [value: string, text: string])[],
   onChange: (value: string) => void,
-): Shown {
+): HTMLSelectElement {
   const element = make(
     "select",
     { "aria-label": label, title: label },
     ...options.map(([value, text]) => make("option", { value }, text)),
   );
   element.addEventListener("change", () => onChange(element.value));
-  return plain(element);
+  return element;
 }

@@ -23,18 +23,20 @@ export function startConvergence(
     make("canvas", { role: "img", "aria-label": `${y.title} against ${x.title}` }),
   );
   const series = new Map(
-    panels.flatMap(({ curves }) => curves).flatMap(({ label, look }) => (label ? [[look.colour, label]] : [])),
+    panels.flatMap(({ curves }) => curves).flatMap(({ label, look }) => (label ? [[label, look.colour]] : [])),
   );
-  const entries = [...series].map(([colour, label]) => {
+  const isDotted = (label: string) =>
+    panels[0]?.curves.some((curve) => curve.label === label && (curve.look.dash?.[0] ?? 9) < 4);
+  const entries = [...series].map(([label, colour]) => {
     const entry = make(
       "button",
       { type: "button", "aria-pressed": "true" },
-      make("span", { class: "key", style: `background: ${colour}` }),
+      make("span", { class: "key", style: `border-top: 3px ${isDotted(label) ? "dotted" : "solid"} ${colour}` }),
       label,
     );
     entry.addEventListener("click", () => {
-      if (!hidden.delete(colour)) hidden.add(colour);
-      entry.setAttribute("aria-pressed", String(!hidden.has(colour)));
+      if (!hidden.delete(label)) hidden.add(label);
+      entry.setAttribute("aria-pressed", String(!hidden.has(label)));
       draw();
     });
     return make("li", {}, entry);
@@ -55,7 +57,11 @@ export function startConvergence(
   const draw = () => {
     for (const chart of charts) chart.destroy();
     charts = panels.map((panel, index) => {
-      const curves = panel.curves.filter(({ look }) => !hidden.has(look.colour));
+      // A curve without a label belongs to the series of its colour.
+      const colours = [...hidden].map((label) => series.get(label));
+      const curves = panel.curves.filter(
+        ({ label, look }) => !(label ? hidden.has(label) : colours.includes(look.colour)),
+      );
       return chartOf(canvases[index] as HTMLCanvasElement, { ...panel, curves });
     });
   };
@@ -69,7 +75,8 @@ export function startConvergence(
 function chartOf(canvas: HTMLCanvasElement, { x, y, curves, bands = [] }: Panel): Chart<"line"> {
   return new Chart(canvas, {
     type: "line",
-    data: { datasets: curves.flatMap(datasetsOf) },
+    // Chart.js draws the first on top.
+    data: { datasets: curves.toReversed().flatMap(datasetsOf) },
     options: {
       animation: false,
       maintainAspectRatio: false,

@@ -256,10 +256,12 @@ export class Inspector {
     const arrivals = run.arrivalsOf(version);
     const reached = new Set(arrivals.filter((arrival) => arrival.time <= time).map(({ node }) => node)).size;
     const versions = run.versionsOf(key);
-    const all = new Set(arrivals.map(({ node }) => node)).size;
+    const firstTimes = new Map(arrivals.toReversed().map(({ node, time }) => [node, time]));
+    const times = [...firstTimes.values()].sort((a, b) => a - b);
+    const all = times.length;
     const delayOf = (share: number) => {
-      const last = arrivals[Math.ceil(share * arrivals.length) - 1];
-      return last === undefined ? "–" : formatDuration(last.time - version.time);
+      const last = times[Math.ceil(share * Math.max(all, run.liveAt(version.time))) - 1];
+      return last === undefined ? "–" : formatDuration(last - version.time);
     };
     const jump = (label: string, to: Version | undefined) => {
       const made = make("button", { type: "button", disabled: to === undefined, "data-goto": label }, label);

@@ -159,7 +159,7 @@ class OpenLinks {
     const { width, height } = context.canvas;
     const colour = colourOfPhase("open");
     const alpha = (isDimmed && links.length > 200 ? 0.35 : 1) * (links.length > 500 ? 0.3 : 0.5);
-    const look = `${width} ${height} ${colour} ${alpha}`;
+    const look = `${width} ${height} ${colour} ${alpha} ${isDimmed}`;
     const isSame =
       look === this.#look &&
       layout === this.#layout &&
@@ -174,7 +174,8 @@ class OpenLinks {
       layer.setTransform(context.getTransform());
       layer.globalAlpha = alpha;
       strokeLinks(layer, layout, links, { colour, width: 1 });
-      fillArrows(layer, layout, links);
+      // Beside the path of an update, arrows to servers would be taken for a part of it.
+      if (!isDimmed) fillArrows(layer, layout, links);
     }
     context.save();
     context.resetTransform();
@@ -255,7 +256,7 @@ function drawLinks(
     context.setLineDash(shown.length <= maxDashed ? [...dash] : []);
     strokeLinks(context, layout, shown, { colour: colourOfPhase(phase), width: shown.length <= maxWide ? width : 1 });
     context.setLineDash([]);
-    fillArrows(context, layout, shown);
+    if (!isDimmed) fillArrows(context, layout, shown);
   }
   const { node, link } = view;
   if (node !== null || link !== null) {

@@ -27,7 +27,10 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
   const canvas = make("canvas", { role: "img", "aria-label": `nodes and connections of the cluster ${name}` });
   const hint = make("output", { class: "hint", hidden: true });
   const overlay = new Overlay(canvas, hint, run, store, other);
-  const counts = new Map(phases.map((phase) => [phase, make("span", { class: "value" })]));
+  const possible = phases.filter(
+    (phase) => run.fixedOverlay === null || !["forwarded", "refused", "culled"].includes(phase),
+  );
+  const counts = new Map(possible.map((phase) => [phase, make("span", { class: "value" })]));
   const ofLinks = make(
     "ul",
     { class: "phases" },

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { addressOfView, viewOfAddress } from "./address.ts";
-import { drawInTurn, PanelChart } from "./charts.ts";
+import { drawInTurn, drawWhenSeen, PanelChart } from "./charts.ts";
 import { makeControls } from "./controls.ts";
 import { make, onCanvasResize } from "./dom.ts";
 import { Inspector } from "./inspector.ts";
@@ -102,7 +102,8 @@ export function startViewer(
     signal.addEventListener("abort", () => chart.destroy());
   }
   play(store, end, signal);
-  drawInTurn(charts);
+  if (embedded === undefined) drawInTurn(charts);
+  else drawWhenSeen(charts, signal);
   return store;
 }
 
@@ -192,7 +193,7 @@ function listenToKeys(store: ViewStore, movement: Movement, signal: AbortSignal)
     (event) => {
       const { target, key } = event;
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const isSlider = target instanceof HTMLInputElement && target.type === "range";
+      const isSlider = target instanceof HTMLInputElement && target.matches(".slider");
       const takesKeys =
         target instanceof HTMLElement && !isSlider && target.matches("input, select, textarea, button, summary, a");
       // A button takes only those that press it.

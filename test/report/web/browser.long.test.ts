@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { type Browser, chromium, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { launchChromium } from "../../../scripts/chromium.mjs";
 import { formatBytes, formatPercent } from "../../../src/kernel/units.ts";
 import type { Report } from "../../../src/report/run/report.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
@@ -17,7 +18,7 @@ let browser: Browser;
 const problems: string[] = [];
 
 beforeAll(async () => {
-  if (!isMissing) browser = await chromium.launch({ executablePath: chromiumPath });
+  if (!isMissing) browser = await launchChromium();
 });
 afterAll(() => browser?.close());
 

@@ -1,8 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { type Browser, chromium, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { launchChromium } from "../../../scripts/chromium.mjs";
 import { checkPage } from "../../../src/report/html/check-page.ts";
 import { renderPage } from "../../../src/report/html/page.ts";
 import { pageTemplate } from "../../../src/runner/files/page-template.ts";
@@ -15,7 +16,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 
 let browser: Browser;
 beforeAll(async () => {
-  if (!isMissing) browser = await chromium.launch({ executablePath });
+  if (!isMissing) browser = await launchChromium();
 });
 afterAll(() => browser?.close());
 

@@ -6,12 +6,17 @@ export type ScenarioEdit = (document: Document) => void;
 /** A fault as the scenario writes it. */
 export type WrittenFault = Readonly<Record<string, unknown>>;
 
-/** Null for a text that is not a YAML mapping. */
+/** Null for a text that is not a YAML mapping, or would not stay one. */
 export function editedText(text: string, edit: ScenarioEdit): string | null {
   const document = parseDocument(text);
   if (document.errors.length > 0 || !isMap(document.contents)) return null;
   edit(document);
-  return document.toString({ lineWidth: 0 });
+  try {
+    return document.toString({ lineWidth: 0 });
+  } catch {
+    // The edit removed an anchor that an alias needs.
+    return null;
+  }
 }
 
 /** An empty value removes the field, which restores its default. */
@@ -72,8 +77,18 @@ export function removeFault(document: Document, index: number): void {
   if (writtenFaults(document).length === 0) document.delete("faults");
 }
 
+/** The faults of a text in words. It need not be a valid scenario, so that a wrong fault can be removed. */
+export function listedFaults(text: string): string[] {
+  try {
+    return writtenFaults(parseDocument(text)).slice(0, 100).map(formatWrittenFault);
+  } catch {
+    // The engine reports what is wrong with the text.
+    return [];
+  }
+}
+
 /** "crash 7 at 5 s", "partition in half at 5 s for 5 s". */
-export function formatWrittenFault(fault: WrittenFault): string {
+function formatWrittenFault(fault: WrittenFault): string {
   const plain = (value: unknown) => (isHalves(value) ? "in half" : JSON.stringify(value).replaceAll('"', ""));
   return Object.entries(fault)
     .map(([key, value]) => `${key} ${plain(value)}`)

@@ -43,6 +43,7 @@ export interface PlayResult {
   readonly rows: readonly (readonly [string, string])[];
   /** What did not arrive or complete, and why; null if all is well. */
   readonly warning: string | null;
+  readonly remarks: readonly string[];
   readonly series: Omit<ConvergenceSeries, "label">;
   readonly faults: readonly Band[];
   /** This and the rest describe the first seed. */

@@ -3,6 +3,7 @@ import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
 import type { PowerLaw } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
@@ -28,7 +29,7 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
   const lines = size === null ? [] : linesAlong(sweep, size.axis);
   if (size === null || lines.length === 0 || lines.length > maxColumns) return [];
   const others = variedAxes(sweep.axes).filter((axis) => axis !== size.axis);
-  const by = others.map((axis) => sweep.axes[axis]?.name).join(" · ");
+  const by = others.map((axis) => axisTitle(assertDefined(sweep.axes[axis]))).join(" · ");
   const names = lines.map(([first = 0]) =>
     others.map((axis) => levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label).join(" · "),
   );
@@ -44,7 +45,14 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
       metric,
       title: `${metricByName.get(metric)?.label} (${metric})${by === "" ? "" : `, by ${by}`}`,
       head: [paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
-      rows: own.length === 0 ? sizes : [...sizes, ["exponent", ...laws.map(formatExponent)]],
+      rows:
+        own.length === 0
+          ? sizes
+          : [
+              ...sizes,
+              ["exponent", ...laws.map(formatExponent)],
+              ["last step", ...laws.map((law) => law?.between.at(-1)?.toFixed(2) ?? "")],
+            ],
     };
   });
 }
@@ -68,7 +76,7 @@ export function growthKey({ sweep, points, growths, best }: SweepAnalysis): stri
   );
   return [
     seeds === 1 ? "one seed" : `means of ${seeds} seeds`,
-    laws.length > 0 && "exponent: k of a fit to nodes^k",
+    laws.length > 0 && "exponent: k of a fit to nodes^k; last step: k between the two largest sizes",
     (seeds >= minSeedsForInterval || laws.some(Boolean)) && "±: 95 % confidence interval",
     laws.includes(null) && "no fit: a value is missing, 0 or only a lower bound",
     points.some(({ loss }) => loss !== null) && "† delivered less",

@@ -51,7 +51,10 @@ export class PinBoard {
     const runs = this.#runs();
     const labels = labelsOf(runs);
     const looks = categoryLooks(runs.length);
-    const heads = ["run", ...(runs[0]?.result.figures.map(([label]) => label) ?? [])];
+    const heads = [
+      "run (t99: time for an update to reach 99 % of nodes)",
+      ...(runs[0]?.result.figures.map(([label]) => label) ?? []),
+    ];
     this.#table.replaceChildren(
       make(
         "table",

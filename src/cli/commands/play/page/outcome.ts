@@ -45,3 +45,11 @@ export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenar
     ),
   ];
 }
+
+export function noticesOf({ warning, remarks }: PlayResult): HTMLElement[] {
+  const notice = (kind: string, text: string) => make("p", { class: kind }, text.replaceAll("`", ""));
+  return [
+    ...(warning === null ? [] : [notice("warning", warning)]),
+    ...remarks.map((remark) => notice("warning remark", remark)),
+  ];
+}

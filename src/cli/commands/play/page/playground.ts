@@ -1,13 +1,12 @@
-import { parseDocument } from "yaml";
 import { notNull } from "../../../../kernel/assert.ts";
 import { button, make } from "../../../../report/web/dom.ts";
-import { editedText, formatWrittenFault, type ScenarioEdit, writtenFaults } from "../edits.ts";
+import { editedText, listedFaults, type ScenarioEdit } from "../edits.ts";
 import type { PlaygroundData, PlayOutline, PlayReply, PlayResult } from "../messages.ts";
 import { PinBoard } from "./comparison.ts";
 import { ScenarioEditor } from "./editor.ts";
 import type { PlayEngine } from "./engine.ts";
 import { makeFaults } from "./faults.ts";
-import { showPlayed, takeAway } from "./outcome.ts";
+import { noticesOf, showPlayed, takeAway } from "./outcome.ts";
 import { makeSettings, type PlayPanel, playSettings } from "./settings.ts";
 
 type State = "running" | "done" | "invalid" | "large" | "failed" | "stopped";
@@ -30,7 +29,7 @@ export class Playground {
   readonly #status = make("p", { role: "status" });
   readonly #progress = make("progress", { "aria-label": "progress of the run" });
   readonly #action = button("Stop", "", () => this.#stopOrApprove());
-  readonly #warning = make("p", { class: "warning", hidden: true });
+  readonly #notices = make("div");
   readonly #viewer = make("div", { id: "viewer" });
   readonly #reproduce = make("section", { class: "outcome" });
   #outline: PlayOutline | null = null;
@@ -62,7 +61,7 @@ export class Playground {
         "div",
         { class: "results" },
         make("div", { class: "status" }, this.#status, this.#progress, this.#action, this.#board.pin),
-        make("div", { class: "outcome" }, this.#warning, this.#board.element, this.#viewer),
+        make("div", { class: "outcome" }, this.#notices, this.#board.element, this.#viewer),
       ),
     );
   }
@@ -82,7 +81,7 @@ export class Playground {
 
   #edit(edit: ScenarioEdit): void {
     const text = editedText(this.#editor.text, edit);
-    if (text === null) this.#enter("invalid", "Fix the YAML first, or reset it.");
+    if (text === null) this.#enter("invalid", "The controls cannot change this YAML. Edit it, or reset it.");
     else this.#load(text);
   }
 
@@ -102,7 +101,7 @@ export class Playground {
       fields: playSettings.map(({ field }) => field),
       approvedNodes: this.#approvedNodes,
     };
-    const faults = writtenFaults(parseDocument(text)).slice(0, 100).map(formatWrittenFault);
+    const faults = listedFaults(text);
     this.#faults.list(faults);
     this.#engine.run(request, (reply) => this.#receive(reply, faults));
   }
@@ -123,8 +122,7 @@ export class Playground {
 
   #show(result: PlayResult, faults: readonly string[]): void {
     const played = { text: this.#editor.text, outline: notNull(this.#outline), faults, result };
-    this.#warning.textContent = result.warning;
-    this.#warning.hidden = result.warning === null;
+    this.#notices.replaceChildren(...noticesOf(result));
     this.#board.show(played);
     this.#shown.abort();
     this.#shown = new AbortController();
