@@ -54,7 +54,6 @@ export function overview(commands: readonly Command[]): string {
     "",
     ...listed,
     "Options: -h, --help (also after a command); -v, --version",
-    "",
     "Examples:",
     ...examples.map((example) => `  ${example}`),
     "",

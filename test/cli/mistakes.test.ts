@@ -8,7 +8,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["rnu tiny.yaml", 'unknown command "rnu"; did you mean "run"?'],
   [
     "frobnicate",
-    'unknown command "frobnicate"; known: run, sweep, tune, check, compare, explain, explore, verify, view, validate, list, init, import, schema, worker, node, tap, completion',
+    'unknown command "frobnicate"; known: run, sweep, tune, check, compare, explain, explore, verify, play, view, validate, list, init, import, schema, worker, node, tap, completion',
   ],
   ["--json run tiny.yaml", "--json goes after the command: gossipsim run … --json"],
   ["--frob", 'unknown option --frob; "gossipsim --help" lists them'],

@@ -49,7 +49,9 @@ test.each([
 test("--format takes what the command can write", async () => {
   const cwd = folderWith({ "tiny.yaml": tiny });
   const refused = async (...args: string[]) => (await gossipsim(cwd, [...args, "--format", "svg,csv"])).err;
-  expect(await refused("run", "tiny.yaml")).toBe('gossipsim: --format: expected png, svg or parquet, found "csv"\n');
-  expect(await refused("explore", "tiny.yaml")).toBe('gossipsim: --format: expected png or svg, found "csv"\n');
+  expect(await refused("run", "tiny.yaml")).toBe(
+    'gossipsim: --format: expected png, svg, pdf or parquet, found "csv"\n',
+  );
+  expect(await refused("explore", "tiny.yaml")).toBe('gossipsim: --format: expected png, svg or pdf, found "csv"\n');
   expect(readdirSync(cwd)).toEqual(["tiny.yaml"]);
 });

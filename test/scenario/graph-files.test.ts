@@ -48,6 +48,7 @@ describe("graph files", () => {
         ].map(([source, target]) => ({ source, target })),
       }),
     ],
+    ["a matrix below a title", "My overlay\n,A,B,C,D\na,0,1,1,1\nb,1,0,0,0\nc,1,0,0,1\nd,1,0,1,0\n"],
     ["JSON pairs", "[[1,2],[1,3],[1,4],[3,4]]"],
     [
       "DOT by hand",
@@ -91,6 +92,8 @@ describe("graph files", () => {
     ["0 1 -1\n1 0 1\n-1 1 0\n", "g:1:5: expected 0 or a positive weight"],
     ["graph { a -- b, c }", "a -- { b c }"],
     ["graph { a -- subgraph { b c } }", "a -- { b c }"],
+    ["0 1 1 0\n1 0 x 0\n1 0 0 1\n0 0 1 0\n", 'g:2:5: expected a number in an adjacency matrix, found "x"'],
+    ["0 1 1\n1 0 1\n", "expected an adjacency matrix of 3 rows"],
     ["# nothing\n", "found no nodes"],
   ])("refuses %j", (text, message) => {
     expect(() => read(3, text)).toThrow(message);

@@ -52,7 +52,11 @@ describe("a metric against the parameters", () => {
   it("has a line for each level of the second axis, with means and intervals", () => {
     const statistics = sweepStatistics(byNodesAndVersion);
     const lines = linesOf(pictureOf(byNodesAndVersion, "membership.time"));
-    expect(lines.map(({ label }) => label)).toEqual(["v2.0", "v2.1", "v2.1, delta"]);
+    expect(lines.map(({ label }) => label)).toEqual([
+      "v2.0 (exponent 0.26)",
+      "v2.1 (exponent 0.30)",
+      "v2.1, delta (exponent 0.37)",
+    ]);
     for (const [step, { points, intervals }] of lines.entries()) {
       const over = statistics.points
         .filter(({ levels }) => levels[0] === step)
@@ -62,18 +66,19 @@ describe("a metric against the parameters", () => {
     }
   });
 
-  it("has no intervals for fewer than five seeds", () => {
+  it("shows the range, not a confidence interval, of fewer than five seeds", () => {
     const few = makeSweep({ axes: [nodes], seeds: [1, 2, 3, 4] }, ([size], seed) => plausible(sizeAt(size), 0, seed));
     const picture = pictureOf(few, "membership.time");
-    expect(linesOf(picture)[0]?.intervals?.every(({ y }) => y === null)).toBe(true);
+    expect(linesOf(picture)[0]?.intervals?.every(({ y }) => y !== null)).toBe(true);
+    expect(picture.notes.join()).toContain("lowest to highest seed");
     expect(picture.notes.join()).not.toContain("confidence");
   });
 
-  it("has a logarithmic y axis if the x axis is logarithmic and the values span more than a decade", () => {
+  it("has a logarithmic y axis if the x axis is logarithmic and the values more than double", () => {
     const typesOf = (file: string) =>
       pictureOf(byNodesAndVersion, file).panels.map(({ x, y }) => [x, y].map(({ logarithmic }) => logarithmic));
     expect(typesOf("bytes.total")).toEqual([[true, true]]);
-    expect(typesOf("membership.time")).toEqual([[true, false]]);
+    expect(typesOf("membership.time")).toEqual([[true, true]]);
   });
 
   it("draws a nearby bound, and mentions a distant one", () => {

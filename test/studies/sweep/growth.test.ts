@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { formatBytes } from "../../../src/kernel/units.ts";
 import { studentT975 } from "../../../src/measure/statistics.ts";
+import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { growths } from "../../../src/studies/sweep/report/growth.ts";
 import { fitPowerLaw } from "../../../src/studies/sweep/report/power-law.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
+import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
+import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import fc, { cases } from "../../property.ts";
 import { makeSweep, names, noise, numbers } from "./support.ts";
 
@@ -152,4 +156,24 @@ describe("growths", () => {
     expect(found.find(({ metric }) => metric === "membership.time")!.law).toBeNull();
     expect(found.find(({ metric }) => metric === "bytes.wire")!.law).toBeNull();
   });
+});
+
+it.each([3, 10])("a sweep of sizes by %i topologies opens with every point and every exponent", (count) => {
+  const sizes = [25, 50, 100, 200, 400];
+  const shapes = Array.from({ length: count }, (_, index) => `shape-${index}`);
+  const cost = (size: number, shape: number) => 1000 * size ** (1 + shape / 10);
+  const axes = [numbers("cluster.nodes", sizes), names("cluster.overlay", shapes)];
+  const analysis = analyseSweep(
+    makeSweep({ axes, metrics: ["bytes.total"] }, ([size, shape]) => ({ "bytes.total": cost(sizes[size], shape) })),
+  );
+  const none = () => "";
+  const page = sweepPage(analysis, { pictures: [], command: "", commandOf: none, setLine: none, pageOf: none });
+  const tops = [
+    page.body.text.split("<h2")[1],
+    ...[60, 100].map((width) => sweepTerminal(analysis, width, none).split("  - ")[0]),
+  ];
+  for (const text of tops)
+    for (const shape of shapes.keys())
+      for (const cell of [`1.${shape}0 ± 0.00`, ...sizes.map((size) => formatBytes(cost(size, shape)))])
+        expect(text).toContain(cell);
 });

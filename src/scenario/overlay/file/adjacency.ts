@@ -1,4 +1,5 @@
 import { failAt } from "../../table/rows.ts";
+import { show } from "../../written.ts";
 import { type GraphRow, isWholeNumber, nodeInCell } from "./graph-rows.ts";
 import { NamedGraph } from "./named-graph.ts";
 
@@ -50,19 +51,27 @@ export interface SquareTable {
 }
 
 /** Null unless the rows are a matrix, with names above it, above and beside it, or nowhere. */
-export function squareTableOf(all: readonly GraphRow[]): SquareTable | null {
+export function squareTableOf(rows: readonly GraphRow[]): SquareTable | null {
+  // A title, or the number of nodes, may stand above it.
+  const all = rows.slice(
+    Math.max(
+      0,
+      rows.findIndex(({ cells }) => cells.length > 1),
+    ),
+  );
   const [top = [], body] = [all[0]?.cells, all.slice(1)];
   const names = top.slice(-body.length);
   const hasNames = body.length > 0 && new Set(names).size === body.length && top.length <= body.length + 1;
-  const byName = new Map(body.map((row) => [row.cells[0], row]));
-  const named = names.flatMap((name) => byName.get(name) ?? []);
+  const byName = new Map(body.map((row) => [row.cells[0]?.toLowerCase(), row]));
+  const named = (hasNames ? names : []).flatMap(
+    (name) => body.find(({ cells }) => cells[0] === name) ?? byName.get(name.toLowerCase()) ?? [],
+  );
   const forms: (SquareTable | false)[] = [
     hasNames &&
       !(top.length > names.length && isWholeNumber(top[0])) &&
       named.length === names.length && { names, rows: named, left: 1 },
     { names: null, rows: all, left: 0 },
     hasNames && top.length === names.length && { names, rows: body, left: 0 },
-    top.join() === `${body.length}` && { names: null, rows: body, left: 0 },
   ];
   const isSquare = ({ rows, left }: SquareTable) =>
     rows.every(
@@ -96,6 +105,24 @@ export function readAdjacencyMatrix({ names, rows, left }: SquareTable): NamedGr
     }
   }
   return graph;
+}
+
+/** Throws `ScenarioError` if rows that could not be read are mostly 0 and 1, like a matrix of `count` nodes. */
+export function refuseDamagedMatrix(rows: readonly GraphRow[], count: number): void {
+  const isBinary = ({ cells }: GraphRow) =>
+    cells.filter((cell) => cell === "0" || cell === "1").length >= Math.max(3, count / 2);
+  const binary = rows.filter(isBinary);
+  if (binary[0] === undefined || binary.length < rows.length / 2) return;
+  for (const row of binary) {
+    const column = row.cells.findIndex((cell, index) => index > 0 && Number.isNaN(weightIn(cell)));
+    if (column > 0) failAt(row, column, `expected a number in an adjacency matrix, found ${show(row.cells[column])}`);
+  }
+  const odd = binary.find(({ cells }) => cells.length !== count && cells.length !== count + 1) ?? binary[0];
+  failAt(
+    odd,
+    0,
+    `expected an adjacency matrix of ${count} rows and columns; if this is none, set cluster.overlay.format`,
+  );
 }
 
 function weightIn(cell: string): number {

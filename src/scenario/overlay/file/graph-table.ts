@@ -5,6 +5,7 @@ import {
   multilineLists,
   readAdjacencyList,
   readAdjacencyMatrix,
+  refuseDamagedMatrix,
   squareTableOf,
 } from "./adjacency.ts";
 import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
@@ -88,6 +89,8 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
   const lists = layout.body.map(({ cells }) => cells);
   const hasLoop = lists.some(([a, b]) => a === b);
   if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
+  if (!isMatrix && new Set(lists.flatMap((cells) => layout.ends.map((end) => cells[end]))).size !== count)
+    refuseDamagedMatrix(rows, count);
   const edgeList = () => ({ graph: readEdgeList(layout), setting: "format: edge-list" });
   const widths = new Set(lists.map(({ length }) => length));
   const isUniform = widths.size === 1;

@@ -11,6 +11,7 @@ import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
 import type { Growth } from "./growth.ts";
+import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import type { MetricStatistics, PointStatistics } from "./statistics.ts";
 
@@ -246,7 +247,7 @@ function curveOf(
   growths: readonly Growth[],
 ): Curve {
   const law = growths.find(({ points }) => points[0] === places[0]?.point.point)?.law;
-  const exponent = law ? `exponent ${law.exponent.toFixed(2)}` : "";
+  const exponent = law ? `exponent ${formatExponent(law.exponent)}` : "";
   const isSmall = panels.length > 0;
   const label = lines === null ? "" : (lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {

@@ -5,7 +5,7 @@ import { type MetricName, metricByName } from "../../../scenario/metrics/catalog
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
-import type { PowerLaw } from "./power-law.ts";
+import { formatExponent, type PowerLaw } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
 import { notRecorded, shownMetrics } from "./sweep.ts";
@@ -50,8 +50,8 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
           ? sizes
           : [
               ...sizes,
-              ["exponent", ...laws.map(formatExponent)],
-              ["last step", ...laws.map((law) => law?.between.at(-1)?.toFixed(2) ?? "")],
+              ["exponent", ...laws.map(formatFit)],
+              ["last step", ...laws.map((law) => (law === null ? "" : formatExponent(law.between.at(-1) ?? 0)))],
             ],
     };
   });
@@ -62,8 +62,8 @@ function cellOf(point: PointStatistics, metric: MetricName): string {
   return `${point.loss === null ? "" : "† "}${describeMean(metricAt(point, metric))}${meets === null ? "" : meets ? " ✓" : " ✗"}`;
 }
 
-function formatExponent(law: PowerLaw | null): string {
-  return law === null ? "no fit" : `${law.exponent.toFixed(2)} ± ${(law.interval[1] - law.exponent).toFixed(2)}`;
+function formatFit(law: PowerLaw | null): string {
+  return law === null ? "no fit" : `${formatExponent(law.exponent)} ± ${(law.interval[1] - law.exponent).toFixed(2)}`;
 }
 
 /** How to read the tables. */
@@ -87,16 +87,28 @@ export function growthKey({ sweep, points, growths, best }: SweepAnalysis): stri
     .join("; ");
 }
 
-/** The whole table as text; columns that do not fit into `width` continue below. */
+/** The whole table as text. One that is too wide is transposed, if that takes fewer lines. */
 export function growthLines({ head, rows }: GrowthTable, width: number): string[] {
+  const cells = [head, ...rows];
+  const upright = foldedLines(cells, width);
+  const transposed = foldedLines(
+    head.map((_, column) => cells.map((row) => row[column] ?? "")),
+    width,
+  );
+  return upright.length > Math.max(cells.length, transposed.length) ? transposed : upright;
+}
+
+/** Columns that do not fit into `width` continue below, again beside the first. */
+function foldedLines(rows: GrowthTable["rows"], width: number): string[] {
+  const columns = rows[0]?.length ?? 0;
   const part = (from: number, to: number) =>
     alignedTable(
       "r".repeat(1 + to - from),
-      [head, ...rows].map((cells) => [cells[0] ?? "", ...cells.slice(from, to)]),
+      rows.map((cells) => [cells[0] ?? "", ...cells.slice(from, to)]),
     );
   const lines: string[] = [];
-  for (let from = 1, to = 2; from < head.length; from = to++) {
-    while (to < head.length && part(from, to + 1).every(({ length }) => length <= width)) to++;
+  for (let from = 1, to = 2; from < columns; from = to++) {
+    while (to < columns && part(from, to + 1).every(({ length }) => length <= width)) to++;
     lines.push(...(from === 1 ? [] : [""]), ...part(from, to));
   }
   return lines;

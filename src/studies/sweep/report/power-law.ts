@@ -60,3 +60,8 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
 function rounded(value: number): number {
   return Number(value.toFixed(6)) + 0;
 }
+
+/** With two decimals, and never as -0.00. */
+export function formatExponent(exponent: number): string {
+  return (Math.round(exponent * 100) / 100).toFixed(2);
+}

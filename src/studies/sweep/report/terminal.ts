@@ -7,7 +7,7 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { formatBest, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
-import { levelAt } from "./grid.ts";
+import { levelAt, variedAxes } from "./grid.ts";
 import { growthKey, growthLines, growthTables } from "./growth-table.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
@@ -17,18 +17,14 @@ import { describeMean, formatIncomplete, formatLevels, formatPoint, formatSize }
 /** Plain text of at most `width` columns and about 30 lines: the axes and the results. Ends with a newline. */
 export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: SetLine): string {
   const { sweep, best } = analysis;
-  const growth = growthTables(analysis).flatMap((one) => [
-    "",
-    ...indented(one.title, width),
-    ...growthLines(one, width - 4).map((line) => `    ${line}`.trimEnd()),
-  ]);
+  const growth = growthSection(analysis, width);
   const lines = [
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
     ...sweep.axes
       .filter(({ levels }) => growth.length === 0 || levels.length === 1)
       .flatMap((axis) => indented(`${axis.name}: ${formatLevels(axis)}`, width)),
-    ...(growth.length === 0 ? table(analysis, width) : [...growth, "", ...indented(growthKey(analysis), width)]),
+    ...(growth.length === 0 ? table(analysis, width) : growth),
     ...conclusions(growth.length === 0 ? analysis : withoutGrowthBySize(analysis), width),
     // Last, where the eye rests; the line to copy is never wrapped.
     ...(best === null ? [] : formatBest(analysis, best)).flatMap(({ words, settings }) => [
@@ -151,6 +147,19 @@ function shownPoints({ sweep, points, front, best }: SweepAnalysis): {
   return { which: `${means} of the first ${maxPoints} of ${points.length} points`, points: points.slice(0, maxPoints) };
 }
 
+/** Empty unless the sweep is over sizes. With three axes or more, one table fills the screen. */
+function growthSection(analysis: SweepAnalysis, width: number): string[] {
+  const all = growthTables(analysis);
+  const shown = variedAxes(analysis.sweep.axes).length > 2 ? all.slice(0, 1) : all;
+  const more = all.length > shown.length ? `; ${countOf(all.length - shown.length, "more metric")} in the report` : "";
+  const tables = shown.flatMap((one) => [
+    "",
+    ...indented(one.title, width),
+    ...growthLines(one, width - 4).map((line) => `    ${line}`.trimEnd()),
+  ]);
+  return all.length === 0 ? [] : [...tables.slice(1), "", ...indented(growthKey(analysis) + more, width)];
+}
+
 /** The findings need not repeat what the growth tables show. */
 function withoutGrowthBySize(analysis: SweepAnalysis): SweepAnalysis {
   const size = sizeAxisOf(analysis.sweep.axes)?.axis;
@@ -165,8 +174,8 @@ function withoutGrowthBySize(analysis: SweepAnalysis): SweepAnalysis {
 
 function conclusions(analysis: SweepAnalysis, width: number): string[] {
   const all = findings(analysis);
-  // With a budget, the best point is the answer.
-  const maxFindings = analysis.best === null ? 8 : 3;
+  // With a budget, the best point is the answer; over sizes, the tables are.
+  const maxFindings = analysis.best === null && sizeAxisOf(analysis.sweep.axes) === null ? 8 : 3;
   const more = all.length > maxFindings ? [`and ${all.length - maxFindings} more in summary.md`] : [];
   return [...all.slice(0, maxFindings), ...more].flatMap((text) => hanging("  - ", text, width));
 }
