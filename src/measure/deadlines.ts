@@ -1,3 +1,4 @@
+import { hasOverlay } from "../scenario/protocol/settings.ts";
 import { sumBy } from "../kernel/sum.ts";
 import { type Duration, second } from "../kernel/time.ts";
 import { doublings, type Timing } from "../protocols/timing.ts";
@@ -32,8 +33,8 @@ export function derivedDeadlines(scenario: Scenario, { hops, round, join, detect
   );
   const hop = round + roundTrip + copies * (host.processing.message + host.processing.info);
   const isLossy = network.loss > 0 || network.limits.some(({ loss }) => loss);
-  // Under loss, TCP's timeout of 200 ms may double a few times.
-  const slack = isLossy ? 3 * second + 8 * roundTrip : second;
+  // Where an update has only one connection to take, loss may double TCP's timeout of 200 ms a few times.
+  const slack = isLossy && hasOverlay(scenario.protocol) ? 3 * second + 8 * roundTrip : second;
   const delivery = roundedUp(slack + hops * hop + transferTime(scenario, hops, roundTrip));
   return {
     delivery,

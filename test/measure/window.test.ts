@@ -13,8 +13,8 @@ const lostSite = {
 const window = { from: "10 s", to: "30 s" };
 const whole = reportOf(lostSite);
 const { recorded } = measured(scenarioOf(lostSite));
-const bytesIn = (from: number, to: number) =>
-  recorded.sent.reduce((sum, { time, message }) => sum + (time >= from && time < to ? message.length : 0), 0);
+const bytesIn = (from: number, to: number, sent = recorded.sent) =>
+  sent.reduce((sum, { time, message }) => sum + (time >= from && time < to ? message.length : 0), 0);
 
 describe("measure.from and measure.to", () => {
   const windowed = reportOf({ ...lostSite, measure: window });
@@ -69,8 +69,11 @@ describe("measure.from and measure.to", () => {
 });
 
 test("settled and steady describe the time after a fault, and recovery.bytes compares it with that before", () => {
+  const longer = { ...lostSite, duration: "56 s" };
+  const whole = reportOf(longer);
+  const { sent } = measured(scenarioOf(longer)).recorded;
   const { settled, bytes } = whole.measurements;
-  const rate = ({ from, to }: { from: number; to: number }) => (bytesIn(from, to) * second) / (to - from);
+  const rate = ({ from, to }: { from: number; to: number }) => (bytesIn(from, to, sent) * second) / (to - from);
   expect(settled.beforeFaults).toBeLessThan(2 * second);
   expect(settled.time).toBeGreaterThan(17 * second);
   expect(bytes.steadyBeforeFaults!.to).toBe(14 * second);

@@ -31,7 +31,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["big-value", 0, /remark .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
     ["slow-rounds", 1, /4 under way; deadline[\s\S]*✗ .*still under way.*`duration: 61 s`/, "duration=61s"],
-    ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*no steady rate before\)\n/, "faults.0.at=60s"],
+    ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/, "faults.0.at=60s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
     const mended = await said(`run ${name}.yaml --set ${remedy}`);

@@ -97,7 +97,7 @@ describe("what a fault did", { tags: "slow" }, () => {
   });
 
   test("a lost region is named as the scenario names it, with the values of the metrics, in every summary", () => {
-    const report = reportOf(`duration: 40 s
+    const report = reportOf(`duration: 80 s
 cluster:
   groups: [{ name: a, nodes: 3, site: eu }, { name: b, nodes: 3, site: us }, { name: c, nodes: 2, site: ap }]
   join: { nodes: [1, 4, 7] }

@@ -10,10 +10,12 @@ export interface FaultImpact {
   /** Null: the live nodes stayed connected. */
   readonly cutOff: CutOff | null;
   /**
-   * Payload bytes per second in steady state, before the source first struck and after this fault. Null: no whole bin
-   * fits.
+   * Payload bytes per second in steady state, before the source first struck and after this fault. Null: the run shows
+   * no steady rate there.
    */
   readonly traffic: BeforeAndAfter;
+  /** The same rates, steady or not. Absent from reports before 0.3.0. */
+  readonly observedTraffic?: BeforeAndAfter;
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;
   /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */

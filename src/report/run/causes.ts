@@ -68,11 +68,12 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const expired = run.nodesAtEnd?.sentinelExpired ?? null;
   if (expired !== null && scenario.cluster.overlay === undefined)
     return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; too few of its publishers are left (\`rangeReplicas\` in \`workload\`)`;
+  if (scenario.faults.some((fault) => fault.kind === "churn" && fault.until >= endTime)) return "the churn went on until the end";
+  if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
+    return "no node publishes the sentinel, so all go on looking for peers; a `workload` with `use` publishes it";
   const disturbed = faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);
   if (endTime - disturbed <= settle + (faults.length > 0 ? 2 * scenario.network.keepalive.silence : 0))
     return `the run ended before they had been quiet for ${formatDuration(settle)}; ${longerRun(run, scenario)}`;
-  if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
-    return "no node publishes the sentinel, so all go on looking for peers; a `workload` with `use` publishes it";
   if (scenario.network.loss >= 0.05)
     return `${formatPercent(scenario.network.loss)} of all packets are lost (\`network.loss\`)`;
   const ofPolicy = policyAtWork(run, scenario, livePartsOf(run) > 1);

@@ -63,12 +63,14 @@ function formatCutOff(all: readonly Struck[]): string {
   return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;
 }
 
-function formatTraffic({ traffic: { before, after }, includesLater }: FaultImpact): string {
-  const when = includesLater ? "after it and later faults" : "after";
-  const rate = (bytes: number) => formatMetric(bytes, "B/s");
-  if (before !== null && after !== null) return `payload ${rate(before)} before, ${rate(after)} ${when}`;
-  if (after !== null) return `payload ${rate(after)} ${when} (no steady rate before)`;
-  return before === null ? "no steady rate before or after" : `payload ${rate(before)} before (no steady rate after)`;
+function formatTraffic({ traffic, observedTraffic = traffic, includesLater }: FaultImpact): string {
+  const rates = (["before", "after"] as const).flatMap((when) => {
+    const rate = observedTraffic[when];
+    if (rate === null) return [];
+    const later = when === "after" && includesLater ? " it and later faults" : "";
+    return `${formatMetric(rate, "B/s")} ${when}${later}${traffic[when] === null ? " (not steady)" : ""}`;
+  });
+  return rates.length === 0 ? "no steady rate before or after" : `payload ${rates.join(", ")}`;
 }
 
 interface Outcome {

@@ -27,7 +27,7 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
   }
   const connected = `all live nodes were connected when the run ended at ${end}`;
   if (run.policy === undefined) return connected + advice;
-  const holding = `${connected}; the policy holds infos back (\`dueAt\`, \`longestWait\`), or the run needs a longer \`duration\``;
+  const holding = `${connected}; the policy decides when infos are passed on (\`dueAt\`, \`longestWait\`)`;
   return policyAtWork(run, scenario, false) ?? holding;
 }
 
@@ -213,7 +213,7 @@ function splitOverlay(run: Measurements, scenario: ReportedScenario) {
   const what = `at the end the connections form ${parts} separate parts, after ${countOf(connections.failed, "failed dial")}`;
   const { join, start, overlay } = scenario.cluster;
   if (run.policy !== undefined)
-    return `${what}; the policy has not joined them (\`peers\`, \`bootstraps\`), or needs a longer \`duration\``;
+    return `${what}; the policy has not joined them (\`peers\`, \`bootstraps\`)`;
   if (connections.failed > 0 && start.listen === "at-start")
     return `${what}; nodes dial peers that have not started, unless ${startTogether} is set`;
   const mayBeApart = overlay === undefined && join.kind === "random";
