@@ -8,15 +8,38 @@ trap 'rm -rf "$scratch"' EXIT
 # Tests that a machine may lack the tools for are skipped elsewhere, but not here.
 export CI=true
 
+# Runs a command and records its time. After a failure the other steps still run, and `finish` fails.
 step() {
-  local began=$SECONDS
+  local began=$SECONDS outcome=ok
   printf '\n== %s\n' "$*"
-  "$@"
-  printf '%5d s  %s\n' $((SECONDS - began)) "${*:1:5}" >> "$scratch/times"
+  "$@" || outcome=FAILED
+  printf '%-6s %5d s  %s\n' "$outcome" $((SECONDS - began)) "${*:1:6}" >> "$scratch/times"
+}
+
+# A step without which the others make no sense.
+prerequisite() {
+  step "$@"
+  if grep -q ^FAILED "$scratch/times"; then finish; fi
+}
+
+# Starts a step that uses only one core in the background. `collect` waits for all of them and prints their output.
+beside() {
+  step "$@" > "$(mktemp "$scratch/beside.XXXXXX")" 2>&1 &
+}
+
+collect() {
+  wait
+  find "$scratch" -maxdepth 1 -name 'beside.*' -exec cat {} \; -delete
 }
 
 finish() {
-  printf '\n== time of each step\n%s\nall is well (%d s)\n' "$(cat "$scratch/times")" "$SECONDS"
+  collect
+  printf '\n== time of each step\n%s\n' "$(cat "$scratch/times")"
+  if grep -q ^FAILED "$scratch/times"; then
+    echo "FAILED ($SECONDS s)"
+    exit 1
+  fi
+  echo "all steps passed ($SECONDS s)"
 }
 
 install_tools() {

@@ -11,11 +11,12 @@ export default function build(): void {
   // Only the long tests start the program from single modules, which take most of the time.
   const script = process.env.TEST_ALL === "1" ? "build" : "build:program";
   if (script === "build:program" && isBuilt()) return;
-  spawnSync("npm", ["run", script, "--silent"], {
+  const { status } = spawnSync("npm", ["run", script, "--silent"], {
     cwd: repository,
     stdio: "inherit",
     shell: process.platform === "win32",
   });
+  if (status !== 0) throw new Error(`npm run ${script} failed, so the tests would run an old program`);
 }
 
 /** Installing builds the program too. */

@@ -2,6 +2,9 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { expect } from "vitest";
 
+/** Whether these are the release checks, which add large samples and the costly variants of tests. */
+export const isRelease = process.env.TEST_FULL === "1";
+
 /** Whether to skip a test that needs this program. Never in CI, where a missing program must fail the test. */
 export function lacksTool(name: string): boolean {
   const folders = (process.env.PATH ?? "").split(delimiter);
@@ -15,6 +18,6 @@ export function lacksTool(name: string): boolean {
 export function releaseTimeLimit(seconds: number): (message?: string) => void {
   const start = process.cpuUsage();
   return (message) => {
-    if (process.env.TEST_FULL === "1") expect(process.cpuUsage(start).user / 1e6, message).toBeLessThan(seconds);
+    if (isRelease) expect(process.cpuUsage(start).user / 1e6, message).toBeLessThan(seconds);
   };
 }

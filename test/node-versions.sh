@@ -4,7 +4,9 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Other versions of Node.js are conda-forge's builds.
-others="20 22 24"
+# Each change is checked on the oldest and the newest.
+others="20 24"
+[ "${TEST_FULL:-}" != 1 ] || others="20 22 24"
 if ! command -v micromamba > /dev/null; then
   [ "${TEST_FULL:-}" != 1 ] || { echo "a release is checked on all versions of Node.js: install micromamba"; exit 1; }
   echo "skipped: other versions of Node.js, which need micromamba"

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import type { Report } from "../../src/report/run/report.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
+import { isRelease } from "../machine.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
 
 /** The program as it is shipped: built, with its worker thread, pipes and signals. */
@@ -126,7 +127,7 @@ describe("baselines", () => {
     return folder;
   }
 
-  test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)(
+  test.each(isRelease ? (["SIGINT", "SIGTERM", "SIGKILL"] as const) : (["SIGINT", "SIGKILL"] as const))(
     "%s at any moment of recording leaves each as it was or as it shall be, and whole",
     async (signal) => {
       const folder = await changed();
@@ -281,7 +282,7 @@ describe("several runs at a time", () => {
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
   });
 
-  test("the waiting messages of an overloaded cluster count towards the heap limit", async () => {
+  test.runIf(isRelease)("the waiting messages of an overloaded cluster count towards the heap limit", async () => {
     // Its objects fit into the limit, but its messages do not.
     const overloaded = `name: overloaded
 duration: 3 s

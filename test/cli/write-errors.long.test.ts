@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { writeWhole } from "../../src/cli/standard-output.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../cockroach/import/cluster-of.ts";
+import { isRelease } from "../machine.ts";
 import { type WriteFailure, withFailingWrite } from "./failing-writes.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
@@ -106,7 +107,8 @@ describe("the program ends with 4 and one line, leaves only whole files, and the
     expect(count).toBeGreaterThan(0);
     const after = filesIn(undisturbed);
     for (let failing = 0; failing < count; failing++) {
-      for (const failure of ["full", "EIO"] as const) {
+      // Every call fails once; before a release, in both ways.
+      for (const failure of (["full", "EIO"] as const).filter((_, way) => isRelease || way === failing % 2)) {
         const folder = copyOfProject();
         const { result, failed } = await attempt(folder, args, failing, failure);
         const where = `${failure} in call ${failing + 1} of ${count}, ${failed}: ${result.err}`;

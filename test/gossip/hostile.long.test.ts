@@ -9,6 +9,7 @@ import { StampList } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, makeResponse, type Request } from "../../src/gossip/wire/messages.ts";
 import { WireError } from "../../src/gossip/wire/proto.ts";
 import { Codec } from "../../src/gossip/wire/wire.ts";
+import { isRelease } from "../machine.ts";
 import fc, { cases } from "../property.ts";
 import {
   arbitraryKey,
@@ -372,7 +373,8 @@ test("arbitrary messages with a piece of another one inserted", () => {
   );
 });
 
-describe("a million entries", () => {
+// Ratios of times are only reliable on an idle machine.
+describe.runIf(isRelease)("a million entries", () => {
   const few = 100_000;
   const many = 10 * few;
   /** Entries of the two forms, one after another; `step` lies between the ids. */

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
+import { isRelease } from "../machine.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
 import { describePrograms } from "./programs.ts";
 import { filesUnder, install, namedBlocks, pack, run } from "./support.ts";
@@ -108,7 +109,7 @@ describe("examples in the documentation", () => {
     passes(await run(project, "node", ["--test", example("gossip.test.mjs")]));
   });
 
-  test("jest", async () => {
+  test.runIf(isRelease)("jest", async () => {
     // In a project of its own: npm would remove the links to vitest and TypeScript.
     const withJest = join(folder, "jest");
     await install(withJest, { type: "module" }, [tarball, "jest@30.5.2"]);

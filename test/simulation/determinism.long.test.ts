@@ -46,24 +46,30 @@ function report(scenario: Scenario, seed: number, wire: "counted" | "encoded"): 
   return { text: serializeReport(buildReport(scenario, [one])), fingerprint: one.fingerprint };
 }
 
+const reports = new Map<string, ReturnType<typeof report>>();
+
+/** The report with counted messages, which several tests compare with. */
+function counted(name: string, overrides: readonly string[], seed = 1) {
+  const key = `${name} ${overrides} ${seed}`;
+  if (!reports.has(key)) reports.set(key, report(load(name, overrides), seed, "counted"));
+  return reports.get(key)!;
+}
+
 it.each(cases)("%s gives byte-identical reports with messages counted or encoded", (name, overrides) => {
   const scenario = load(name, overrides);
-  expect(report(scenario, 1, "encoded").text).toBe(report(scenario, 1, "counted").text);
+  expect(report(scenario, 1, "encoded").text).toBe(counted(name, overrides).text);
 });
 
 it.each(cases)("%s runs identically with and without measurements", (name, overrides) => {
   const scenario = load(name, overrides);
   const alone = fingerprint();
   run(scenario, { seed: 1, probes: [alone] });
-  expect(alone.digest()).toBe(report(scenario, 1, "counted").fingerprint);
+  expect(alone.digest()).toBe(counted(name, overrides).fingerprint);
 });
 
 it("fingerprints are the recorded ones on every machine and version of Node.js", async () => {
   const lines = cases.flatMap(([name, overrides]) =>
-    [1, 2].map(
-      (seed) =>
-        `${name} ${overrides.join(" ")} seed ${seed}: ${report(load(name, overrides), seed, "counted").fingerprint}`,
-    ),
+    [1, 2].map((seed) => `${name} ${overrides.join(" ")} seed ${seed}: ${counted(name, overrides, seed).fingerprint}`),
   );
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot("fingerprints.txt");
 });

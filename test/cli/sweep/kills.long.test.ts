@@ -2,7 +2,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { JournalReader } from "../../../src/runner/jobs/journal.ts";
 import { sweepFormat } from "../../../src/studies/sweep/plan/sweep-journal.ts";
@@ -79,16 +79,23 @@ async function killing(folder: string, signal: "SIGKILL" | "SIGINT", most: numbe
 }
 
 describe("a sweep that is killed at random moments", () => {
+  let undisturbed: string[];
+
+  beforeAll(async () => {
+    const folder = folderWith({ "tiny.yaml": study });
+    expect((await start(folder).ended).code).toBe(0);
+    undisturbed = report(folder);
+  });
+
   test.each(["SIGKILL", "SIGINT"] as const)(
     "by %s goes on where it was, and reports the same",
     async (signal) => {
-      const [whole, folder] = [folderWith({ "tiny.yaml": study }), folderWith({ "tiny.yaml": study })];
-      expect((await start(whole).ended).code).toBe(0);
+      const folder = folderWith({ "tiny.yaml": study });
       const table = await killing(folder, signal, kills);
       if (process.env.KILLS !== undefined) console.table(table);
       expect((await start(folder).ended).code).toBe(0);
       expect((await kept(folder)).runs).toBe(runs);
-      expect(report(folder)).toEqual(report(whole));
+      expect(report(folder)).toEqual(undisturbed);
       if (signal === "SIGINT") expect(table.reduce((sum, { torn }) => sum + torn, 0)).toBe(0);
     },
     kills * 10_000 + 600_000,
@@ -112,8 +119,7 @@ describe("a sweep that is killed at random moments", () => {
   });
 
   test.runIf(process.platform === "linux")("by a full disk keeps what was written", async () => {
-    const [whole, folder] = [folderWith({ "tiny.yaml": study }), folderWith({ "tiny.yaml": study })];
-    expect((await start(whole).ended).code).toBe(0);
+    const folder = folderWith({ "tiny.yaml": study });
     // No file may be larger than 300 KiB; the journal is to be more than twice that.
     const program = [
       process.execPath,
@@ -136,12 +142,11 @@ describe("a sweep that is killed at random moments", () => {
     const { code, err } = await start(folder).ended;
     expect(code).toBe(0);
     expect(err).toMatch(new RegExp(`\\nfinished +${left} runs in `));
-    expect(report(folder)).toEqual(report(whole));
+    expect(report(folder)).toEqual(undisturbed);
   });
 
   test("refuses a second sweep on the same journal, without affecting the first", async () => {
-    const [whole, folder] = [folderWith({ "tiny.yaml": study }), folderWith({ "tiny.yaml": study })];
-    expect((await start(whole).ended).code).toBe(0);
+    const folder = folderWith({ "tiny.yaml": study });
     const { child, ended } = start(folder);
     while ((await kept(folder)).runs === 0) await new Promise((go) => setTimeout(go, 5));
     // Stopped, the first cannot be done before the second has started.
@@ -157,6 +162,6 @@ describe("a sweep that is killed at random moments", () => {
     );
     expect((await ended).code).toBe(0);
     expect(await kept(folder)).toEqual({ runs, torn: 0 });
-    expect(report(folder)).toEqual(report(whole));
+    expect(report(folder)).toEqual(undisturbed);
   });
 });

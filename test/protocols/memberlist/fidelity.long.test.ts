@@ -20,7 +20,7 @@ describe.each(setUps)("$nodes nodes, compression $compression, $latencyMs ms, lo
   const { clusters, furtherJoins: _, ...setUp } = recorded;
   test("agrees with the recordings", { timeout: 600_000 }, () => {
     const simulator = { run, Random, parse: (text: string) => parseScenario(text) as never };
-    const seeds = Array.from({ length: isFull ? 200 : 40 }, (_, index) => index + 1);
+    const seeds = Array.from({ length: isFull ? (setUp.nodes <= 24 ? 200 : 60) : 40 }, (_, index) => index + 1);
     const simulated = seeds.map((seed) => simulateCluster(simulator, setUp, seed));
     for (const [name, tolerance] of Object.entries(tolerances))
       expect

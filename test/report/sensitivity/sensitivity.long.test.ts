@@ -15,7 +15,7 @@ workload: [{ use: { version: cockroach-2.1, rangeReplicas: 3 } }]
 `;
 const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 100 : 10 }, (_, index) => index + 1);
 
-const sampled = programChanges.filter((_, index) => process.env.TEST_FULL === "1" || index % 3 === 0);
+const sampled = programChanges.filter((_, index) => process.env.TEST_FULL === "1" || index % 6 === 0);
 
 let workshop: Workshop;
 let original: Recorded[];

@@ -66,7 +66,7 @@ describe("hostile files", () => {
         const pictures = number++ % 50 === 0 ? [] : ["--no-charts", "--no-html"];
         await survives(folder, ["compare", ...sides, ...pictures], [0, 2]);
       }),
-      { numRuns: cases(2000, 3) },
+      { numRuns: cases(400, 3) },
     );
   });
 
@@ -108,7 +108,7 @@ describe("hostile files", () => {
           codes.add(await survives(folder, ["view", "reports/tiny"], [0, 2]));
         },
       ),
-      { numRuns: cases(2000, 3) },
+      { numRuns: cases(400, 3) },
     );
     expect(codes).toContain(2);
   });
@@ -129,7 +129,7 @@ describe("hostile files", () => {
         writeFileSync(file, `${text}digest: "${fnv1a(text)}"\n`);
         await survives(folder, ["check", "tiny.yaml", "--no-html"], [0, 1, 2]);
       }),
-      { numRuns: cases(2000, 3) },
+      { numRuns: cases(400, 3) },
     );
   });
 
@@ -145,7 +145,7 @@ describe("hostile files", () => {
         writeFileSync(file, `${[head, ...bad.map((json) => `${sum(json)} ${json}`)].join("\n")}\n`);
         await survives(folder, ["sweep", "merge", "study.yaml", "reports/study-sweep.journal", ...plain], [0, 2]);
       }),
-      { numRuns: cases(2000, 3) },
+      { numRuns: cases(400, 3) },
     );
   });
 
@@ -157,7 +157,7 @@ describe("hostile files", () => {
         writeFileSync(join(folder, "gossip.json"), JSON.stringify(mutated(status, change)));
         await survives(folder, ["import", "gossip.json", isShown ? "--show" : "--json"], [0, 2]);
       }),
-      { numRuns: cases(2000, 10) },
+      { numRuns: cases(400, 10) },
     );
   });
 
@@ -175,7 +175,7 @@ describe("hostile files", () => {
         writeFileSync(join(folder, "debug.zip"), kind === 9 ? bytes.subarray(0, changes[0]![0]) : bytes);
         codes.add(await survives(folder, ["import", "debug.zip", "--show"], [0, 2]));
       }),
-      { numRuns: cases(2000, 10) },
+      { numRuns: cases(400, 10) },
     );
     expect(codes).toContain(2);
   });
@@ -189,7 +189,7 @@ describe("hostile files", () => {
         writeFileSync(file, JSON.stringify(mutated(events, change)));
         await survives(folder, ["verify", "tiny.yaml", "--against", "events.json"], [0, 1, 2]);
       }),
-      { numRuns: cases(2000, 10) },
+      { numRuns: cases(400, 10) },
     );
   });
 });

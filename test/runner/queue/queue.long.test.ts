@@ -8,7 +8,7 @@ import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
 import { encodeScenario } from "../../../src/runner/queue/scenario-body.ts";
 import { folderWith, repository } from "../../cli/support.ts";
-import { lacksTool } from "../../machine.ts";
+import { isRelease, lacksTool } from "../../machine.ts";
 import {
   coordinator,
   endless,
@@ -56,7 +56,7 @@ describe.skipIf(!isWanted)("runs in a queue (needs redis-server or valkey-server
     expect(membership).toBe(1);
   });
 
-  test("are shared between clients and studies, and kept if nobody is waiting", async () => {
+  test.runIf(isRelease)("are shared between clients and studies, and kept if nobody is waiting", async () => {
     const server = await Server.start();
     const some = scenario({ nodes: 10 });
     const [one, two] = await Promise.all([coordinator(server.url, "one"), coordinator(server.url, "two")]);
@@ -129,7 +129,7 @@ describe.skipIf(!isWanted)("with a key (GOSSIPSIM_QUEUE_KEY)", () => {
     );
   });
 
-  test("a run that takes too long is stopped, and its worker continues", async () => {
+  test.runIf(isRelease)("a run that takes too long is stopped, and its worker continues", async () => {
     const server = await Server.start();
     new Worker(["--queue", server.url, "--jobs", "1", "--max-run-time", "15s"]);
     const runner = await coordinator(server.url);
@@ -182,10 +182,10 @@ describe.skipIf(!isWanted)("a worker", () => {
     const killedAt = performance.now();
     new Worker(["--queue", server.url]);
     expect(await all).toEqual(seeds(8).map((seed) => local(some, seed)));
-    if (process.env.TEST_FULL === "1") expect(performance.now() - killedAt).toBeLessThan(40_000);
+    if (isRelease) expect(performance.now() - killedAt).toBeLessThan(40_000);
   });
 
-  test("of another version refuses jobs, and both sides report it", async () => {
+  test.runIf(isRelease)("of another version refuses jobs, and both sides report it", async () => {
     const server = await Server.start();
     const runner = await coordinator(server.url, "cold starts");
     // Like ours, but for a word.
@@ -260,7 +260,7 @@ describe.skipIf(!isWanted)("a server", () => {
     }
   });
 
-  test("that comes back empty gets the runs again", async () => {
+  test.runIf(isRelease)("that comes back empty gets the runs again", async () => {
     const server = await Server.start();
     const runner = await coordinator(server.url);
     const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
@@ -272,7 +272,7 @@ describe.skipIf(!isWanted)("a server", () => {
     expect(await all).toEqual(seeds(10).map((seed) => local(some, seed)));
   });
 
-  test("that is unreachable does not prevent workers from ending", async () => {
+  test.runIf(isRelease)("that is unreachable does not prevent workers from ending", async () => {
     const server = await Server.start();
     const runner = await coordinator(server.url);
     const worker = new Worker(["--queue", server.url]);
@@ -288,7 +288,7 @@ describe.skipIf(!isWanted)("a server", () => {
     expect((await worker.ended).code).toBe(143);
   });
 
-  test("that becomes unreachable while a worker starts prevents neither start nor end", async () => {
+  test.runIf(isRelease)("that becomes unreachable while a worker starts prevents neither start nor end", async () => {
     const server = await Server.start();
     // Lets the first connection through; the second gets no answer.
     let connections = 0;

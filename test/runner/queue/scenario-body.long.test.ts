@@ -10,6 +10,7 @@ import { summarizeRun } from "../../../src/runner/simulate.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { repository, tiny } from "../../cli/support.ts";
+import { isRelease } from "../../machine.ts";
 
 const folder = join(repository, "scenarios");
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"));
@@ -41,7 +42,11 @@ describe("a serialized scenario", () => {
     expect(encodeScenario(back).hash).toBe(encodeScenario(scenario).hash);
   });
 
-  test.each(files)("%s gives the same run", (file) => {
+  const sample = files.filter(
+    (file, index) => isRelease || (index % 4 === 0 && load(file).cluster.nodes.length <= 100),
+  );
+
+  test.each(sample)("%s gives the same run", (file) => {
     // What makes runs differ shows within moments.
     const scenario: Scenario = { ...load(file), duration: 100 * millisecond, stop: null };
     const run = (given: Scenario) => ({

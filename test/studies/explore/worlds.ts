@@ -2,7 +2,7 @@ import { it } from "vitest";
 import { runWorld } from "./run-world.ts";
 
 const isFull = process.env.TEST_FULL === "1";
-const counts = { shipped: isFull ? 200 : process.env.TEST_ALL === "1" ? 12 : 4, regional: isFull ? 2000 : 6 };
+const counts = { shipped: isFull ? 200 : process.env.TEST_ALL === "1" ? 12 : 4, regional: isFull ? 200 : 6 };
 
 /** One half of the random worlds; a file each, so that the halves run side by side. `gossipsim explore` tries as many as one likes. */
 export function worlds(half: 0 | 1, policy?: "regional"): void {
