@@ -11,7 +11,7 @@
 
 name: topologies
 description: Which overlay spreads infos fastest, and what does it cost in bytes?
-seeds: 3
+seeds: 6
 duration: 12 s
 
 cluster:

@@ -2,7 +2,7 @@ import type { Time } from "../kernel/time.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { boundProbe, type PathBound } from "./bound.ts";
-import { type Deadlines, deadlinesOf } from "./deadlines.ts";
+import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
 import type { Measurements } from "./measurements.ts";
 import { reachProbe } from "./reach.ts";
 import { saturationProbe } from "./saturation.ts";
@@ -15,7 +15,7 @@ export interface Conditions {
   /** The cluster of each node, by its id - 1. */
   readonly clusters: readonly number[];
   readonly bound: PathBound;
-  readonly deadlines: Deadlines;
+  readonly deadlines: AccountDeadlines;
   closing(time: Time, isEnd: boolean): Closing;
   measurement(): Pick<Measurements, "isSplit" | "saturated" | "leftOverlay">;
 }

@@ -1,14 +1,14 @@
-import { hasOverlay } from "../scenario/protocol/settings.ts";
 import { sumBy } from "../kernel/sum.ts";
 import { type Duration, second } from "../kernel/time.ts";
 import { doublings, type Timing } from "../protocols/timing.ts";
 import { longestRoundTrip } from "../scenario/cockroach/longest-round-trip.ts";
+import { hasOverlay } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { volumesOf } from "../scenario/workload/volume.ts";
 import type { Driver } from "../simulation/driver.ts";
 
 /** How long what is owed may stay unfinished before it counts as missed. */
-export interface Deadlines {
+export interface AccountDeadlines {
   readonly delivery: Duration;
   /** The clock of a delivery starts no earlier than this long after the start of its origin and of its receiver. */
   readonly join: Duration;
@@ -17,14 +17,14 @@ export interface Deadlines {
   readonly isStrict: boolean;
 }
 
-export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "timing">): Deadlines {
+export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "timing">): AccountDeadlines {
   const { deadline } = scenario.measure;
   if (deadline === undefined) return derivedDeadlines(scenario, timing);
   return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
 }
 
 /** What a healthy cluster needs at most, whatever `measure.deadline` asks of it. */
-export function derivedDeadlines(scenario: Scenario, { hops, round, join, detection }: Timing): Deadlines {
+export function derivedDeadlines(scenario: Scenario, { hops, round, join, detection }: Timing): AccountDeadlines {
   const { network, cluster, host } = scenario;
   const sites = cluster.nodes.map(({ site }) => site);
   const roundTrip = (network.latencyChanges ?? []).reduce(

@@ -1,7 +1,7 @@
 import type { Duration } from "../kernel/time.ts";
 import { statistics } from "../scenario/metrics/catalog.ts";
 import type { Account } from "./account.ts";
-import type { Deadlines } from "./deadlines.ts";
+import type { AccountDeadlines } from "./deadlines.ts";
 import { Sample } from "./sample.ts";
 import type { Summary } from "./statistics.ts";
 
@@ -23,7 +23,7 @@ export interface DetectionTimes {
   readonly least: Summary<Duration>;
 }
 
-export function detectionTimes(waits: Waits, kind: keyof Waits, deadlines: Deadlines): DetectionTimes {
+export function detectionTimes(waits: Waits, kind: keyof Waits, deadlines: AccountDeadlines): DetectionTimes {
   const sample = new Sample();
   for (const { time, end } of waits[kind]) {
     if (end === "noticed") sample.add(time);
@@ -39,7 +39,7 @@ export function detectionTimes(waits: Waits, kind: keyof Waits, deadlines: Deadl
 }
 
 /** Counts each outage and each return once. A liveness record expires by itself, so nobody owes that. */
-export function detectionAccount(waits: Waits, deadlines: Deadlines): Account {
+export function detectionAccount(waits: Waits, deadlines: AccountDeadlines): Account {
   const account = { deadline: deadlines.detection, owed: 0, done: 0, underWay: 0, missed: 0, excused: 0 };
   for (const kind of ["connections", "dead", "returned"] as const) {
     account.owed += waits[kind].length;
@@ -54,6 +54,6 @@ export function detectionAccount(waits: Waits, deadlines: Deadlines): Account {
 const stateAfter = { noticed: "done", reversed: "excused", open: "underWay" } as const;
 
 /** The news of a return is a delivery from a node that has just started. */
-function deadlineFor(kind: keyof Waits, { detection, join, delivery }: Deadlines): Duration {
+function deadlineFor(kind: keyof Waits, { detection, join, delivery }: AccountDeadlines): Duration {
   return kind === "returned" ? join + delivery : detection;
 }

@@ -1,7 +1,7 @@
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { Deadlines } from "./deadlines.ts";
+import type { AccountDeadlines } from "./deadlines.ts";
 import { detectionProbe } from "./detection.ts";
 import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
 import type { Measurements } from "./measurements.ts";
@@ -19,7 +19,7 @@ export interface OwnProbes {
   times(form: keyof DetectionTimes): Record<keyof Waits, Summary<number>>;
 }
 
-export function ownProbes(driver: Driver, window: Part, deadlines: Deadlines): OwnProbes {
+export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadlines): OwnProbes {
   const { nodes, descriptors } = driver.scenario.cluster;
   const views = new ViewsProbe(nodes.length, window);
   const detector = driver.hasOverlay ? detectionProbe() : views;

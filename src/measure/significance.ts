@@ -38,12 +38,12 @@ function effectSize(differences: readonly number[]): number {
 
 /**
  * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other the
- * higher in a quarter of the seeds. Three seeds make that rare for one pair; what one event decides needs another seed
+ * higher in a quarter of the seeds. Three seeds make that rare for one pair; anything but a sum of bytes needs another seed
  * for each fourfold of pairs.
  */
 function minSeeds({ metric, tests }: Hypothesis): number {
-  const isOfOneEvent = /^(?:membership|settled|coldStart|detection|recovery)\.|\.(?:max|p99|delivered)$/.test(metric);
-  return isOfOneEvent && tests > 1 ? 1 + minSeeds({ metric, tests: tests / 4 }) : 3;
+  const isSum = /^(?:bytes|wire|steady)\./.test(metric);
+  return !isSum && tests > 1 ? 1 + minSeeds({ metric, tests: tests / 4 }) : 3;
 }
 
 function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {

@@ -5,7 +5,7 @@ import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
-import { type Deadlines, derivedDeadlines } from "./deadlines.ts";
+import { type AccountDeadlines, derivedDeadlines } from "./deadlines.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
 import { bestFit, misfit, type Rhythm, rhythmOf, shortestFit, type TrafficSource } from "./periods.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
@@ -35,7 +35,7 @@ const maxDrift = 1.15;
 export class SteadyRates {
   readonly #scenario: Scenario;
   readonly #timing: Timing;
-  readonly #deadlines: Deadlines;
+  readonly #deadlines: AccountDeadlines;
   readonly #rhythm: Rhythm;
   readonly #run: TrafficRecord;
 

@@ -15,7 +15,11 @@ export function formatSubject(scenarios: readonly Simulated[]): string {
   const [releases, policies, overlays] = aspects.map((values) =>
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
   );
-  return visibleLine([releases, policies && `${policies} policy`, overlays].filter(Boolean).join(", "));
+  return visibleLine(
+    [releases, policies && `${policies} policy`, overlays?.replace(/(?<!no) overlay(?= \/ )/g, "")]
+      .filter(Boolean)
+      .join(", "),
+  );
 }
 
 const maxValues = 4;

@@ -11,12 +11,12 @@ const three = tiny.replace("name: tiny", "name: three").replace("nodes: 2", "nod
 describe("compare", () => {
   test("two scenario files: shows which metrics differ, what causes it, the first different event, and a chart of both", async () => {
     const folder = folderWith({ "tiny.yaml": tiny, "three.yaml": three });
-    const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml"]);
+    const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: seed 1\n {2}.*worse: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
+      /^tiny → three: seed 1; .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
     );
-    expect(out).toMatch(/\n {2}bytes\.total .*worse\n/);
+    expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/event \d+ is the first that differs[\s\S]*\n {4}before .*\n {4}now .*\n/);
     expect(out).toMatch(/\n {2}comparison: reports\/tiny-vs-three\n$/);
@@ -42,11 +42,20 @@ describe("compare", () => {
 
   test("compares one scenario with and without a setting, over several seeds", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const args = ["compare", "tiny.yaml", "--set", "network.sites.latency=2ms", "--seeds", "5", "--no-charts"];
+    const args = [
+      "compare",
+      "tiny.yaml",
+      "--set",
+      "network.sites.latency=2ms",
+      "--seeds",
+      "5",
+      "--no-charts",
+      "--verbose",
+    ];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny → network\.sites\.latency=2ms: 5 seeds\n/);
-    expect(out).toMatch(/dissemination\.t99\.p99 .* \+.* ± .*worse\n/);
+    expect(out).toMatch(/^tiny → latency=2ms: 5 seeds; .*\n/);
+    expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
     expect(readdirSync(join(folder, "reports", written))).toEqual(["comparison.json", "report.html", "summary.md"]);
@@ -56,9 +65,16 @@ describe("compare", () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "a", "--no-charts"]);
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "b", "--no-charts", "--set", "cluster.nodes=3"]);
-    const { code, out } = await gossipsim(folder, ["compare", "a/tiny", "b/tiny/report.json", "--out", "c"]);
+    const { code, out } = await gossipsim(folder, [
+      "compare",
+      "a/tiny",
+      "b/tiny/report.json",
+      "--out",
+      "c",
+      "--verbose",
+    ]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^a\/tiny → b\/tiny\/report\.json: seed 1\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
+    expect(out).toMatch(/^a\/tiny → b\/tiny\/report\.json: seed 1; .*\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
     expect(out).toMatch(/first difference: seed 1: /);
     expect(readdirSync(join(folder, "c", "tiny-vs-tiny"))).toContain("comparison.png");
   });
@@ -69,14 +85,14 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "reports/tiny", "tiny.yaml", "--no-charts"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^reports\/tiny → tiny\.yaml: 3 seeds\n {2}nothing differs: all runs are the same, event by event\n/,
+      /^reports\/tiny → tiny\.yaml: 3 seeds; .*\n {2}nothing differs: all runs are the same, event by event\n/,
     );
   });
 
   test("compares the seeds that both sides have", async () => {
     const folder = folderWith({ "a.yaml": `${tiny}seeds: [1, 2, 3]\n`, "b.yaml": `${three}seeds: [3, 4]\n` });
     const { out } = await gossipsim(folder, ["compare", "a.yaml", "b.yaml", "--no-charts"]);
-    expect(out).toMatch(/^tiny → three: seed 3\n/);
+    expect(out).toMatch(/^tiny → three: seed 3; .*\n/);
   });
 
   test("--json prints everything, and writes files only with --out; --quiet prints nothing", async () => {
@@ -149,8 +165,10 @@ network: { sites: { latency: 5 ms } }
     const args = ["compare", "tiny.yaml", "reports/three", "four.yaml"];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny, three, four: seed 1\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/);
-    expect(out).toMatch(/fewest bytes: tiny, .*\n {2}but tiny delivered less than three: /);
+    expect(out).toMatch(
+      /^tiny, three, four: seed 1; .*\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/,
+    );
+    expect(out).toMatch(/wire bytes: tiny, .*\n {2}one seed cannot .*\n {2}but tiny delivered less than three: /);
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
@@ -171,14 +189,14 @@ network: { sites: { latency: 5 ms } }
     const sweep = "sweep: { cluster.overlay: [line, star, { kind: tree, children: 2 }] }\n";
     const folder = folderWith({ "plain.yaml": overlays, "swept.yaml": overlays + sweep });
     const figures = async (...args: string[]) =>
-      JSON.parse((await gossipsim(folder, ["compare", ...args, "--json"])).out);
+      JSON.parse((await gossipsim(folder, ["compare", ...args, "--json", "--seeds", "8"])).out);
     const varied = await figures("plain.yaml", "--vary", "cluster.overlay=line,star,{ kind: tree, children: 2 }");
     expect(varied.sides.map(({ name }: { name: string }) => name)).toEqual([
-      "line",
-      "star",
-      "{ kind: tree, children: 2 }",
+      "overlay=line",
+      "overlay=star",
+      "overlay={ kind: tree, children: 2 }",
     ]);
-    expect(varied.ranking).toContainEqual(expect.stringMatching(/^fastest dissemination: star, /));
+    expect(varied.ranking).toContainEqual(expect.stringMatching(/^fastest membership: overlay=star, /));
     expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
   });
 });

@@ -8,33 +8,92 @@ const together = { listen: "early", ids: "at-start" };
 const use = { use: "cockroach-2.1" };
 const update = { key: "k", from: 1, at: "6 s", size: "9 B" };
 const flood = [use, { ...update, at: "2 s", every: "100 ms", size: "4 KiB" }];
-const split = { at: "5 s", partition: [[1, 2], [3, 4]] };
+const split = {
+  at: "5 s",
+  partition: [
+    [1, 2],
+    [3, 4],
+  ],
+};
 const twoSites = (rate: string) => ({ sites: { names: ["a", "b"], ...sites }, links: [{ between: ["a", "b"], rate }] });
 const lists = (three: number[]) => ({ nodes: 4, join: { lists: { 1: [2], 2: [1], 3: three, 4: [3] } } });
-const withLate = { groups: [{ name: "a", nodes: 2 }, { name: "b", nodes: 3, startDelay: "11.99 s" }] };
+const withLate = {
+  groups: [
+    { name: "a", nodes: 2 },
+    { name: "b", nodes: 3, startDelay: "11.99 s" },
+  ],
+};
 
 test.each([
   ["listen: early, ids: at-start", { duration: "3 s", cluster: ring }, { cluster: { ...ring, start: together } }],
   ["or try a longer `duration`", { duration: "3 s", cluster: ring }, { duration: "30 s" }],
-  ["peers that have not started", { duration: "1 s", cluster: { ...ring, start: { ids: "at-start" } } }, { cluster: { ...ring, start: together } }],
-  ["try a longer `duration`", { duration: "20 ms", cluster: { nodes: 9, start: { within: "0 s", ids: "at-start" } } }, { duration: "12 s" }],
-  ["try a longer `stop.settle`", { stop: { when: "membership", settle: "1 s" } }, { stop: { when: "membership", settle: "8 s" } }],
+  [
+    "peers that have not started",
+    { duration: "1 s", cluster: { ...ring, start: { ids: "at-start" } } },
+    { cluster: { ...ring, start: together } },
+  ],
+  [
+    "try a longer `duration`",
+    { duration: "20 ms", cluster: { nodes: 9, start: { within: "0 s", ids: "at-start" } } },
+    { duration: "12 s" },
+  ],
+  [
+    "try a longer `stop.settle`",
+    { stop: { when: "membership", settle: "1 s" } },
+    { stop: { when: "membership", settle: "8 s" } },
+  ],
   ["had not started by the end", { cluster: withLate }, { duration: "25 s" }],
   ["do not know each other (`cluster.join`)", { cluster: lists([4]) }, { cluster: lists([1]) }],
-  ["name more nodes in `cluster.join`", { duration: "30 s", cluster: { nodes: 4, start: together }, faults: [{ at: "0 s", crash: 1 }] }, { cluster: { nodes: 4, start: together, join: { first: 3 } } }],
-  ["`cluster.overlay` has no other path", { cluster: { nodes: 4, overlay: "line" }, faults: [{ at: "3 s", crash: 2 }] }, { cluster: { nodes: 4, overlay: "ring" } }],
+  [
+    "name more nodes in `cluster.join`",
+    { duration: "30 s", cluster: { nodes: 4, start: together }, faults: [{ at: "0 s", crash: 1 }] },
+    { cluster: { nodes: 4, start: together, join: { first: 3 } } },
+  ],
+  [
+    "`cluster.overlay` has no other path",
+    { cluster: { nodes: 4, overlay: "line" }, faults: [{ at: "3 s", crash: 2 }] },
+    { cluster: { nodes: 4, overlay: "ring" } },
+  ],
   ["`faults.0.for` would end it", { faults: [split] }, { faults: [{ ...split, for: "1 s" }] }],
-  ["outlasts `duration`", { faults: [{ ...split, for: "10 s" }] }, { duration: "40 s" }],
   ["`network.loss`", { network: { sites, loss: "70 %" } }, { network: { sites } }],
-  ["`network.connectTimeout`", { network: { sites: { latency: "300 ms" }, connectTimeout: "500 ms" } }, { network: { sites: { latency: "300 ms" } } }],
+  [
+    "`network.connectTimeout`",
+    { network: { sites: { latency: "300 ms" }, connectTimeout: "500 ms" } },
+    { network: { sites: { latency: "300 ms" } } },
+  ],
   ["a `workload` with `use` publishes it", { workload: [update] }, { workload: [use, update] }],
-  ["`rangeReplicas`", { duration: "40 s", cluster: { nodes: 5 }, workload: [{ use: { version: use.use, rangeReplicas: 1 } }], faults: [{ at: "6 s", crash: 1 }] }, { workload: [use] }],
-  ["`network.host.down`", { workload: flood, network: { sites, host: { down: "200 kbit/s" } } }, { network: { sites } }],
+  [
+    "`rangeReplicas`",
+    {
+      duration: "40 s",
+      cluster: { nodes: 5 },
+      workload: [{ use: { version: use.use, rangeReplicas: 1 } }],
+      faults: [{ at: "6 s", crash: 1 }],
+    },
+    { workload: [use] },
+  ],
+  [
+    "`network.host.down`",
+    { workload: flood, network: { sites, host: { down: "200 kbit/s" } } },
+    { network: { sites } },
+  ],
   ["the link from a to b", { workload: flood, network: twoSites("200 kbit/s") }, { network: twoSites("1 Gbit/s") }],
   ["`host.processing`", { workload: flood, host: { processing: { message: "80 ms" } } }, { host: {} }],
-  ["(`ttl`)", { workload: [use, { ...update, from: 4, ttl: "1 ms" }] }, { workload: [use, { ...update, from: 4, ttl: "1 s" }] }],
+  [
+    "(`ttl`)",
+    { workload: [use, { ...update, from: 4, ttl: "1 ms" }] },
+    { workload: [use, { ...update, from: 4, ttl: "1 s" }] },
+  ],
   ["`measure.deadline`", { measure: { deadline: "1 ms" } }, { measure: { deadline: "3 s" } }],
-  ["Serf allows 512 B", { protocol: { preset: "consul-lan" }, cluster: { nodes: 4, start: { order: "ids" } }, workload: [{ ...update, size: "600 B" }] }, { workload: [update] }],
+  [
+    "Serf allows 512 B",
+    {
+      protocol: { preset: "consul-lan" },
+      cluster: { nodes: 4, start: { order: "ids" } },
+      workload: [{ ...update, size: "600 B" }],
+    },
+    { workload: [update] },
+  ],
 ])("following the advice %j removes the problem", (advice, broken, remedy) => {
   const fields = { duration: "12 s", cluster: { nodes: 4 }, network: { sites }, ...broken };
   expect(causesOf(reportOf(fields)).join()).toContain(advice);

@@ -3,6 +3,9 @@ import { Random } from "../../src/kernel/random.ts";
 import { isSignificant, seedsToShow, studentTails } from "../../src/measure/significance.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
+import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
+import { formatBest } from "../../src/studies/sweep/report/best.ts";
+import { findings } from "../../src/studies/sweep/report/findings.ts";
 import { reportOf } from "../measure/support.ts";
 
 test.each([
@@ -61,10 +64,35 @@ test.each([
         name: `${index}`,
         report: { ...report, runs: drawn.slice(index * seeds, (index + 1) * seeds) },
       });
-      return formatRanking(sideBySide(Array.from({ length: count }, side))).join();
+      const sides = Array.from({ length: count }, side);
+      return { compare: formatRanking(sideBySide(sides)).join(), sweep: sweepVerdict(sides) };
     });
-    const share = verdicts.filter((text) => /fastest|fewest|behind/.test(text)).length / trials;
-    console.log("RATE", seeds, count, share);
-    expect.soft(share, `${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
+    for (const command of ["compare", "sweep"]) {
+      const share =
+        verdicts.filter((texts) => /fastest|fewest|behind|instead of|Pareto|best:/.test(texts[command])).length /
+        trials;
+      expect.soft(share, `${command}: ${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
+    }
   }
 });
+
+function sweepVerdict(sides): string {
+  const metrics = ["membership.time", "dissemination.t99.p50", "bytes.wire"];
+  const levels = sides.map(({ name }) => ({ label: name, values: [name], number: null }));
+  const delivery = ["published", "incomplete", "delivered"].map((name) => `dissemination.${name}`);
+  const slim = (run) => ({
+    ...run,
+    metrics: Object.fromEntries([...metrics, ...delivery].map((name) => [name, run.metrics[name]])),
+  });
+  const analysis = analyseSweep({
+    axes: [{ name: "salt", paths: ["protocol.salt"], scale: "names", levels }],
+    points: sides.map((_, index) => [index]),
+    seeds: sides[0].report.runs.map(({ seed }) => seed),
+    metrics,
+    measured: metrics,
+    runsOf: (point) => sides[point].report.runs.map(slim),
+    failed: [],
+    expect: { limits: [], judge: () => [{ met: true, miss: 0 }] },
+  });
+  return [...findings(analysis), ...formatBest(analysis, analysis.best).map(({ words }) => words)].join();
+}

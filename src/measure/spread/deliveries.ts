@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
 import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
-import type { Deadlines } from "../deadlines.ts";
+import type { AccountDeadlines } from "../deadlines.ts";
 import type { Audience } from "./audience.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -17,14 +17,14 @@ export interface Closing {
 
 /** Puts each delivery into exactly one state. Only versions of the measured window are counted. */
 export class Deliveries {
-  readonly #deadlines: Deadlines;
+  readonly #deadlines: AccountDeadlines;
   readonly #audience: Audience;
   readonly #bound: PathBound;
   readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
 
-  constructor(deadlines: Deadlines, audience: Audience, bound: PathBound) {
+  constructor(deadlines: AccountDeadlines, audience: Audience, bound: PathBound) {
     this.#deadlines = deadlines;
     this.#audience = audience;
     this.#bound = bound;

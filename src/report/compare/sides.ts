@@ -85,11 +85,13 @@ export function formatWarnings({ sides }: SideBySide): string[] {
 }
 
 /** Remarks on the settings of any side, and doubts about its rates: each once. */
-export function formatCaveats({ sides }: SideBySide): string[] {
+export function formatCaveats({ sides, columns }: SideBySide): string[] {
+  const hasRates = columns.some(({ metric }) => metric.startsWith("steady."));
   const needs = ({ runs }: SideFigures) => Math.max(...runs.map(({ metrics }) => metrics["steady.needs"] ?? 1));
   const ofRates = sides
     .toSorted((a, b) => needs(b) - needs(a))
     .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
+    .filter(({ label }) => hasRates || label === "saturated")
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
   return [
     ...new Set(sides.flatMap(({ report }) => runRemarks(report))),

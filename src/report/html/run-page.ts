@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { countOf } from "../format.ts";
+import { countOf, labelOf } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
@@ -184,6 +184,6 @@ function metricTable(report: Report): Markup {
 <thead><tr><th scope="col">metric</th>${columns.map((column) => html`<th scope="col" class="number">${column}</th>`)}<th scope="col">name</th></tr></thead>
 <tbody>${rows.map(
     ({ name, unit, label }) =>
-      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${label}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
+      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
   )}</tbody></table></div></section>`;
 }

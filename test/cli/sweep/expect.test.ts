@@ -15,6 +15,7 @@ const overlays = `sweep:
   metrics: [dissemination.t99.p50, steady.bytesPerSecondPerNode]
 `;
 const budget = (limit: string) => `expect: { steady.bytesPerSecondPerNode: { max: ${limit} } }\n`;
+const seeds = "seeds: 4\n";
 const bare = ["--no-charts", "--no-html"];
 
 async function swept(folder: string, ...args: string[]) {
@@ -27,7 +28,7 @@ const meeting = ({ points }: { points: { meets: boolean }[] }) => points.map(({ 
 
 describe("a sweep with a budget", { tags: "slow" }, () => {
   test("marks the points within it, and names the fastest of them with its --set line", async () => {
-    const folder = folderWith({ "s.yaml": cluster + budget("10 KiB/s") + overlays });
+    const folder = folderWith({ "s.yaml": cluster + budget("10 KiB/s") + overlays + seeds });
     const { code, out, json, read } = await swept(folder, "s.yaml", ...bare);
     expect(code).toBe(0);
     expect(out).toMatch(/\n {2}✓ {2}line .*KiB\/s\n {2}✓ {2}ring .*KiB\/s\n {2}✗ {2}full-mesh .*KiB\/s\n/);
@@ -40,7 +41,7 @@ describe("a sweep with a budget", { tags: "slow" }, () => {
       gossipsim(folder, ["run", "s.yaml", "--set", `cluster.overlay=${overlay}`, ...bare]);
     expect([(await run("ring")).code, (await run("full-mesh")).code]).toEqual([0, 1]);
 
-    writeFileSync(join(folder, "s.yaml"), cluster + budget("1 KiB/s") + overlays);
+    writeFileSync(join(folder, "s.yaml"), cluster + budget("1 KiB/s") + overlays + seeds);
     const tighter = await swept(folder, "s.yaml", ...bare);
     expect(tighter.err).toMatch(/to do +nothing/);
     expect(tighter.out).toMatch(/0 of 3 points meet expect\n {2}closest: cluster\.overlay line, but steady/);

@@ -59,7 +59,7 @@ describe.skipIf(isMissing)("at 390 px", () => {
   });
 
   test.each([
-    ["compare", "overlays-compared", [], /^fastest /],
+    ["compare", "overlays-compared", [], /wire bytes: /],
     ["sweep", "overlays-sweep", ["--pages", "0"], /^3\sof 3\spoints meet expect/],
   ])("the page of %s opens with its verdict, and draws the curves", async (command, written, more, verdict) => {
     const folder = folderWith({ "s.yaml": overlays });

@@ -73,7 +73,7 @@ describe("effects", () => {
 
   it("exclude changes that may be due to chance", () => {
     expect(found([stamps], ([level], seed) => ({ "bytes.total": 100 + level! * [5, -4, 1][seed - 1]! }))).toEqual([
-      "no level of stamps clearly changes bytes.total",
+      "no clear difference between the levels of stamps in bytes.total (about 1000 seeds may tell)",
     ]);
   });
 

@@ -138,7 +138,7 @@ function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
 
 /** Most studies ask for time against bytes. */
 function usualMetrics(kinds: readonly Scenario[]): MetricName[] {
-  const hasMembership = kinds.every(({ cluster }) => cluster.descriptors);
+  const hasMembership = kinds.some(({ cluster }) => cluster.descriptors);
   // Protocols differ in what they add to their payload.
   const isOneProtocol = new Set(kinds.map(({ protocol }) => protocol.preset)).size === 1;
   return [hasMembership ? "membership.time" : "dissemination.t99.p99", isOneProtocol ? "bytes.total" : "bytes.wire"];

@@ -80,9 +80,14 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
 
 function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
   const tests = (points.length * (points.length - 1)) / 2;
-  const ties = withoutLosers(points)
+  const hasLost = (point: PointStatistics) =>
+    point.loss !== null &&
+    point.metrics.has("dissemination.delivered") &&
+    evidenceOn("dissemination.delivered", point, best, tests).isShown;
+  const ties = points
     .filter((point) => point !== best && meetsExpect(point))
     .flatMap((point) => {
+      if (hasLost(point)) return [];
       const deciding = objectives.find((name) => exactMean(metricAt(point, name)) !== exactMean(metricAt(best, name)));
       if (deciding === undefined) return { point: point.point, seeds: null };
       const { isShown, seeds } = evidenceOn(deciding, point, best, tests);
