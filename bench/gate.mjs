@@ -9,13 +9,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import seedrandom from "seedrandom";
-import { assertDefined } from "../dist/kernel/assert.js";
-import { loadScenario } from "../dist/library/scenarios.js";
-import { compareToBaseline } from "../dist/report/check/baseline-comparison.js";
-import { gateRecord } from "../dist/report/check/threshold/gate.js";
-import { maxSeeds, nextSeeds, sensitivityOf } from "../dist/report/check/threshold/sensitivity.js";
-import { alignedTable } from "../dist/report/text-table.js";
-import { summarizeRun } from "../dist/runner/simulate.js";
+import { assertDefined } from "#built/kernel/assert";
+import { loadScenario } from "#built/library/scenarios";
+import { compareToBaseline } from "#built/report/check/baseline-comparison";
+import { gateRecord } from "#built/report/check/threshold/gate";
+import { maxSeeds, nextSeeds, sensitivityOf } from "#built/report/check/threshold/sensitivity";
+import { alignedTable } from "#built/report/text-table";
+import { summarizeRun } from "#built/runner/simulate";
 
 /** @typedef {import("../src/report/run/record.ts").RecordedRun} Run */
 /** @typedef {import("../src/scenario/scenario.ts").Scenario} Scenario */

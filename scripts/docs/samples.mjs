@@ -13,7 +13,7 @@ export async function samples() {
     await gossipsim(["check", "--update"], { cwd });
     return gossipsim(["check", "--set", "protocol.identity=first-request"], { cwd, codes: [1] });
   });
-  const kept = /^\S|^ +scenario |^ {2}(?:better|worse|its settings|bytes\.total|payload bytes|first difference)/;
+  const kept = /^\S|^ +scenario |^ {2}(?:better|worse|changed since|bytes\.total|payload bytes|first difference)/;
   return [
     { block: "explain-sample", text: fenced(explained.out) },
     { block: "check-sample", text: fenced(cut(checked.out, kept)) },

@@ -4,7 +4,7 @@ import { type Baseline, BaselineError, parseBaseline } from "../report/check/bas
 import {
   type BaselineComparison,
   compareToBaseline,
-  formatSeeds,
+  formatSeedList,
   misfitOf,
   seedsToCheck,
 } from "../report/check/baseline-comparison.ts";
@@ -67,7 +67,7 @@ export function compareWithBaseline(
   const seeds = seedsToCheck(checked, baseline);
   if (seeds.join() !== checked.seeds.join())
     throw new BaselineError(
-      `${file}: recorded with the seeds ${formatSeeds(seeds)}; run those with simulateAll(scenario, { baseline: file })`,
+      `${file}: recorded with the seeds ${formatSeedList(seeds)}; run those with simulateAll(scenario, { baseline: file })`,
     );
   const inputs = { gossipsim: packageVersion(), settings: sectionDigests(scenario) };
   const comparison = compareToBaseline(baseline, { ...recordOf(migrated), inputs }, rules);

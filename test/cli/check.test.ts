@@ -25,7 +25,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^ +scenario +bytes .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB\n$/,
+      /^ +scenario +payload .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB of payload\n$/,
     );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });
@@ -36,7 +36,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
     expect(out).toMatch(/^CHANGED +tiny .* \+[\d.]+ % /m);
-    expect(out).toContain("\n  its settings, defaults included, are not those that were recorded\n");
+    expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
     expect(out).toMatch(/\n {2}bytes\.total .* B {2}→ .* B .*%\s+worse\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
@@ -178,10 +178,10 @@ describe("mistakes", () => {
 
   test("a baseline in a newer format, which --update leaves alone", { tags: "slow" }, async () => {
     const folder = await recorded();
-    edit(folder, (text) => text.replace("baseline/3", "baseline/4"), baseline);
+    edit(folder, (text) => text.replace("baseline/4", "baseline/5"), baseline);
     const newer = read(folder);
     const message =
-      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/4 was written by a newer gossipsim; this one reads gossipsim-baseline/3\n";
+      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/5 was written by a newer gossipsim; this one reads gossipsim-baseline/4\n";
     expect(await wrong(folder, "tiny.yaml")).toBe(message);
     expect(await wrong(folder, "tiny.yaml", "--update")).toBe(message);
     expect(read(folder)).toBe(newer);

@@ -4,7 +4,7 @@ import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { bash, project, read, regressed } from "./ci-project.ts";
-import { repository, tiny } from "./support.ts";
+import { gossipsim, repository, tiny } from "./support.ts";
 
 interface Step {
   readonly name: string;
@@ -14,6 +14,13 @@ interface Step {
   readonly if?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly with?: Readonly<Record<string, string>>;
+}
+
+async function withModule(): Promise<string> {
+  const folder = project(`${tiny}workload: [{ module: ../app.mjs }]\n`);
+  writeFileSync(join(folder, "app.mjs"), "export default () => {};");
+  await gossipsim(folder, ["check", "--update", "--allow-code"]);
+  return folder;
 }
 
 describe("the GitHub Action", () => {
@@ -122,6 +129,11 @@ describe("the GitHub Action", () => {
       expect(Number(major), name).toBeGreaterThanOrEqual(firstOnNode24[name as keyof typeof firstOnNode24]);
   });
 
+  test("runs a module only with allow-code", async () => {
+    const folder = await withModule();
+    expect([runAction(folder).code, runAction(folder, { "allow-code": "true" }).code]).toEqual([2, 0]);
+  });
+
   test("checks only the given scenarios", async () => {
     const folder = await regressed();
     expect(runAction(folder, { scenarios: "scenarios/missing.yaml" })).toMatchObject({ code: 2 });
@@ -134,11 +146,15 @@ test("the GitLab component", async () => {
     document.toJS(),
   );
   const filledIn = (text: string) =>
-    text.replaceAll(/\$\[\[ inputs\.(\w+) \]\]/g, (_, name: string) => head.spec.inputs[name].default);
+    text.replaceAll(/\$\[\[ inputs\.([\w-]+) \]\]/g, (_, name: string) => head.spec.inputs[name].default);
   const folder = await regressed();
   expect(bash(folder, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(1);
   expect(read(folder, "node_modules/called")).toBe("npm ci --cache .npm --prefer-offline\n");
   expect(read(folder, jobs.gossipsim.artifacts.reports.junit)).toContain(
     '<testsuite name="tiny" file="scenarios/tiny.yaml"',
   );
+  const withCode = await withModule();
+  expect(bash(withCode, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(2);
+  head.spec.inputs["allow-code"].default = true;
+  expect(bash(withCode, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(0);
 });

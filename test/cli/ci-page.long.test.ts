@@ -19,13 +19,15 @@ function blocks(heading: string, language: string): string[] {
 test("its commands for getting started, reading and accepting changes work", { timeout: 600_000 }, () => {
   const folder = project();
   expect(bash(folder, "git init -q").code).toBe(0);
+  writeFileSync(join(folder, "gossipsim-1.tgz"), "");
   const [install, check] = blocks("First steps", "sh");
   writeFileSync(join(folder, ".gitignore"), blocks("First steps", "gitignore")[0]!);
   expect(bash(folder, install!)).toMatchObject({ code: 0 });
-  expect(read(folder, "node_modules/called")).toBe("npm install --save-dev ./gossipsim-*.tgz\n");
+  expect(read(folder, "node_modules/called")).toBe("npm install --save-dev ./gossipsim-1.tgz\n");
   expect(bash(folder, "git add . && git diff --cached --name-only").out).toBe(
     [
       ".gitignore",
+      "gossipsim-1.tgz",
       "package-lock.json",
       "package.json",
       "reports/baselines/cold-start.yaml",
@@ -37,7 +39,7 @@ test("its commands for getting started, reading and accepting changes work", { t
   );
   expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok +cold-start/m) });
 
-  const [ask] = blocks("Reading a change", "sh");
+  const [ask] = blocks("Exact baselines", "sh");
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));
   expect(answer.out).toMatch(/^CHANGED +cold-start/m);
@@ -53,8 +55,8 @@ test("its commands for getting started, reading and accepting changes work", { t
 });
 
 test("its expectations and tolerances are valid in a scenario", async () => {
-  const written = blocks("Expectations and baselines", "yaml");
-  expect(written).toHaveLength(2);
+  const written = ["The threshold", "Exact baselines", "Expectations"].flatMap((heading) => blocks(heading, "yaml"));
+  expect(written).toHaveLength(3);
   for (const fields of written) {
     const folder = folderWith({
       "tiny.yaml": `${tiny.replace("3 s", "60 s")}workload: [{ key: "load:{node}", from: all, size: 9 B }]\n${fields}`,
@@ -73,7 +75,7 @@ test("GitHub Actions: the workflow uses the packaged action with valid inputs", 
   expect(files).toContain("action.yml");
   expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(step.with!)));
   const section = page.slice(page.indexOf("### GitHub Actions"), page.indexOf("### GitLab CI"));
-  expect([...section.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name)).toEqual(Object.keys(inputs));
+  expect([...section.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name)).toEqual(Object.keys(inputs));
 });
 
 test("GitLab CI", async () => {

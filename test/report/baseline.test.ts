@@ -112,13 +112,13 @@ describe("a baseline", () => {
     ["another file", "name: quickstart\n", "it is not a baseline: no line says its format"],
     [
       "a format of something else",
-      text.replace("-baseline/3", "-report/2"),
+      text.replace("-baseline/4", "-report/2"),
       'it is not a baseline: its format is "gossipsim-report/2"',
     ],
     [
       "a newer format",
-      text.replace("-baseline/3", "-baseline/4"),
-      "its format gossipsim-baseline/4 was written by a newer gossipsim; this one reads gossipsim-baseline/3",
+      text.replace("-baseline/4", "-baseline/5"),
+      "its format gossipsim-baseline/5 was written by a newer gossipsim; this one reads gossipsim-baseline/4",
     ],
     [
       "an edited metric",

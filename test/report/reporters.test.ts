@@ -83,7 +83,7 @@ describe("the overview", () => {
     expect(lines.filter((line) => line.includes("(scenarios/"))).toEqual(["grown-3 (scenarios/grown-3.yaml)"]);
     expect(lines.slice(-2)).toEqual([
       "5 scenarios: 4 changed, 1 ok (--verbose: details of 3 more)",
-      "bandwidth: 4.77 MiB → 4.63 MiB (-2.80 %, on the wire -2.86 %); up in 3 and down in 1 of 5 scenarios",
+      "bandwidth: 4.77 MiB → 4.63 MiB of payload (-2.80 %, on the wire -2.86 %); up in 3 and down in 1 of 5 scenarios",
     ]);
   });
 

@@ -97,10 +97,10 @@ export function misfitOf(scenario: Gated, baseline: Baseline, subject: string): 
   if (missing !== null) return missing;
   if (gate?.hasFixedSeeds === false && recorded.length < minSeeds) return "recorded with too few seeds for a threshold";
   const fits = gate?.hasFixedSeeds === false ? recorded[0] === seeds[0] : recorded.join() === seeds.join();
-  return fits ? null : `recorded with the seeds ${formatSeeds(recorded)}, but ${subject} ${formatSeeds(seeds)}`;
+  return fits ? null : `recorded with the seeds ${formatSeedList(recorded)}, but ${subject} ${formatSeedList(seeds)}`;
 }
 
-export function formatSeeds(seeds: readonly number[]): string {
+export function formatSeedList(seeds: readonly number[]): string {
   const [first = 0] = seeds;
   return seeds.length > 5 && seeds.every((seed, index) => seed === first + index)
     ? `${first} to ${seeds.at(-1)}`

@@ -1,6 +1,8 @@
-import { basename, sep } from "node:path";
+import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
-import { packageFolder } from "../../report/package-folder.ts";
+
+/** gossipsim's own code: the `src` or `dist` folder that this file is in, bundled or not. */
+const ownFolder = fileURLToPath(import.meta.url).replace(/^(.*[/\\](?:src|dist)[/\\]).*$/, "$1");
 
 /**
  * The innermost line of an error's stack that is the user's, as in `app.test.mjs:8`; null if there is none. It has no
@@ -11,7 +13,7 @@ export function thrownAt({ stack = "" }: Error): string | null {
     const [, place, line] = /^\s+at (?:[^(]* \()?(.+):(\d+):\d+\)?$/.exec(frame) ?? [];
     if (place === undefined || /^node:|[/\\]node_modules[/\\]/.test(place)) continue;
     const path = place.startsWith("file:///") ? fileURLToPath(place) : place;
-    if (!["src", "dist"].some((own) => path.startsWith(packageFolder + own + sep))) return `${basename(path)}:${line}`;
+    if (!path.startsWith(ownFolder)) return `${basename(path)}:${line}`;
   }
   return null;
 }

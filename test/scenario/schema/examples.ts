@@ -46,7 +46,7 @@ export const examples: Readonly<Record<string, string>> = {
   bytes.perNode.p99: [{ to: 2 s, max: 1 MiB }, { from: 10 s, max: 30 KiB, nodes: frankfurt }]
 `,
   baseline: `baseline:
-  tolerance: { "*": 1 %, "dissemination.*": 5 % }
+  threshold: 5 %
 `,
   sweep: `sweep:
   cluster.nodes: [10, 20, 40, 80]

@@ -9,7 +9,10 @@ import { isUnfinished, valuesOf } from "./outliers.ts";
 export const minSeeds = 20;
 
 /** The most seeds that `check --update` chooses by itself. */
-export const maxSeeds = 100;
+export const maxSeeds = 200;
+
+/** Recording stops as soon as the seeds look quiet enough, which understates their noise. */
+const headroom = 1.1;
 
 /** What a baseline can detect in one metric, after a change that also shifts all random numbers. */
 export interface Sensitivity {
@@ -30,7 +33,7 @@ export function sensitivityOf(runs: readonly RecordedRun[], { metrics, threshold
     if (values.length < 2)
       return { metric, detectable: null, seedsNeeded: minSeeds, isTooNoisy: values.length === 1, unfinished };
     // The difference of two independent runs has twice the variance of one.
-    const margin = (Math.SQRT2 * marginOfMean(values)) / (Math.abs(mean(values)) || 1);
+    const margin = (headroom * Math.SQRT2 * marginOfMean(values)) / (Math.abs(mean(values)) || 1);
     const excess =
       (margin / threshold) * (studentT(Math.max(values.length, minSeeds) - 1) / studentT(values.length - 1));
     return {
