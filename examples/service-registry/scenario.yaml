@@ -5,7 +5,6 @@ cluster:
   nodes: 200
 network:
   sites: { names: [eu, us, ap], latency: 40 ms, within: 0.5 ms }
-protocol: { preset: cockroach-25.4, dialBreaker: false } # as Gossip.start
 workload:
   - module: ./registry.mjs
     options: { service: "api-{site}", url: "http://node{node}.example:8080" }

@@ -42,7 +42,7 @@ export function checkPage(
 <header class="intro"><h1>${title}</h1>
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
-<p class="note">Upper bar: the baseline; lower bar: now. Bytes are payload bytes of the whole run, or of a scenario's <code>measure</code> window; dissemination is the time in which the median version reaches 99 % of the nodes.</p>
+<p class="note">Upper bar: the baseline; lower bar: now. Bytes are payload bytes of the whole run, or of a scenario's <code>measure</code> window; dissemination is the time in which the median update reaches 99 % of the nodes.</p>
 <div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, recording, commandOf))}</div>`,
   };
 }

@@ -60,7 +60,7 @@ export function gateRow(judged: JudgedMetric): string[] {
     value(after),
     shift,
     noise,
-    result === "unmeasured" ? "no value" : result + stuck,
+    result === "unmeasured" ? "no value" : (result + (judged.outliers.length > 0 ? `: ${countOf(judged.outliers.length, "outlier")}` : "") + stuck),
   ];
 }
 
@@ -93,12 +93,18 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
       `${metric} has no final value in ${unfinished} of ${countOf(seeds, "seed")}, and cannot be judged there`,
     );
   const noisy = all.filter(({ isTooNoisy }) => isTooNoisy);
-  const needed = Math.max(...noisy.map(({ seedsNeeded }) => seedsNeeded));
   if (noisy.length > 0)
     lines.push(`too noisy for the threshold: ${noisy.map(({ metric }) => metric).join(", ")}; checks may be undecided`);
   if (seeds < minSeeds) lines.push(`so few seeds miss rare regressions; ${removeSeeds}`);
-  else if (noisy.length > 0) lines.push(`set seeds: ${needed} (--update chooses at most ${maxSeeds}), ${lessNoise}`);
+  else if (noisy.length > 0) lines.push(...noiseAdvice(noisy));
   return lines;
+}
+
+function noiseAdvice(noisy: readonly Sensitivity[]): string[] {
+  const needed = Math.max(...noisy.map(({ seedsNeeded }) => seedsNeeded));
+  const seeds = needed <= 5 * maxSeeds ? `set seeds: ${needed}, ` : "more seeds hardly help; ";
+  const startUp = "if most updates are published while nodes join, leave that phase out, as in measure: { from: 3 s }";
+  return [seeds + lessNoise, ...(noisy.some(({ metric }) => metric.startsWith("dissemination.t")) ? [startUp] : [])];
 }
 
 /** What to do about an undecided check. */
