@@ -4,6 +4,8 @@ name: registry-gate
 duration: 65 s # so that each instance is announced twice
 cluster:
   nodes: 12
+network:
+  sites: { latency: 0.5 ms } # times between regions vary so much that they would need over 200 seeds
 faults:
   - { at: 10 s, crash: [12], restart: 2 s }
 baseline: { threshold: 5 % }

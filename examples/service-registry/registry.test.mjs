@@ -19,5 +19,5 @@ test("200 nodes find each other's services through crashes, within the bandwidth
 
   expect([...nodes.values()].map((node) => lookup(node).length)).toEqual(Array(200).fill(200));
   expect(verdicts.filter(({ met }) => !met).map(({ subject, finding }) => `${subject}: ${finding}`)).toEqual([]);
-  for (const run of runs) expect(metricOf(run, "bytes.total")).toBeLessThan(parseSize("150 MiB"));
+  for (const run of runs) expect(metricOf(run, "bytes.total")).toBeLessThan(parseSize("50 MiB"));
 });

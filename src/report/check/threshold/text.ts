@@ -60,7 +60,9 @@ export function gateRow(judged: JudgedMetric): string[] {
     value(after),
     shift,
     noise,
-    result === "unmeasured" ? "no value" : (result + (judged.outliers.length > 0 ? `: ${countOf(judged.outliers.length, "outlier")}` : "") + stuck),
+    result === "unmeasured"
+      ? "no value"
+      : result + (judged.outliers.length > 0 ? `: ${countOf(judged.outliers.length, "outlier")}` : "") + stuck,
   ];
 }
 
