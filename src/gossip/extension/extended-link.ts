@@ -22,6 +22,8 @@ export interface LinkOwner extends Pick<Neighbour, "dialled" | "hangUp"> {
 /** One end of a library node's stream: splits large deltas, and gives a leaving peer its receipt. */
 export class ExtendedLink implements Neighbour, Loops {
   peerId = 0;
+  since = -1;
+  responseTime = Number.POSITIVE_INFINITY;
   confirmed: Stamp = unset;
   readonly #node: LinkNode;
   readonly #extension: Extension;
@@ -103,13 +105,16 @@ export class ExtendedLink implements Neighbour, Loops {
     if (!extension.links.has(this)) return;
     const { messages } = this.#node.records;
     const isDelta = messages.infoCountOf(message) > 0 || this.#peersFlag === flags.moreFollows;
+    const now = this.#node.environment.elapsed();
+    if (this.since < 0) this.since = now;
+    else this.responseTime = Math.min(this.responseTime, now - this.since);
     this.peerId ||= messages.nodeIdOf(message);
     // A forward has no stamps, and so no flag.
     if (messages.addressesOf(message).alternate !== null) return;
     this.#readStamps(message);
     this.#readInfos(message);
     const isPartial = this.#peersFlag === flags.moreFollows || (isDelta && this.#peersFlag === flags.catchingUp);
-    if (isPartial) extension.transferredAt = this.#node.environment.elapsed();
+    if (isPartial) extension.transferredAt = now;
     if ((isDelta || isPartial) && (extension.phase === "empty" || extension.phase === "catching up"))
       extension.phase = isPartial ? "catching up" : "complete";
     if (isDelta && this.#peersFlag === flags.wantsReceipt) {

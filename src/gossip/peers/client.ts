@@ -167,7 +167,8 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
       else this.wake();
     }
     const reason = this.#noteForward(alternate);
-    if (this.#awaitsBatch) this.#refusal = reason;
+    // A library node keeps its batch for the peer that will accept it, and watch it.
+    if (this.#awaitsBatch && this.#node.extension === null) this.#refusal = reason;
     else this.close(reason);
   }
 

@@ -246,7 +246,9 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, Link
       this.#link.establish(this.#stream, this.#admitted, "response-delta");
       return true;
     }
-    const alternate = admission.forwardTo;
+    const extension = node.policy.name === undefined ? node.extension : null;
+    const alternate =
+      extension?.nearby(this.#server.connectedNodes(), node.environment.uniform()) ?? admission.forwardTo;
     this.#server.metrics.connectionsRefused++;
     observer?.connection({ type: "refused", peerId, alternateId: alternate.peerId });
     const forward = makeResponse({

@@ -6,14 +6,16 @@ export const libraryPreset: Release = "cockroach-25.4";
 
 /** The options in which a library node, real or simulated, differs from its preset. */
 export function libraryOptions(release: Release, { tick }: Timing) {
-  const { stallInterval, bootstrapInterval } = releases[release];
+  const { stallInterval, bootstrapInterval, batchDelay } = releases[release];
   return {
     stallInterval: Math.min(stallInterval, tick),
     bootstrapInterval: Math.min(bootstrapInterval, tick),
     // A breaker would make the first dial after an outage fail, and the search for lost peers spaces its dials itself.
     dialBreaker: false,
     // A wide tree has paths as short as CockroachDB's mesh, with one link per node.
-    incomingSlack: 12,
+    incomingSlack: 16,
     maxHops: 8,
+    // A tree sends each info once to each node, and can afford smaller batches.
+    batchDelay: batchDelay / 2,
   } satisfies Partial<GossipOptions>;
 }

@@ -1,37 +1,7 @@
 import { expect, test } from "vitest";
-import { defineScenario, metricOf, type ScenarioDefinition, simulate, simulateAll } from "../../../src/index.ts";
+import { metricOf, simulate, simulateAll } from "../../../src/index.ts";
 import type { App, GossipNode } from "../../../src/node/app/interface.ts";
-
-function cluster(more: object = {}) {
-  return defineScenario({
-    name: "app",
-    duration: "10 s",
-    cluster: { nodes: 5 },
-    network: { sites: { latency: "1 ms" } },
-    protocol: { preset: "cockroach-25.4" },
-    workload: [],
-    ...more,
-  } as ScenarioDefinition);
-}
-
-/** Runs an application, and gives the last process of each node with all events that any has seen. */
-function watch(more: object, app: App = () => {}, seed = 1) {
-  const nodes = new Map<number, GossipNode>();
-  const events: { second: number; node: number; what: string; member: number }[] = [];
-  let epoch = 0;
-  const watched: App = (node, host) => {
-    epoch ||= host.now();
-    const note = (what: string, member: number) =>
-      events.push({ second: (host.now() - epoch) / 1000, node: node.id, what, member });
-    nodes.set(node.id, node);
-    node.on("join", ({ id }) => note("join", id));
-    node.on("leave", ({ id }, reason) => note(reason, id));
-    return app(node, host);
-  };
-  const run = simulate(cluster(more), { app: watched, seed });
-  const leaves = events.filter(({ what }) => what !== "join");
-  return { run, nodes, events, leaves, sizeAt: (id: number) => nodes.get(id)!.members().length };
-}
+import { cluster, watch } from "./watch.ts";
 
 const load: App = (node, host) => {
   host.every("1 s", () => node.addInfo(`load:${node.id}`, host.random(), { ttl: "5 s" }));

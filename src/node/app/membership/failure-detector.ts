@@ -1,5 +1,7 @@
+import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { second } from "../../../kernel/time.ts";
 import { busyKey, idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
 import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
@@ -52,15 +54,18 @@ export class FailureDetector {
   }
 
   /** A connection has ended. Unless it timed out, the peer first gets as long as a timeout would have taken. */
-  lost(id: number, reason: string | null): void {
+  lost({ peerId: id, since }: Neighbour, reason: string | null): void {
     const { platform, extension, replica, roster, timers } = this.#parts;
-    const { failureTimeout } = platform.timing;
-    if (id === 0 || platform.isGuest()) return;
+    const { failureTimeout, tick } = platform.timing;
+    const now = platform.elapsed();
+    // After a brief visit, such as a forward, the node that got the peer's record first-hand is still watching it.
+    const wasVisit = now - since < Math.min(tick, second) && replica.stored(memberKey(id))?.hops !== 1;
+    if (id === 0 || wasVisit || platform.isGuest()) return;
     timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
       if (extension.isLinked(id) || roster.get(id) === undefined || roster.isLegacy(id) || this.#isSuspected(id))
         return;
       replica.write(suspectKey(id), new Uint8Array(), failureTimeout, this.#timeOf(memberKey(id)));
-      timers.after(platform.timing.tick, () => this.#isSuspected(id) && this.#dial(id));
+      timers.after(tick, () => this.#isSuspected(id) && this.#dial(id));
     });
   }
 

@@ -135,7 +135,7 @@ export class NodePresence implements ExtensionHooks {
   closed(link: Neighbour, reason: string | null): void {
     this.#search.identify(link);
     this.#sentinel.lost(link.peerId, reason);
-    this.#detector.lost(link.peerId, reason);
+    this.#detector.lost(link, reason);
   }
 
   #tryToEnter(): void {

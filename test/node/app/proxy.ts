@@ -1,0 +1,64 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { onTestFinished } from "vitest";
+import { Gossip, type StartOptions } from "../../../src/node/index.ts";
+import type { RealNode } from "../../../src/node/process/real-node.ts";
+
+/** Starts a node for one test. By default no member fails, however busy the machine is. */
+export async function start(options: StartOptions = {}): Promise<Gossip> {
+  const node = await Gossip.start({ failureTimeout: "2 min", ...options });
+  onTestFinished(async () => void ((node as RealNode).hasStopped || (await node.stop())));
+  return node;
+}
+
+export async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await new Promise((resolve) => server.close(resolve));
+  return port;
+}
+
+/** A proxy on loopback with a delay (ms) and a rate (B/s) each way, for one test. */
+export async function throttlingProxy({ delay = 0, rate = Number.POSITIVE_INFINITY } = {}) {
+  const sockets = new Set<Socket>();
+  let port = 0;
+  const pipe = (from: Socket, to: Socket) => {
+    let [queue, freeAt]: [Promise<unknown>, number] = [Promise.resolve(), 0];
+    const pass = (length: number, action: () => void) => {
+      freeAt = Math.max(freeAt, performance.now()) + (1000 * length) / rate;
+      const due = freeAt + delay;
+      queue = queue.then(() => due > performance.now() && sleep(due - performance.now())).then(action);
+    };
+    sockets.add(from);
+    from.on("data", (chunk: Buffer) => pass(chunk.length, () => to.write(chunk)));
+    from.on("error", () => {}).on("close", () => pass(0, () => to.end()));
+  };
+  const server = createServer({ noDelay: true }, (near) => {
+    if (proxy.isCut || port === 0) return void near.destroy();
+    const far = connect({ port, host: "127.0.0.1", noDelay: true });
+    pipe(near, far);
+    pipe(far, near);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const proxy = {
+    address: `127.0.0.1:${(server.address() as AddressInfo).port}`,
+    isCut: false,
+    cut(isCut = true) {
+      proxy.isCut = isCut;
+      if (isCut) for (const socket of sockets) socket.destroy();
+    },
+    /** Starts the node that others reach through this proxy. */
+    async start(options: StartOptions = {}): Promise<Gossip> {
+      const node = await start({ ...options, advertise: proxy.address });
+      port = (node as RealNode).listensAt.port;
+      return node;
+    },
+  };
+  onTestFinished(() => {
+    proxy.cut();
+    server.close();
+  });
+  return proxy;
+}
