@@ -1,5 +1,5 @@
 // @ts-check
-// Five nodes in one process, for the minutes given as the argument. Each second brings 50 new keys that live for 5 s, a fifth of which are removed
+// Five nodes in one process, for the minutes given as the argument. Each second brings 250 new keys that live for 5 s, a fifth of which are removed
 // earlier. Three nodes stay; every 5 s one of the other two is replaced by one at a new address. Fails if memory grows.
 import { setTimeout } from "node:timers/promises";
 import { Gossip } from "gossipsim/gossip";
@@ -24,9 +24,9 @@ const startedAt = performance.now();
 for (let step = 1; held.length < minutes; step++) {
   await setTimeout(Math.max(0, startedAt + 200 * step - performance.now()));
   const writer = nodes[step % nodes.length] ?? first;
-  for (let index = 0; index < 10; index++)
+  for (let index = 0; index < 50; index++)
     writer.addInfo(`session:${step}:${index}`, new Uint8Array(100), { ttl: "5 s" });
-  for (let index = 0; index < 2; index++) writer.removeInfo(`session:${step - 5}:${index}`);
+  for (let index = 0; index < 10; index++) writer.removeInfo(`session:${step - 5}:${index}`);
   if (step % 300 === 0) await sample();
   if (step % 25 !== 0) continue;
   await nodes.splice(3, 1)[0]?.stop();
@@ -52,7 +52,8 @@ async function sample() {
   console.log(`minute ${String(held.length).padStart(2)}: ${figures.join(", ")}`);
 }
 
-// The first half is left for the compiler and the buffers to settle.
-const growth = (held.at(-1) ?? 0) / (held[Math.ceil(minutes / 2) - 1] ?? 1) - 1;
+// Tombstones pile up until a checkpoint discards them, so the peaks are compared.
+const half = Math.ceil(minutes / 2);
+const growth = Math.max(0, ...held.slice(half)) / Math.max(...held.slice(0, half)) - 1;
 console.log(`growth in the second half: ${(100 * growth).toFixed(1)} %`);
 if (growth > 0.1) process.exitCode = 1;

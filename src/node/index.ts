@@ -28,6 +28,9 @@ export interface Gossip extends GossipNode {
   /**
    * Starts an application on this node, with the process's clock and random numbers. Throws what the application
    * throws.
+   *
+   * @example
+   * node.run((node, host) => host.every("5 s", () => node.addInfo("load", host.random())));
    */
   run(app: App): void;
   run<Options = AppOptions>(app: App<Options>, options: Options): void;

@@ -14,12 +14,15 @@ export const flagId = -1;
 
 const flags = { none: 0, moreFollows: 1, catchingUp: 2, wantsReceipt: 3, receipt: 4 } as const;
 
+/** Nanoseconds. Other programs send no receipts. */
+const receiptTimeout = 15_000_000_000;
+
 /** The client or the server's stream that a link belongs to. */
 export interface LinkOwner extends Pick<Neighbour, "dialled" | "hangUp"> {
   readonly stream: ClientStream | ServerStream | null;
 }
 
-/** One end of a library node's stream: splits large deltas, and gives a leaving peer its receipt. */
+/** One end of a library node's stream: splits large deltas, and confirms their arrival or a goodbye. */
 export class ExtendedLink implements Neighbour, Loops {
   peerId = 0;
   since = -1;
@@ -33,6 +36,10 @@ export class ExtendedLink implements Neighbour, Loops {
   #sender: Activity | null = null;
   #peersFlag: Stamp = flags.none;
   #owesReceipt = false;
+  /** When the last part left, while its receipt is missing. Megabytes may still wait in the transport's buffers. */
+  #unconfirmedAt = Number.NEGATIVE_INFINITY;
+  #asksForReceipt = false;
+  #beganAt = 0;
 
   constructor(node: LinkNode, extension: Extension, owner: LinkOwner, send: (delta: Delta) => void) {
     this.#node = node;
@@ -51,6 +58,11 @@ export class ExtendedLink implements Neighbour, Loops {
     return !this.#backlog.isEmpty || this.#peersFlag === flags.moreFollows;
   }
 
+  get busySince(): number {
+    const awaitsReceipt = this.#node.environment.elapsed() - this.#unconfirmedAt < receiptTimeout;
+    return this.isTransferring || awaitsReceipt ? this.#beganAt : Number.POSITIVE_INFINITY;
+  }
+
   hangUp(reason: string): void {
     if (this.#extension.links.has(this)) this.#owner.hangUp(reason);
   }
@@ -64,6 +76,7 @@ export class ExtendedLink implements Neighbour, Loops {
   firstPart(delta: Delta): Delta {
     // Releases that repeat unconfirmed infos would fill the backlog with copies.
     if (delta.length === 0 || this.#node.options.resend === "replace" || this.#backlog.passes(delta)) return delta;
+    this.#beganAt = Math.min(this.busySince, this.#node.environment.elapsed());
     this.#backlog.add(delta);
     return this.#nextPart(false);
   }
@@ -75,6 +88,8 @@ export class ExtendedLink implements Neighbour, Loops {
 
   #nextPart(mayOverflow: boolean): Delta {
     this.#extension.transferredAt = this.#node.environment.elapsed();
+    this.#unconfirmedAt = this.#extension.transferredAt;
+    this.#asksForReceipt = true;
     this.#sendSoon();
     return this.#backlog.take(mayOverflow);
   }
@@ -87,7 +102,8 @@ export class ExtendedLink implements Neighbour, Loops {
   /** The flag for the message that leaves now, if it needs one. A flagged message leaves out no changed stamp. */
   takeFlag(): StampEntries | null {
     const flag = this.#flag();
-    this.#owesReceipt = false;
+    if (flag === flags.receipt) this.#owesReceipt = false;
+    if (flag === flags.wantsReceipt) this.#asksForReceipt = false;
     return flag === flags.none ? null : [[flagId, flag]];
   }
 
@@ -95,7 +111,7 @@ export class ExtendedLink implements Neighbour, Loops {
     const { phase } = this.#extension;
     if (!this.#backlog.isEmpty) return flags.moreFollows;
     if (phase === "catching up") return flags.catchingUp;
-    if (phase === "leaving") return flags.wantsReceipt;
+    if (phase === "leaving" || this.#asksForReceipt) return flags.wantsReceipt;
     return this.#owesReceipt ? flags.receipt : flags.none;
   }
 
@@ -111,7 +127,9 @@ export class ExtendedLink implements Neighbour, Loops {
     this.peerId ||= messages.nodeIdOf(message);
     // A forward has no stamps, and so no flag.
     if (messages.addressesOf(message).alternate !== null) return;
+    this.#beganAt = Math.min(this.busySince, now);
     this.#readStamps(message);
+    if (this.#peersFlag === flags.receipt) this.#unconfirmedAt = Number.NEGATIVE_INFINITY;
     this.#readInfos(message);
     const isPartial = this.#peersFlag === flags.moreFollows || (isDelta && this.#peersFlag === flags.catchingUp);
     if (isPartial) extension.transferredAt = now;

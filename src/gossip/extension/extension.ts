@@ -24,6 +24,8 @@ export interface Neighbour {
   readonly confirmed: Stamp;
   /** Whether parts of a split delta are still to come, in either direction. */
   readonly isTransferring: boolean;
+  /** Since when it has been transferring, or waiting for the receipt of its last part; infinite if it is not. */
+  readonly busySince: number;
   hangUp(reason: string): void;
 }
 

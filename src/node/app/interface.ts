@@ -28,11 +28,11 @@ export interface Member {
 export interface NodeEvents {
   /** Another node has joined, or can be heard again. */
   join: (member: Member) => void;
-  /** `left`: it called `stop`. `failed`: it has been silent for the failure timeout, or was restarted. */
+  /** `left`: it called `stop`. `failed`: it has not answered in time, or was restarted. */
   leave: (member: Member, reason: "left" | "failed") => void;
   /**
-   * A callback threw, a value could not be decoded, or another node has this one's id. Without a listener it is a
-   * process warning.
+   * A callback threw, a value could not be decoded, a limit was reached, or another node has this one's id. Without a
+   * listener it is a process warning.
    */
   error: (error: Error) => void;
 }
@@ -50,6 +50,9 @@ export interface GossipNode {
    * value is visible here only.
    *
    * @throws TypeError or RangeError for a key or value that cannot be published (see `limits`); Error after `stop`
+   *
+   * @example
+   * node.addInfo("config:limit", { max: 10 }, { ttl: "1 min" });
    */
   addInfo<Written>(
     key: string,
@@ -57,17 +60,35 @@ export interface GossipNode {
     options: WriteOptions & { readonly codec: ValueCodec<unknown, Written> },
   ): void;
   addInfo(key: string, value: InfoValue, options?: WriteOptions & { readonly codec?: never }): void;
-  /** Removes a key on all nodes. Throws as `addInfo` does. */
+  /**
+   * Removes a key on all nodes. Throws as `addInfo` does.
+   *
+   * @example
+   * node.removeInfo("config:limit");
+   */
   removeInfo(key: string): void;
 
-  /** This node's copy of the value; undefined if there is none. Without a codec, the type argument is not checked. */
+  /**
+   * This node's copy of the value; undefined if there is none. Without a codec, the type argument is not checked.
+   *
+   * @example
+   * const max = node.getInfo<{ max: number }>("config:limit")?.max;
+   */
   getInfo<Read = InfoValue>(key: string, options?: { readonly codec?: ValueCodec<Read, never> }): Read | undefined;
-  /** All values whose keys begin with `prefix`, in the order of their keys. */
+  /**
+   * All values whose keys begin with `prefix`, in the order of their keys.
+   *
+   * @example
+   * for (const [key, value] of node.getInfos("config:")) console.log(key, value);
+   */
   getInfos<Read = InfoValue>(prefix: string, options?: { readonly codec?: ValueCodec<Read, never> }): Map<string, Read>;
   /**
    * Calls back for each key that begins with `prefix`: with its present value, then whenever that changes, and with
    * undefined when it is removed or expires. Never before this returns. Of changes in quick succession only the last
    * may be seen.
+   *
+   * @example
+   * const cancel = node.subscribe("config:", (key, value) => console.log(key, value));
    */
   subscribe<Read = InfoValue>(
     prefix: string,
@@ -75,19 +96,43 @@ export interface GossipNode {
     options?: { readonly codec?: ValueCodec<Read, never> },
   ): Cancel;
 
-  /** The live nodes, this one included, by id. */
+  /**
+   * The live nodes, this one included, by id.
+   *
+   * @example
+   * const addresses = node.members().map(({ address }) => address);
+   */
   members(): Member[];
+  /**
+   * Listens for members that come and go, or for errors.
+   *
+   * @example
+   * node.on("leave", ({ address }, reason) => console.log(address, reason));
+   */
   on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
 
   /**
    * Resolves when the node has founded a cluster, or has received what its first peer knows. Rejects when it stops
    * before that, or after `timeout`; it goes on trying then. In a simulation use `then`: `await` would resume after the
    * run.
+   *
+   * @example
+   * await node.ready({ timeout: "30 s" });
    */
   ready(options?: { readonly timeout?: TimeSpan }): PromiseLike<void>;
-  /** All infos and connections, with the field names of CockroachDB's `/_status/gossip/local`. Throws after `stop`. */
+  /**
+   * All infos and connections, with the field names of CockroachDB's `/_status/gossip/local`. Throws after `stop`.
+   *
+   * @example
+   * const { bytesSent } = node.status().server.metrics;
+   */
   status(): InfoStatus;
-  /** Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read. */
+  /**
+   * Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read.
+   *
+   * @example
+   * process.once("SIGTERM", () => node.stop());
+   */
   stop(): PromiseLike<void>;
 }
 

@@ -7,7 +7,7 @@ export const suspectPrefix = "gossip-suspect:";
 export const resendPrefix = "gossip-resend:";
 export const checkpointPrefix = "gossip-checkpoint:";
 export const rollCallKey = "gossip-roll-call";
-/** Says that answers to a roll call may be held up by a large transfer. */
+/** Says that answers to a roll call may be held up by a slow transfer, and lists the peers at its other end. */
 export const busyKey = "gossip-busy";
 
 /** The node id in a key with that prefix; null for any other key. */

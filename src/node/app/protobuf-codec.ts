@@ -12,6 +12,9 @@ export interface ProtobufType<Read, Written> {
  * refuses.
  *
  * @example
+ * node.addInfo("load:1", { requests: 300 }, { codec: protobufCodec(root.lookupType("Load")) });
+ *
+ * @example
  * node.addInfo("load", { requests: 7 }, { codec: protobufCodec(root.lookupType("Load")) });
  */
 export function protobufCodec<Read, Written = Read>(type: ProtobufType<Read, Written>): ValueCodec<Read, Written> {

@@ -73,7 +73,7 @@ const application = {
     .describe("What the application gets as `host.options`; `{node}`, `{group}` and `{site}` in a text are filled in."),
   failureTimeout: positiveDuration()
     .exactOptional()
-    .describe("For how long a member may be silent, as the option of `Gossip.start` (default: 12 s)."),
+    .describe("Within this time all notice a failed member, as the option of `Gossip.start` (default: 12 s)."),
 };
 
 /** The publications of a workload. Each kind has a key of its own. */

@@ -153,7 +153,7 @@ test.each([1, 5])("a transfer from node %i that outlasts a roll call makes no li
     links: [{ between: ["a", "b"], rate: "2 Mbit/s" }],
   };
   const { leaves, nodes } = watch(
-    { duration: "90 s", cluster: { groups }, network, faults: [{ at: "6 s", crash: 3 }] },
+    { duration: "2 min", cluster: { groups }, network, faults: [{ at: "6 s", crash: 3 }] },
     (node, host) => {
       if (node.id === writer)
         host.after("5 s", () => upTo(12).map((index) => node.addInfo(`k${index}`, new Uint8Array(1e6))));
@@ -161,4 +161,20 @@ test.each([1, 5])("a transfer from node %i that outlasts a roll call makes no li
   );
   expect(leaves.map(({ member }) => member)).toEqual([3, 3, 3, 3]);
   expect([2, 5].map((id) => nodes.get(id)!.getInfos("k").size)).toEqual([12, 12]);
+});
+
+test("large values on fast links do not delay the detection of a partition", () => {
+  const faults = [
+    {
+      at: "10 s",
+      partition: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    },
+  ];
+  const { leaves } = watch({ duration: "34 s", faults }, (node, host) => {
+    host.every("3 s", () => node.addInfo("large", new Uint8Array(150_000)));
+  });
+  expect(leaves).toHaveLength(12);
 });

@@ -1,11 +1,13 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { parseOnce } from "../../../gossip/wire/parse-once.ts";
 import { second } from "../../../kernel/time.ts";
 import { busyKey, idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
 import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
 import { latest, timeBetween } from "../time.ts";
+import { dataOf, valueFrom } from "../values.ts";
 import { Deadlines } from "./deadlines.ts";
 import { RollCall } from "./roll-call.ts";
 
@@ -47,7 +49,7 @@ export class FailureDetector {
     const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
     if (member !== null && member !== platform.id) this.#recordArrived(member, info);
     if (suspect !== null) this.#challenge(suspect, suspicion);
-    if (info.key === busyKey) this.#waitForTransfer();
+    if (info.key === busyKey) this.#waitForTransfer(parseIds(info.value.bytes) ?? []);
     if (info.key !== rollCallKey) return;
     this.rollCall.arrived();
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
@@ -72,24 +74,28 @@ export class FailureDetector {
   /** Once a tick. A member whose answer is late may be behind a slow transfer, or in another part of the overlay. */
   tick(holdsSentinel: boolean): void {
     const { platform, extension, replica } = this.#parts;
-    const { heartbeat, failureTimeout } = platform.timing;
+    const { heartbeat, failureTimeout, tick } = platform.timing;
     this.#deadlines.tick();
     this.#followRoster();
     const late = this.#deadlines.dueWithin(heartbeat);
     if (late.length === 0 || platform.isGuest()) return;
-    const isBusy = extension.isBusySince(platform.elapsed() - failureTimeout);
-    if (isBusy && late.some((id) => !this.#isSuspected(id))) {
-      this.#waitForTransfer();
-      replica.write(busyKey, new Uint8Array(), failureTimeout);
+    const slow = [...extension.links]
+      .filter(({ busySince }) => platform.elapsed() - busySince > tick)
+      .map(({ peerId }) => peerId);
+    if (slow.length > 0) {
+      const behind = late.filter((id) => slow.includes(replica.stored(memberKey(id))?.peerId ?? -1));
+      this.#waitForTransfer([...slow, ...behind]);
+      replica.write(busyKey, dataOf(busyKey, slow.join()), failureTimeout);
     } else if (holdsSentinel) {
       this.#dial(late[Math.floor(platform.random() * late.length)] ?? 0);
     }
   }
 
-  #waitForTransfer(): void {
+  /** Gives everybody more time for a roll call, but of the suspects only these. */
+  #waitForTransfer(excused: readonly number[]): void {
     const { rollCall } = this.#parts.platform.timing;
     for (const id of this.#deadlines.dueWithin(rollCall))
-      if (!this.#isSuspected(id)) this.#deadlines.extend(id, rollCall);
+      if (excused.includes(id) || !this.#isSuspected(id)) this.#deadlines.extend(id, rollCall);
   }
 
   #recordArrived(id: number, info: Info): void {
@@ -162,3 +168,5 @@ export class FailureDetector {
     return this.#parts.replica.stored(key)?.value.time ?? unset;
   }
 }
+
+const parseIds = parseOnce((data) => String(valueFrom(busyKey, data)).split(",").map(Number));

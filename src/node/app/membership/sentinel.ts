@@ -44,12 +44,21 @@ export class Sentinel {
     return this.#holder !== 0 && this.#holder === this.#parts.platform.id;
   }
 
-  /** Behind a large transfer it is merely late, and more links would make that worse. */
   get isPresent(): boolean {
     const { platform, extension } = this.#parts;
-    const since = platform.elapsed() - platform.timing.sentinelTtl;
-    if (this.#seenAt > since || extension.phase === "leaving") return true;
-    return extension.isBusySince(since) && (this.#last.from === 0 || extension.isLinked(this.#last.from));
+    return (
+      platform.elapsed() - this.#seenAt < platform.timing.sentinelTtl ||
+      extension.phase === "leaving" ||
+      this.#isDelayed()
+    );
+  }
+
+  /** Behind a large transfer it is merely late, and more links would make that worse. */
+  #isDelayed(): boolean {
+    const { from } = this.#last;
+    return [...this.#parts.extension.links].some(
+      ({ peerId, isTransferring }) => isTransferring && (from === 0 || peerId === from),
+    );
   }
 
   start(): void {
@@ -115,7 +124,7 @@ export class Sentinel {
       const overdue = Math.round(0.75 * sentinelTtl);
       if (age < overdue) return overdue - age;
       const rank = roster.rank(this.#holder);
-      if (rank > 0 && age < sentinelTtl + (2 + rank) * tick) return tick;
+      if (this.#isDelayed() || (rank > 0 && age < sentinelTtl + (2 + rank) * tick)) return tick;
       this.#takeOver();
     }
     const prunes = ++this.#inARow % pruneEvery === 0 && this.#shapesOverlay();
