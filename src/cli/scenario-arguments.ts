@@ -27,7 +27,7 @@ export function requireFiles(given: Arguments, command: string): readonly string
 export function filesOrDefault(given: Arguments): readonly string[] {
   const files = given.list("files");
   const hasValues = given.list("set").length + given.list("vary").length > 0;
-  return files.length === 0 && hasValues ? [defaultScenarioFile] : files;
+  return files.length === 0 && (hasValues || given.flag("print")) ? [defaultScenarioFile] : files;
 }
 
 export function announceDefaults(

@@ -17,7 +17,7 @@ test("run and compare work without a file, state their defaults, and write comma
       " ",
       "",
     );
-  expect(await printed(first.err.match(/[\w.]+=\w+/g)!)).toBe(await printed(["name=default"]));
+  expect(await printed(first.err.match(/[\w.]+=\w+/g)!)).toBe(await printed([]));
 
   const compared = await gossipsim(folder, [
     "compare",

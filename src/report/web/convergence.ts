@@ -186,8 +186,9 @@ function scaleOf({ title, quantity, logarithmic, ticks, from = 1, to = 1 }: Pane
     title: { display: true, text: logarithmic ? `${title} (log scale)` : title, color: muted },
     ticks: {
       color: muted,
-      ...(values === null ? { maxTicksLimit: 6 } : {}),
+      ...(values === null ? { maxTicksLimit: quantity === "ns" ? 5 : 6 } : {}),
       maxRotation: 0,
+      autoSkipPadding: 12,
       includeBounds: false,
       callback,
     },

@@ -1,3 +1,4 @@
+import { second } from "../../kernel/time.ts";
 import { fitCanvas, make, setText } from "./dom.ts";
 import { fitPlaces, type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
@@ -6,7 +7,7 @@ import type { RecordedConnection, RunModel } from "./run-model.ts";
 import { type NodePoint, shapePlaces } from "./shape-layout.ts";
 import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
-import { afterglow, type View } from "./view.ts";
+import { afterglow, speedOf, type View } from "./view.ts";
 
 /** The picture of the cluster at the view's moment. */
 export class Overlay {
@@ -293,7 +294,7 @@ function drawWithoutConnections(context: CanvasRenderingContext2D, layout: Layou
   draw(run.fixedOverlay?.connections.map(([client, server]) => ({ client, server })) ?? [], theme().open);
   if (showsMessages(run, view)) {
     const pairs = run
-      .pairsAt(view.time)
+      .pairsAt(view.time, Math.min(second, speedOf(view)))
       .filter(({ client, server }) => view.node === null || client === view.node || server === view.node);
     draw(
       pairs.filter((_, index) => index % Math.ceil(pairs.length / maxMessageLines) === 0),

@@ -217,11 +217,14 @@ export class RunModel {
     return { bytes: sum, messages: this.column("pairMessages")[pair] ?? 0, byFrame };
   }
 
-  /** Who sent to whom in the frame around a time. */
-  pairsAt(time: Time): { readonly client: number; readonly server: number }[] {
+  /** Who sent to whom in the frames that overlap the `span` before a time. */
+  pairsAt(time: Time, span: Duration): { readonly client: number; readonly server: number }[] {
     const frame = Math.floor(Math.min(time, this.header.endTime - 1) / this.header.pairFrame);
     const [frames, from, to] = [this.column("loadFrame"), this.column("pairFrom"), this.column("pairTo")];
-    const pairs = this.column("loadPair").filter((_, row) => frames[row] === frame);
+    const first = Math.floor((time - span) / this.header.pairFrame);
+    const pairs = new Set(
+      this.column("loadPair").filter((_, row) => (frames[row] ?? 0) >= first && (frames[row] ?? 0) <= frame),
+    );
     return Array.from(pairs, (pair) => ({ client: from[pair] ?? 0, server: to[pair] ?? 0 }));
   }
 

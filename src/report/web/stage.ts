@@ -46,12 +46,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
   );
   const line = (phase: LinkPhase, text: string) =>
     make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), text);
-  const messages = make(
-    "li",
-    { class: "messages" },
-    make("span", { class: "swatch" }),
-    `messages within ${formatDuration(run.header.pairFrame)}`,
-  );
+  const messages = make("li", { class: "messages" }, make("span", { class: "swatch" }), "recent messages");
   const ofLines = make(
     "ul",
     { class: "phases" },

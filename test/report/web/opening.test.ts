@@ -23,8 +23,9 @@ test.each(["memberlist-lan", "cockroach-25.4"])(
 );
 
 test("without updates, a page has messages to show", { tags: "slow" }, () => {
-  const { model, measurements } = recordedRun(scenario("memberlist-lan", ""));
-  expect(model.pairsAt(measurements.membership.time!).length).toBeGreaterThan(0);
+  const { model } = recordedRun(scenario("memberlist-lan", ""));
+  // Every node probes once a second.
+  expect(new Set(model.pairsAt(4e9, 1e9).map(({ client }) => client)).size).toBe(12);
 });
 
 test("a lattice from a file is laid out as one, however it is numbered", () => {

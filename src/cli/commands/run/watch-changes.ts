@@ -1,9 +1,17 @@
+import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
-import { settingsDifferences } from "../../../report/compare/settings-difference.ts";
 import { formatTypical } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
+import { visibleLine } from "../../../report/safe-text.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import { metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import { plainValue, type WrittenMapping } from "../../../scenario/written.ts";
+
+export interface WatchedRun {
+  /** The scenario as written, so that changes appear in the user's own fields and units. */
+  readonly tree: WrittenMapping;
+  readonly report: Report;
+}
 
 const watched = [
   "membership.time",
@@ -17,10 +25,11 @@ const watched = [
 const maxSettings = 5;
 
 /** The settings and headline metrics that differ between two runs of a file. It ranks nothing: `compare` does that. */
-export function formatRunChanges(before: Report, after: Report): string {
-  const settings = settingsDifferences(before.scenario, after.scenario).map(({ path, before, after }) =>
-    path.endsWith(".checksum") ? `${path.replace(".checksum", "")}: edited` : `${path}: ${before} → ${after}`,
-  );
+export function formatRunChanges(
+  { report: before, tree: old }: WatchedRun,
+  { report: after, tree }: WatchedRun,
+): string {
+  const settings = editsBetween(plainValue(old), plainValue(tree), []);
   const metrics = metricsNamed(watched).flatMap(({ name, label }) => {
     const [was, is] = [formatTypical(before, name), formatTypical(after, name)];
     const [a, b] = [exactValue(before, name), exactValue(after, name)];
@@ -42,4 +51,16 @@ function exactValue({ runs, replications }: Report, name: string): number | null
   return (
     (runs.length === 1 ? runs[0]?.metrics[name] : replications.find((one) => one.name === name)?.over?.median) ?? null
   );
+}
+
+function editsBetween(before: unknown, after: unknown, path: readonly string[]): string[] {
+  if (before && after && typeof before === "object" && typeof after === "object")
+    return Object.keys({ ...before, ...after }).flatMap((key) =>
+      editsBetween(Reflect.get(before, key), Reflect.get(after, key), [...path, key]),
+    );
+  const shown = (value: unknown) =>
+    value === undefined
+      ? "not set"
+      : visibleLine(stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trim(), 60);
+  return before === after ? [] : [`${path.join(".")}: ${shown(before)} → ${shown(after)}`];
 }

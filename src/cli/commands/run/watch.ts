@@ -3,11 +3,13 @@ import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Io } from "../../../runner/io.ts";
 import { reportFailure } from "../../../runner/report-failure.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
+import { readLayers } from "../../../scenario/layers.ts";
 import type { RunRequest } from "./run-scenarios.ts";
-import { formatRunChanges } from "./watch-changes.ts";
+import { formatRunChanges, type WatchedRun } from "./watch-changes.ts";
 
 /** Polling also sees files that editors replace, files that do not exist yet, and mounted folders. */
 const pollMs = 150;
@@ -21,11 +23,12 @@ export async function watchScenarios(
   runOnce: (request: RunRequest, io: Io) => Promise<number>,
   io: Io,
 ): Promise<never> {
-  const previous = new Map<string, Report>();
+  const previous = new Map<string, WatchedRun>();
   const postscript = (file: string, report: Report) => {
     const before = previous.get(file);
-    previous.set(file, report);
-    return before === undefined ? "" : visibleText(formatRunChanges(before, report));
+    const now = { report, tree: readLayers(readSource(file, request.overrides, io)) };
+    previous.set(file, now);
+    return before === undefined ? "" : visibleText(formatRunChanges(before, now));
   };
   const say = (text: string) => request.quiet || io.err(visibleText(`${text}\n`));
   const command = shellCommand(["npx", "gossipsim", "run", ...request.files]);

@@ -28,7 +28,11 @@ export function makeFaults(apply: (edit: ScenarioEdit) => void): FaultPanel {
     apply((document) => {
       const same = writtenFaults(document).findIndex((fault) => "partition" in fault && fault.at === timeIn(at));
       if (same >= 0) removeFault(document, same);
-      addFault(document, { partition: halvesOf(nodes), at: timeIn(at), for: timeIn(length) || "never" });
+      addFault(document, {
+        partition: halvesOf(nodes),
+        at: timeIn(at),
+        ...(["", "never"].includes(timeIn(length)) ? {} : { for: timeIn(length) }),
+      });
     }),
   );
   const chip = (text: string, index: number) => {

@@ -19,7 +19,10 @@ export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortS
   const update = spreadingUpdate(model, fault);
   const opening = fault !== undefined && (update?.time ?? -1) < fault ? { time: fault } : (update ?? {});
   startViewer(root, [model], { embedded: { signal, opening } });
-  const rows = result.rows.flatMap(([label, text]) => [make("dt", {}, label), make("dd", {}, text)]);
+  const rows = result.rows.flatMap(([label, text]) => [
+    make("dt", {}, label),
+    make("dd", {}, text.replaceAll("`", "")),
+  ]);
   root.querySelector(".panels")?.before(make("dl", { class: "settings summary" }, ...rows));
 }
 
