@@ -1,4 +1,6 @@
+import { sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
+import { formatPercent } from "../kernel/units.ts";
 
 /** Everything that was owed ends in exactly one state: `owed` = `done` + `underWay` + `missed` + `excused`. */
 export interface Account {
@@ -32,4 +34,13 @@ export interface Miss {
   readonly origin: number;
   readonly publishedAt: Time;
   readonly node: number;
+}
+
+/** A run that ends in the middle of a steady workload leaves fewer of its deliveries under way. */
+const usuallyUnderWay = 0.2;
+
+/** Says so if too much is under way for the delivery ratio to mean much; otherwise null. */
+export function formatUndecided(accounts: readonly Account[]): string | null {
+  const share = sumBy(accounts, ({ underWay }) => underWay) / sumBy(accounts, ({ owed }) => owed);
+  return share > usuallyUnderWay ? `${formatPercent(share)} of the deliveries were still under way at the end` : null;
 }

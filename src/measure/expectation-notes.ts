@@ -1,6 +1,7 @@
 import { second } from "../kernel/time.ts";
 import type { Expectation } from "../scenario/expect/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { formatUndecided } from "./account.ts";
 import type { DisseminationMeasurement, ExpectedValue, Measurements } from "./measurements.ts";
 import { everything } from "./part.ts";
 import type { Span } from "./phases.ts";
@@ -26,7 +27,9 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
     const end = Number.isFinite(window.to) ? "window" : "run";
     return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, end)}`;
   }
-  return found.value === null && metric.startsWith("dissemination.") && spread ? whyUntimed(spread) : null;
+  if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;
+  if (found.value === null) return whyUntimed(spread);
+  return "censored" in found ? null : formatUndecided([spread.account]);
 }
 
 /** Why updates were published and none of them has a time; null if the account does not tell. */

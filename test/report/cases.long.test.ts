@@ -117,6 +117,19 @@ test("the steady window of memberlist follows its push/pull period, which grows 
   expect(bytes.unsteady.reason).toContain("push/pull (1 min)");
 });
 
+test("a module without timers gets no rounds to make up for what it lost", async () => {
+  const { text } = await said(
+    "run timer-loop.yaml --set protocol.module=./no-relay.mjs --set cluster.overlay=line --set duration=12s",
+  );
+  expect(text).toContain("2 of 5 done, 3 missed");
+});
+
+test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
+  const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
+  expect(text).toMatch(/interval=2s delivered less: .* still under way/);
+  expect(text).not.toMatch(/fewest.*: interval=2s/);
+});
+
 test("a dense random overlay is drawn", async () => {
   expect(await said("validate dense-random.yaml --print")).toMatchObject({ code: 0 });
 });
@@ -151,7 +164,7 @@ describe("compare", () => {
   });
 
   test("answers in about ten lines, and counts an overlay as one setting", async () => {
-    const { text } = await said("compare second.yaml --set cluster.overlay=random --set-both duration=12s");
+    const { text } = await said("compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu]");
     expect(text).toContain("cluster.overlay: not fixed → random graph of degree 4");
     expect(text.split("\n").filter(Boolean).length).toBeLessThanOrEqual(14);
   });

@@ -42,6 +42,7 @@ export function onlyPair({ pairs }: ComparedReports): ComparedPair | null {
 
 /** `a → b`, or `a, b, c`. */
 export function comparisonName({ table: { sides } }: ComparedReports): string {
+  if (sides.length > 4) return `${sides[0]?.name} and ${sides.length - 1} other sides`;
   return sides.map(({ name }) => name).join(sides.length === 2 ? " → " : ", ");
 }
 

@@ -54,9 +54,8 @@ export function formatRanking(table: SideBySide): string[] {
     const seeds = rivals.some((rival) => rival.seeds === null)
       ? null
       : Math.max(...rivals.map((rival) => rival.seeds ?? 0));
-    const among =
-      behind.length === 0 ? "" : ` between ${[leader, ...rivals].map(({ side }) => side.name).join(" and ")}`;
-    const rest = behind.length === 0 ? "" : `; behind: ${behind.map((entry) => formatGap(leader, entry)).join(", ")}`;
+    const among = behind.length === 0 ? "" : ` between ${formatSome([leader, ...rivals].map(({ side }) => side.name))}`;
+    const rest = behind.length === 0 ? "" : `; behind: ${formatSome(behind.map((entry) => formatGap(leader, entry)))}`;
     return `${topic}: no clear difference${among} (${formatSeedsToShow(seeds)})${rest}`;
   });
   const single =
@@ -104,8 +103,8 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
       return { ...entry, isBehind: isWorse(metric, gaps), hasLost, gaps };
     });
   const rivals = others.filter(({ isBehind, hasLost }) => !isBehind && !hasLost);
-  // A side that is clearly cheaper, but lost something in a few seeds, is neither the winner nor a draw.
-  if (rivals.some(({ gaps }) => isSignificant(gaps, { metric, tests }))) return null;
+  // A side without values, or one that is clearly cheaper but lost something in a few seeds, is neither the winner nor a draw.
+  if (rivals.some(({ gaps }) => gaps.length === 0 || isSignificant(gaps, { metric, tests }))) return null;
   return {
     leader,
     rivals: rivals.map((rival) => ({ ...rival, seeds: seedsToShow(rival.gaps, { metric, tests }) })),
@@ -131,8 +130,13 @@ function pairsAmong(count: number): number {
   return (count * (count - 1)) / 2;
 }
 
+/** The table below the verdict has all sides. */
+function formatSome(items: readonly string[]): string {
+  return items.length > 4 ? `${items.slice(0, 3).join(", ")} and ${items.length - 3} more` : items.join(", ");
+}
+
 function formatAgainst(base: Entry, others: readonly Entry[]): string {
-  const gaps = others.length === 0 ? "" : ` (${others.map((entry) => formatGap(base, entry)).join(", ")})`;
+  const gaps = others.length === 0 ? "" : ` (${formatSome(others.map((entry) => formatGap(base, entry)))})`;
   return `${base.side.name}, ${base.figure.words}${gaps}`;
 }
 

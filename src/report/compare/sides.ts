@@ -1,3 +1,4 @@
+import { formatUndecided } from "../../measure/account.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { metricNamed } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
@@ -56,14 +57,26 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
         : runs.some(({ metrics }) => metrics[metric] != null),
     ),
   );
+  const unfinished = (runs: readonly ReportedRun[]): DeliveryGap | null => {
+    const words = undecidedIn(runs);
+    // A run that stops by itself does so in the middle of whatever is going on.
+    if (all.some(({ report }) => report.scenario.stop !== null)) return null;
+    return words === null || all.every((side) => undecidedIn(side.runs) !== null) ? null : { isLoss: true, words };
+  };
   const sides = all.map((side) => ({
     ...side,
     figures: columns.map(({ metric }) =>
       meanValueOf(isApplicable(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
     ),
-    loss: all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
+    loss:
+      all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ??
+      unfinished(side.runs),
   }));
   return { seeds, columns, sides };
+}
+
+function undecidedIn(runs: readonly ReportedRun[]): string | null {
+  return formatUndecided(runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []));
 }
 
 /** In the order of the first list. */
@@ -74,7 +87,7 @@ export function commonSeeds([first = [], ...others]: readonly (readonly number[]
 /** What is wrong with each side: what it did not deliver, and the expectations that it violates. */
 export function formatWarnings({ sides }: SideBySide): string[] {
   return sides.flatMap(({ name, runs, loss, report }) => {
-    const lost = formatLoss(runs);
+    const lost = formatLoss(runs) ?? undecidedIn(runs);
     const [first, ...more] = report.verdicts.filter(({ met }) => !met);
     const others = more.length === 0 ? "" : `; also ${more.map(({ subject }) => subject).join(", ")}`;
     return [

@@ -7,7 +7,7 @@ import { overlayDepth, overlayNeighbours } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 import { volumesOf } from "../workload/volume.ts";
 import { shippedIn } from "./registry.ts";
-import { isCockroach } from "./settings.ts";
+import { type HostedSettings, isCockroach, isProgram } from "./settings.ts";
 
 interface LoadedModule {
   readonly protocol: ProtocolDeclarations;
@@ -23,9 +23,15 @@ export function protocolTiming(scenario: Scenario, loaded?: LoadedModule): Timin
   );
   const shipped = shippedIn(scenario)?.timing?.(protocol.options, { nodes: cluster.nodes.length, updateRate });
   if (shipped !== undefined) return shipped;
-  const round = (loaded && roundOf(loaded)) || second;
+  const round = (loaded && roundOf(loaded)) || (maySetTimers(protocol) ? second : 0);
   const periodic = [{ name: "the protocol's rounds", period: round }];
   return { hops: pushRounds(cluster), round, join: 0, detection: 10 * round, warmUp: round, periodic };
+}
+
+/** A module whose text never asks for `host.after` only reacts to messages, so what it has not sent at once is lost. */
+function maySetTimers(protocol: HostedSettings): boolean {
+  const asks = /\.after\b|\bafter\s*[(,}:]|(?:from|require\()\s*["'](?!\.|gossipsim)/;
+  return isProgram(protocol) || (protocol.module?.files.some(({ text }) => asks.test(text)) ?? true);
 }
 
 /** 0 for a module that says nothing of its rounds. */

@@ -9,6 +9,7 @@ import { arrivalText, exactTime, spreadText } from "../../../report/explain/spre
 import { undecidedText } from "../../../report/explain/undecided-text.ts";
 import { buildReport } from "../../../report/run/report.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { formatSubject } from "../../../report/subject.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { Answer, Question } from "../../../runner/explain.ts";
 import { loadScenarios } from "../../../runner/files/load-scenarios.ts";
@@ -76,8 +77,10 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
       progress.clear();
     }
   };
+  const conditions = `${scenario.name}: seed ${seed}; ${formatSubject([scenario])}`;
+  const labelled = (drawn: Picture): Picture => ({ ...drawn, notes: [conditions, ...drawn.notes] });
   const print = (text: string, data: unknown) =>
-    io.out(json ? `${JSON.stringify(data, null, 2)}\n` : visibleText(text));
+    io.out(json ? `${JSON.stringify(data, null, 2)}\n` : visibleText(`${conditions}\n${text}`));
 
   if (question.about === "connection") {
     const history = await ask(question);
@@ -90,7 +93,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     const { node } = question;
     if (node !== null) checkArrival(spread, node);
     print(node === null ? spreadText(spread, wordsOf(scenario)) : arrivalText(spread, node), spread);
-    if (picture !== null) await draw(spreadPicture(spread, node), picture, io);
+    if (picture !== null) await draw(labelled(spreadPicture(spread, node)), picture, io);
     return exitCode.ok;
   }
   const explained = await explainMetric(scenario, question.metric, ask);
@@ -107,7 +110,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   print(text, { ...decided, ...(views !== undefined ? { views } : spread === null ? { history } : { spread }) });
   if (picture !== null && arrived !== null && what.type === "arrival") {
     const isOnWay = arrived.arrivals.some(({ node }) => node === what.node);
-    await draw(spreadPicture(arrived, isOnWay ? what.node : null), picture, io);
+    await draw(labelled(spreadPicture(arrived, isOnWay ? what.node : null)), picture, io);
   }
   return exitCode.ok;
 }
