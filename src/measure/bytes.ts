@@ -118,6 +118,7 @@ export function bytesProbe(options: {
     wireControl(time, node, component, bytes, to) {
       // Acknowledgements are as frequent as messages, and a fixed property is faster than a computed one.
       if (component === "acknowledgements") wire.acknowledgements += bytes;
+      else if (component === "handshake") wire.handshake += bytes;
       else wire[component] += bytes;
       addWire(time, node, to, bytes);
       for (const moment of moments) if (time <= moment.time) moment.wire += bytes;

@@ -44,7 +44,13 @@ export function fingerprintEvents(hash: Hash) {
     wireControl: (time, node, component, bytes) => {
       hash.add(8, time, node);
       // A fixed property is faster than a computed one.
-      hash.number(component === "acknowledgements" ? components.acknowledgements : components[component]);
+      hash.number(
+        component === "acknowledgements"
+          ? components.acknowledgements
+          : component === "handshake"
+            ? components.handshake
+            : components[component],
+      );
       hash.number(bytes);
     },
     fault: (time, effect, active) => {

@@ -5,7 +5,8 @@ import type { LimitedQueue } from "./fabric/host-queue.ts";
 import type { Rule, Rules } from "./rules/rules.ts";
 import { Connection } from "./tcp/connection.ts";
 import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
-import { PlainConnection } from "./tcp/plain-connection.ts";
+import { orphanTimeout, PlainConnection } from "./tcp/plain-connection.ts";
+import { Timeouts } from "./tcp/timeouts.ts";
 import type { Transport, TransportParts } from "./tcp/transport.ts";
 import { Udp } from "./udp/udp.ts";
 
@@ -45,6 +46,8 @@ export class Network extends Fabric implements Transport {
   readonly silence: Duration;
   readonly connectTimeout: Duration;
   readonly writeQuota: number;
+  readonly dialTimeouts: Timeouts;
+  readonly orphanTimeouts: Timeouts;
   readonly udp: Udp;
   readonly #congestionFrom: Duration;
   readonly #endpoints: Endpoint[] = [];
@@ -57,6 +60,8 @@ export class Network extends Fabric implements Transport {
     this.silence = options.silence;
     this.connectTimeout = options.connectTimeout;
     this.writeQuota = options.writeQuota;
+    this.dialTimeouts = new Timeouts(options.scheduler, options.connectTimeout);
+    this.orphanTimeouts = new Timeouts(options.scheduler, orphanTimeout);
     this.udp = new Udp(this, { random: options.random, countsHeaders: options.countsUdpHeaders ?? true });
     this.#congestionFrom = options.congestionFrom;
     this.#connect = options.isPlainTcp

@@ -3,6 +3,7 @@ import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Rule } from "../rules/rules.ts";
+import { withAdded, withoutAt } from "../short-lists.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
@@ -22,7 +23,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   readonly #reverse: HalfConnection;
   /** Mostly one: a list takes far less memory than a set, and there are as many connections as there are dials. */
   #streams: readonly Stream[] = [];
-  #connectTimer: Timer | null;
+  #connectTimer: Pick<Timer, "cancel"> | null;
   #heartbeat: Alarm | null = null;
   #isUp = false;
 
@@ -33,7 +34,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     this.#forward.reverse = this.#reverse;
     this.#reverse.reverse = this.#forward;
     dialer.addSocket(this.#forward);
-    this.#connectTimer = network.scheduler.schedule(network.connectTimeout, () => this.#connectTimedOut(), dialer.id);
+    this.#connectTimer = this.limitDial(network, () => this.#connectTimedOut());
     this.#shakeHands(0);
   }
 
@@ -66,7 +67,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   open(handler: StreamHandler): StreamEnd {
     const stream = new Stream(this);
     stream.ends[0].handler = handler;
-    this.#streams = this.#streams.concat(stream);
+    this.#streams = withAdded(this.#streams, stream);
     if (this.#isUp) this.#network.scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
     return stream.ends[0];
   }
@@ -86,7 +87,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
 
   streamEnded(stream: Stream): void {
     const place = this.#streams.indexOf(stream);
-    if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
+    if (place >= 0) this.#streams = withoutAt(this.#streams, place);
   }
 
   get writeQuota(): number {
@@ -102,6 +103,10 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   // The beginning
+
+  protected limitDial(network: Transport, giveUp: () => void): Pick<Timer, "cancel"> {
+    return network.scheduler.schedule(network.connectTimeout, giveUp, this.dialer.id);
+  }
 
   #shakeHands(step: number): void {
     const { overhead, scheduler } = this.#network;

@@ -1,12 +1,12 @@
-import type { Timer } from "../../kernel/scheduler.ts";
 import { type Duration, second } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import { Connection } from "./connection.ts";
 import { other, type Side, type Stream, type StreamEnd } from "./stream.ts";
+import type { Timeout } from "./timeouts.ts";
 import type { Transport } from "./transport.ts";
 
 /** How long a socket that its process has closed waits for the other side (Linux's tcp_fin_timeout). */
-const orphanTimeout: Duration = 60 * second;
+export const orphanTimeout: Duration = 60 * second;
 
 /**
  * A TCP connection that is its one stream: it has no heartbeats, so silence goes unnoticed, and it ends with a FIN from
@@ -14,9 +14,10 @@ const orphanTimeout: Duration = 60 * second;
  */
 export class PlainConnection extends Connection {
   readonly #network: Transport;
-  /** The sides that have sent their FIN. */
-  #closed: readonly Side[] = [];
-  #orphanTimer: Timer | null = null;
+  /** The side that sent the first FIN. */
+  #firstClosed: Side | null = null;
+  #areBothClosed = false;
+  #orphanTimer: Timeout | null = null;
 
   constructor(network: Transport, dialer: Endpoint, target: Endpoint) {
     super(network, dialer, target);
@@ -27,24 +28,25 @@ export class PlainConnection extends Connection {
     return false;
   }
 
+  protected override limitDial(network: Transport, giveUp: () => void): Timeout {
+    return network.dialTimeouts.start(giveUp, this.dialer.id);
+  }
+
   protected override keepAlive(): void {}
 
   override watch(): void {}
 
   override sendEnd(end: StreamEnd, reason: string | null): void {
-    this.#closed = this.#closed.concat(end.side);
-    this.#orphanTimer ??= this.#network.scheduler.schedule(
-      orphanTimeout,
-      () => this.#orphaned(end.side),
-      end.carrier.from.id,
-    );
+    this.#areBothClosed = this.#firstClosed !== null;
+    this.#firstClosed ??= end.side;
+    this.#orphanTimer ??= this.#network.orphanTimeouts.start(() => this.#orphaned(end.side), end.carrier.from.id);
     super.sendEnd(end, reason);
   }
 
   override streamEnded(stream: Stream): void {
     super.streamEnded(stream);
-    const [first, last] = this.#closed;
-    if (first === undefined || last !== undefined || !this.from(other(first)).isAlive) this.#forget();
+    const first = this.#firstClosed;
+    if (first === null || this.#areBothClosed || !this.from(other(first)).isAlive) this.#forget();
     else this.transmit(other(first), this.#network.overhead.endStream, () => this.#forget());
   }
 
@@ -56,7 +58,7 @@ export class PlainConnection extends Connection {
 
   /** The other side may not have heard of the end; it goes on unless its process has closed it too. */
   #orphaned(side: Side): void {
-    if (this.#closed.length === 2) this.#forget();
+    if (this.#areBothClosed) this.#forget();
     else this.fail(side, "closed");
   }
 

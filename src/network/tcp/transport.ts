@@ -8,6 +8,7 @@ import type { Topology } from "../fabric/topology.ts";
 import type { NetworkObserver } from "../observer.ts";
 import type { Rules } from "../rules/rules.ts";
 import type { Overhead } from "./overhead.ts";
+import type { Timeouts } from "./timeouts.ts";
 
 export interface TransportParts {
   readonly overhead: Overhead;
@@ -23,6 +24,9 @@ export interface TransportParts {
 export interface Transport extends TransportParts {
   readonly scheduler: Scheduler;
   readonly observer: NetworkObserver | null;
+  /** For plain connections: how long a dial may take, and how long a closed socket waits for the other side. */
+  readonly dialTimeouts: Timeouts;
+  readonly orphanTimeouts: Timeouts;
   readonly messages: MessageCount;
   readonly rules: Pick<Rules, "passes">;
   readonly topology: Pick<Topology, "vary">;

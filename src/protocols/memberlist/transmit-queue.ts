@@ -25,7 +25,7 @@ const none = 0;
 
 /** The messages of one length that were transmitted equally often, as a list from newest to oldest. */
 interface Tier {
-  readonly transmits: number;
+  transmits: number;
   readonly length: number;
   newest: number;
   oldest: number;
@@ -60,6 +60,8 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   /** In the order in which they are sent; none is empty. */
   readonly #tiers: Tier[] = [];
   #serial = 0;
+  /** The room that all its messages would take. */
+  #bytes = 0;
 
   /** It grows beyond `slots` as needed. Without `onEviction` it lacks the defect, as in Grafana's fork. */
   constructor(slots: number, onEviction: (() => void) | null) {
@@ -83,6 +85,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     const entry = this.#newEntry();
     this.#entries[slot] = entry;
     this.#messages[entry] = message;
+    this.#bytes += message.bytes.length + compound.perMessage;
     this.#records[entry * stride + serialAt] = serial;
     this.#records[entry * stride + slotAt] = slot;
     this.#insert(entry, this.#tierFor(0, message.bytes.length));
@@ -94,6 +97,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
    */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
+    if (this.#bytes <= room) return this.#fillWithAll(packet, room, limit);
     const batches: Batch[] = [];
     let left = room;
     for (let place = 0; place < this.#tiers.length; place++) {
@@ -109,6 +113,26 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
       if (tier.newest === none) this.#tiers.splice(place--, 1);
     }
     for (const batch of batches) this.#requeue(batch, limit);
+    return left;
+  }
+
+  /** When all messages leave together they keep their order, so each tier moves up as it is. */
+  #fillWithAll(packet: { push(message: Message): unknown }, room: number, limit: number): number {
+    const left = room - this.#bytes;
+    const tiers = this.#tiers;
+    for (const tier of tiers) {
+      const transmits = ++tier.transmits;
+      for (let entry = tier.newest, older = none; entry !== none; entry = older) {
+        older = this.#olderThan(entry);
+        packet.push(this.#messages[entry]!);
+        this.#records[entry * stride + transmitsAt] = transmits;
+        if (transmits < limit) continue;
+        this.#release(entry);
+        this.size--;
+      }
+    }
+    while (tiers.length > 0 && tiers[tiers.length - 1]!.transmits >= limit) tiers.pop();
+    if (this.#onEviction !== null) this.#serial = 0;
     return left;
   }
 
@@ -220,6 +244,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   }
 
   #release(entry: number): void {
+    this.#bytes -= this.#messages[entry]!.bytes.length + compound.perMessage;
     this.#entries[this.#records[entry * stride + slotAt]!] = none;
     this.#messages[entry] = null;
     this.#records[entry * stride + olderAt] = this.#free;
