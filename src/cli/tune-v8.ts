@@ -26,6 +26,9 @@ export function tuneV8(): void {
 async function setOptions(): Promise<void> {
   const { setFlagsFromString } = await import("node:v8");
   setFlagsFromString(`--heap-growing-percent=${heapGrowingPercent}`);
+  // While nodes join, messages queue up and live long. V8 would conclude that they always do, and allocate them in the
+  // old generation for the rest of the run, which costs dskit a fifth of its time.
+  setFlagsFromString("--no-allocation-site-pretenuring");
   if (!process.versions.node.startsWith("20.")) return;
   setFlagsFromString(`--interrupt-budget=${initialBudget}`);
   setTimeout(() => setFlagsFromString(`--interrupt-budget=${laterBudget}`), shortRun).unref();

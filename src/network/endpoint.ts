@@ -1,7 +1,6 @@
 import type { AttachedHost } from "./fabric/fabric.ts";
 import type { HostQueue } from "./fabric/host-queue.ts";
 import type { Rule } from "./rules/rules.ts";
-import { withAdded, withoutAt } from "./short-lists.ts";
 import type { Side, StreamEnd, StreamHandler } from "./tcp/stream.ts";
 
 /** The process behind a host's UDP port. */
@@ -99,13 +98,15 @@ export class Endpoint implements AttachedHost {
     const place = isLoopback ? this.#sockets.findIndex((other) => other.connection === connection) : -1;
     if (place >= 0) this.#sockets[place] = socket;
     // An array that grows in place reserves 17 elements at once, which only a host that everybody dials needs.
-    else if (this.#sockets.length < 17) this.#sockets = withAdded(this.#sockets, socket);
+    // `toSpliced` copies faster than `concat`, which calls into V8's runtime.
+    else if (this.#sockets.length < 17) this.#sockets = this.#sockets.toSpliced(this.#sockets.length, 0, socket);
     else this.#sockets.push(socket);
   }
 
   removeSocket(connection: HostedConnection): void {
-    const place = this.#sockets.findIndex((socket) => socket.connection === connection);
-    if (place >= 0) this.#sockets = withoutAt(this.#sockets, place);
+    let place = this.#sockets.length - 1;
+    while (place >= 0 && this.#sockets[place]?.connection !== connection) place--;
+    if (place >= 0) this.#sockets = this.#sockets.toSpliced(place, 1);
   }
 
   /** The process dies: its sockets close, and the other sides learn of it unless the network drops the packets. */

@@ -1,7 +1,7 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
 import { Timeouts } from "../../src/network/tcp/timeouts.ts";
+import fc from "../property.ts";
 
 test("timeouts in a list fire when the scheduler's own timers would", () => {
   fc.assert(

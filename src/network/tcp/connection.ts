@@ -3,7 +3,6 @@ import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Rule } from "../rules/rules.ts";
-import { withAdded, withoutAt } from "../short-lists.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
@@ -67,14 +66,14 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   open(handler: StreamHandler): StreamEnd {
     const stream = new Stream(this);
     stream.ends[0].handler = handler;
-    this.#streams = withAdded(this.#streams, stream);
+    this.#streams = this.#streams.toSpliced(this.#streams.length, 0, stream);
     if (this.#isUp) this.#network.scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
     return stream.ends[0];
   }
 
   endStreams(side: Side): void {
-    for (const { ends } of this.#streams) {
-      const end = ends[side];
+    for (const stream of this.#streams) {
+      const end = stream.ends[side];
       if (!end.isOpen) continue;
       end.close();
       end.handler?.closed("stopped");
@@ -87,7 +86,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
 
   streamEnded(stream: Stream): void {
     const place = this.#streams.indexOf(stream);
-    if (place >= 0) this.#streams = withoutAt(this.#streams, place);
+    if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
   }
 
   get writeQuota(): number {

@@ -7,6 +7,7 @@ export function billLines({ sides }: SideBySide): string[] {
   if (!sides.some(({ report }) => spansSites(report.scenario))) return [];
   return sides.flatMap(({ name, runs, report }) => {
     const rate = meanOrNull(runs.flatMap(({ metrics }) => metrics[crossSiteMetric] ?? []));
-    return rate === null ? [] : [`across sites, ${name}: ${formatBill(rate, report.scenario)}`];
+    const doubt = runs.some(({ measurements }) => measurements.bytes.unsteady) ? " (not steady)" : "";
+    return rate === null ? [] : [`across sites, ${name}: ${formatBill(rate, report.scenario)}${doubt}`];
   });
 }

@@ -78,7 +78,8 @@ export class HostedStream implements Stream, Channel, StreamHandler {
   // For the processor
 
   transmit(message: HostedMessage): void {
-    this.#whenOpen(() => this.#end.send(message, message.length, message.compressed, message.size.smallWrites));
+    if (this.#waiting === null) this.#end.send(message, message.length, message.compressed, message.size.smallWrites);
+    else this.#waiting.push(this.transmit.bind(this, message));
   }
 
   #whenOpen(action: () => void): void {
