@@ -82,7 +82,7 @@ export interface ProtocolMeasurement extends ProtocolCounts {
 }
 
 export interface ProtocolCounts {
-  /** Of a program: what its messages hold is unknown, and so are duplicates and hops. */
+  /** Set for a program: what its messages hold is unknown, and so are duplicates and hops. */
   readonly isOpaque?: true;
   readonly counters: readonly { readonly name: string; readonly label: string; readonly value: number }[];
   /** Bytes sent; they belong to the component `envelope`. */

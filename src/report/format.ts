@@ -66,5 +66,5 @@ export function shareOf(part: number, whole: number): string {
 /** A metric's label for readers. The catalogue's own labels also name JUnit cases, and so cannot change. */
 export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
   const isBare = (unit === "B" || unit === "B/s") && !/payload|wire/i.test(`${label} ${name}`);
-  return `${label.replace("median version", "median update")}${isBare ? " (payload)" : ""}`;
+  return `${label.replace("median version", "median update").replace(" of versions", " of updates")}${isBare ? " (payload)" : ""}`;
 }

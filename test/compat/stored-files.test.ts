@@ -63,7 +63,7 @@ describe.each(releases)("what %s stored", (release) => {
     await output(folder, "view stored");
     const page = textOf(folder, "stored/report.html").replace(/<(script|style)[\s\S]*?<\/\1>/g, "");
     expect(page.includes('id="viewer"')).toBe(has("recording.bin"));
-    expect(page).not.toMatch(/undefined|NaN|never struck/);
+    expect(page).not.toMatch(/undefined|NaN|never occurred/);
     expect(page.includes("An older gossipsim wrote this report")).toBe(read.format !== reportFormat);
     expect(await output(folder, "compare stored crash.yaml --out compared --no-charts")).not.toMatch(/undefined|NaN/);
   });

@@ -14,7 +14,7 @@ export interface FaultImpact {
    * no steady rate there.
    */
   readonly traffic: BeforeAndAfter;
-  /** The same rates, steady or not. Absent from reports before 0.3.0. */
+  /** Traffic before and after the fault, steady or not. Absent from reports before 0.3.0. */
   readonly observedTraffic?: BeforeAndAfter;
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;

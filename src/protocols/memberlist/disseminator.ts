@@ -95,7 +95,7 @@ export class Disseminator {
     return parts.length === 0 ? null : this.send(to, parts, true);
   };
 
-  /** Of the ticks that fell into a blocked round, one is remembered and runs right after it. */
+  /** Ends a round. If ticks fell while it was blocked, one of them runs right away. */
   readonly #endRound = (): void => {
     this.#isRoundDue = false;
     if (this.news.size > 0 || !this.#delegate.isIdle) this.#awaitTick(this.#roundBegan);

@@ -40,7 +40,7 @@ function causesFor(report: Report, metric: MetricName): string[] {
     return causes.length > 0
       ? causes
       : [`No time was measured: ${whyUntimed(dissemination) ?? "nothing was due at another node"}.`];
-  if (faults.length === 0) return ["No fault struck (`faults`)."];
+  if (faults.length === 0) return ["No fault occurred (`faults`)."];
   const needs = metric.startsWith("recovery.")
     ? "It counts from the end of a fault (`for`, `restart`) to a recovery within `duration`."
     : "It counts nodes that go down (`crash`, `stop`, `powerOff`) or come back (`restart`), once all peers have noticed.";

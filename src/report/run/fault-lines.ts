@@ -24,7 +24,7 @@ export function faultLines({
   hasOldFingerprints,
 }: Pick<Report, "scenario" | "runs" | "hasOldFingerprints">): FaultLine[] {
   // Such a report is from before faults were measured.
-  const unmeasured = hasOldFingerprints ? "its effects were not recorded" : "never struck";
+  const unmeasured = hasOldFingerprints ? "its effects were not recorded" : "never occurred";
   const first = assertDefined(runs[0]);
   if (first.measurements.faults.some(({ impact }) => impact === undefined)) return linesOfEach(first);
   return scenario.faults.flatMap((fault, source): FaultLine | [] => {

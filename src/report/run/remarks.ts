@@ -9,7 +9,7 @@ import type { ReportedScenario } from "./reported-scenario.ts";
 // Remarks on settings that do not do what they seem to. Unlike `scenario.remarks`, they are no part of the digest that
 // baselines hold.
 
-/** Those that the scenario and its runs give cause for. */
+/** The remarks on a scenario and its runs. */
 export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
   const all = runs.map(({ measurements }) => measurements);
   const isIgnored = !joinsOnly(scenario) && all.some(({ leftOverlay }) => leftOverlay);
@@ -21,7 +21,7 @@ export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">
   ];
 }
 
-/** Those that need no run. */
+/** The remarks that need no run. */
 export function settingRemarks(scenario: Scenario | ReportedScenario): string[] {
   const { protocol, workload } = scenario;
   if (joinsOnly(scenario))

@@ -265,12 +265,12 @@ function boundTable(bound: Measurements["bound"], { total }: BytesMeasurement): 
     ["", "bound", "this run", "ratio"],
     [
       [
-        "time to every node, median version",
+        "time to every node, median update",
         time === null ? "–" : formatDuration(time),
         "",
         formatStatistic(stretch, "p50", "ratio") ?? "–",
       ],
-      ["the same, p99 of versions", "", "", formatStatistic(stretch, "p99", "ratio") ?? "–"],
+      ["time to every node, p99 of updates", "", "", formatStatistic(stretch, "p99", "ratio") ?? "–"],
       ["payload bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
     ],
   );

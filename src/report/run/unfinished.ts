@@ -20,7 +20,7 @@ export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null 
   return text === null || late === 0 ? text : `${text}, ${formatCount(late)} arrived after it`;
 }
 
-/** The same for outages and returns. */
+/** Describes how many outages and returns were detected. */
 export function formatDetections({ runs }: Pick<Report, "runs">): string | null {
   return formatAccounts(
     runs.flatMap(({ measurements }) => measurements.detection.account ?? []),

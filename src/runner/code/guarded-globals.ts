@@ -6,10 +6,10 @@ type Fail = (error: Error) => void;
 export interface Substitutes {
   readonly timer: string;
   readonly clock: string;
-  readonly dice: string;
+  readonly random: string;
 }
 
-const ofHost: Substitutes = { timer: "host.after or host.every", clock: "host.now()", dice: "host.random()" };
+const ofHost: Substitutes = { timer: "host.after or host.every", clock: "host.now()", random: "host.random()" };
 
 /**
  * What a module sees in place of the globals by which it could leave virtual time. `isStrict`: even reading the real
@@ -22,12 +22,12 @@ export function guardedGlobals(fail: Fail, isStrict: boolean, instead = ofHost):
   const timers = Object.fromEntries(["setTimeout", "setInterval", "setImmediate"].map((name) => [name, timer(name)]));
   if (!isStrict) return timers;
   const clock = (name: string) => fail(new Error(`${name} reads the real clock; use ${instead.clock}`));
-  const dice = (name: string) => fail(new Error(`${name} does not follow the seed; use ${instead.dice}`));
+  const random = (name: string) => fail(new Error(`${name} does not follow the seed; use ${instead.random}`));
   return {
     ...timers,
     Date: watchedDate(clock),
-    Math: watched("Math", Math, ["random"], dice),
-    crypto: watched("crypto", crypto, ["getRandomValues", "randomUUID"], dice),
+    Math: watched("Math", Math, ["random"], random),
+    crypto: watched("crypto", crypto, ["getRandomValues", "randomUUID"], random),
     performance: watched("performance", performance, ["now"], clock),
     process: watched("process", process, ["hrtime", "uptime"], clock),
   };

@@ -40,7 +40,7 @@ const protocols: CodeKind<Protocol> = {
 const policies: CodeKind<GossipPolicy> = {
   missing: '"custom" needs protocol.policy.module, or runs from code: simulate(scenario, { policy })',
   exportOf: (exports) => checkedPolicy(objectWithStart(exports, "policy", "node")),
-  substitutes: { timer: "reviewInterval or dueAt", clock: "node.elapsed()", dice: "node.uniform()" },
+  substitutes: { timer: "reviewInterval or dueAt", clock: "node.elapsed()", random: "node.uniform()" },
 };
 
 function objectWithStart(exports: unknown, kind: string, parameter: string): unknown {

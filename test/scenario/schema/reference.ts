@@ -89,7 +89,9 @@ function rowWriter(top: readonly Field[]): RowsOf {
     const why = reason === undefined || reasons.has(reason) ? "" : ` _${reason}_`;
     if (reason !== undefined) reasons.add(reason);
     const byDefault = defaultOf(outline, path) || (outline.required ? "required" : "");
-    return [`\`${path}\``, typeOf(outline), byDefault, `${outline.description}${why}`];
+    // Editors show a description alone, but here the page's head says what paths are relative to.
+    const says = outline.description.replace(/, relative to this (?:one|file),?/, "");
+    return [`\`${path}\``, typeOf(outline), byDefault, `${says}${why}`];
   };
   const rowsOf: RowsOf = (fields) => {
     const own = fields.filter((field) => homeOf(field) === field);

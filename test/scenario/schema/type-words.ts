@@ -3,7 +3,9 @@ import type { Outline, OutlineKind } from "../../../src/scenario/outline.ts";
 
 /** The type of a field in a few words, for the scenario reference. */
 export function typeOf(outline: Outline): string {
-  return spelled(outline).replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes");
+  return spelled(outline)
+    .replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes")
+    .replaceAll("text or number or boolean", "scalar");
 }
 
 function spelled({ kind }: Outline): string {

@@ -31,7 +31,7 @@ export interface PlayOutline {
   readonly nodes: number;
   /** By field, written or by default; absent where the scenario has no single value for it. */
   readonly values: Readonly<Record<string, string>>;
-  /** Of the run, in nanoseconds. */
+  /** The duration of the run, in nanoseconds. */
   readonly duration: number;
 }
 

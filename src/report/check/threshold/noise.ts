@@ -10,7 +10,7 @@ export function marginOfMean(sample: readonly number[], quantile = studentT): nu
   return length < 2 ? Number.POSITIVE_INFINITY : quantile(length - 1) * Math.sqrt(varianceOf(sample) / length);
 }
 
-/** The same margin at 95 %, which is enough to call a check decided. */
+/** The margin of the mean at 95 %, which is enough to call a check decided. */
 export function looseMarginOfMean(sample: readonly number[]): number {
   return marginOfMean(sample, studentT975);
 }

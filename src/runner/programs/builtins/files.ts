@@ -7,7 +7,7 @@ import { completeLater, promiseLater, withOptionalCallback } from "./thread-pool
 const writing = "writing a file (fs.*)";
 const hint = "nodes have no disk, so keep their state in memory";
 
-/** Of the functions with a synchronous form. All others are refused. */
+/** The permitted functions among those with a synchronous form. All others are refused. */
 const allowed = /^(?:access|close|exists|[fl]?stat|statfs|fsync|open|read|readFile|readdir|readlink|realpath|write)$/;
 
 /** Programs can read the machine's files, and write to standard output and standard error. */

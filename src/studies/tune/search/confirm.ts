@@ -41,7 +41,7 @@ export async function confirmBest(race: Race, best: Candidate, proposer: Propose
 /**
  * How far the next finalist retreats after each failure. It is among this `share` of the safer candidates, the safest
  * first. Since rare misses hide from the model, it also gives up this `cost`, as a share of the first finalist's. There
- * are few tries, since each gives luck another chance.
+ * are few tries, since each raises the risk of a false pass.
  */
 const retreats = [
   { share: 1, cost: 0.01 },

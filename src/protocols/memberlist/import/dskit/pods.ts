@@ -130,7 +130,7 @@ function isDeployed(name: string, own: readonly Entry[], values: readonly Entry[
   return isInMode && isOn(own, "enabled", !product.optional?.includes(name)) && isOn(own, "joinMemberlist", true);
 }
 
-/** Of Loki's two charts, only the one with `deploymentMode` has zones. */
+/** Loki has two charts, and only the one with `deploymentMode` has zones. */
 function isZonalByDefault(name: string, values: readonly Entry[], product: DskitProduct): boolean {
   return product.zonal?.includes(name) ?? (name === "ingester" && lookUp(values, "deploymentMode") !== undefined);
 }
