@@ -43,7 +43,7 @@ export default {
   },
 };
 
-/** A neighbour in the scenario's overlay, or without one any other node. @param {import("gossipsim").Host} host */
+/** A neighbour in the scenario's overlay, or without one any other node. @param {import("gossipsim").ProtocolHost} host */
 function randomPeer(host) {
   const { neighbours } = host;
   if (neighbours) return neighbours[Math.floor(host.random() * neighbours.length)] ?? host.id;
