@@ -102,6 +102,11 @@ describe("rooms", () => {
     expect(particular).toEqual([]);
   });
 
+  test("only its registry entry imports memberlist, so that it can be deleted", () => {
+    const users = files.filter(({ text }) => importsOf(text).some(({ source }) => source.includes("/memberlist/")));
+    expect(users.map(({ file }) => file)).toEqual(["scenario/protocol/registry.ts"]);
+  });
+
   test("clients, servers and policies reach records through the store alone", () => {
     const near = files.filter(({ file }) => /^gossip\/(?:peers|policy|releases)\//.test(file));
     expect(near.length).toBeGreaterThan(10);

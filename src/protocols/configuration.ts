@@ -44,6 +44,9 @@ export interface Heartbeat {
   readonly period: Duration;
 }
 
+/** The products that `import --as` can name. */
+export const productNames = ["mimir", "loki", "tempo", "cortex", "consul"] as const;
+
 /** What the user adds to the files. */
 export interface ReadOptions {
   /** The product that they configure; null to recognize it. */

@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { productNames } from "../../../protocols/memberlist/import/recognise.ts";
+import { productNames } from "../../../protocols/configuration.ts";
 import type { Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
 

@@ -1,12 +1,12 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import { ConfigurationError, type DeployedGroup } from "../../configuration.ts";
-import { type Entry, formatPlace, lookUp, refuse, snakeCase } from "./entry.ts";
+import { type ConfigEntry, formatPlace, lookUp, refuse, snakeCase } from "./entry.ts";
 import { hclEntries } from "./hcl.ts";
 import { consulProgram } from "./programs.ts";
 import { assumedZones, defaultNodes, defaultSeeds, type Reading, type ReadProduct } from "./reading.ts";
-import { readOptions, type Setting, Settings } from "./settings.ts";
+import { readConfiguredOptions, type Setting, Settings } from "./settings.ts";
 import { isUnknown, wholeNumberOf } from "./values.ts";
-import { chartValues, type Workload, workloadsIn } from "./workloads.ts";
+import { chartValues, type KubernetesWorkload, workloadsIn } from "./workloads.ts";
 
 /** As long as `ip-10-0-12-123`. */
 const nameBytes = 14;
@@ -30,7 +30,7 @@ export function readConsul(reading: Reading): ReadProduct {
   );
   return {
     program: consulProgram.name,
-    settings: readOptions(consulProgram, [{ nodes: 1, settings }], findings),
+    settings: readConfiguredOptions(consulProgram, [{ nodes: 1, settings }], findings),
     defaults: [{ option: "nameSize", value: `${nameBytes} B`, reason: "assumed" }],
     deployment: {
       zones: assumedZones(findings),
@@ -41,7 +41,7 @@ export function readConsul(reading: Reading): ReadProduct {
   };
 }
 
-function settingOf(entry: Entry): Setting[] {
+function settingOf(entry: ConfigEntry): Setting[] {
   const { name, value } = entry;
   if (value === null || /^(?:spec\.template|metadata)\./.test(name)) return [];
   const isChartKey = /gossipEncryption\.(?:autoGenerate|secretName)$/.test(name) && !/^(?:false|)$/.test(value);
@@ -51,7 +51,7 @@ function settingOf(entry: Entry): Setting[] {
 }
 
 /** `-hcl` holds a piece of configuration. */
-function withHcl(flag: Entry): Entry[] {
+function withHcl(flag: ConfigEntry): ConfigEntry[] {
   if (flag.name !== "-hcl") return [flag];
   try {
     const entries = hclEntries({ name: flag.file, text: flag.value?.replaceAll('\\"', '"') ?? "" });
@@ -64,8 +64,8 @@ function withHcl(flag: Entry): Entry[] {
 
 /** Files can count the servers, but not the clients: there is one on every Kubernetes node. */
 function agentsOf(
-  workloads: readonly Workload[],
-  values: readonly Entry[],
+  workloads: readonly KubernetesWorkload[],
+  values: readonly ConfigEntry[],
   { nodes, findings }: Reading,
 ): Pick<DeployedGroup, "nodes" | "source"> {
   const ofChart = lookUp(values, "server.enabled")?.value === "false" ? undefined : lookUp(values, "server.replicas");

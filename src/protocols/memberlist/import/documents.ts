@@ -1,5 +1,5 @@
 import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
-import { childrenOf, type Entry, entryAt, isIndex, lookUp } from "./entry.ts";
+import { type ConfigEntry, childrenOf, entryAt, isIndex, lookUp } from "./entry.ts";
 import type { Findings } from "./findings.ts";
 import { hclEntries } from "./hcl.ts";
 import { isConfiguration } from "./recognise.ts";
@@ -7,7 +7,7 @@ import { type ChartValues, fillIn, renderPlainly } from "./template.ts";
 import { type YamlEntry, yamlDocuments } from "./yaml.ts";
 
 /** A configuration file, a chart's values, or one Kubernetes object. */
-export type ConfigurationDocument = readonly Entry[];
+export type ConfigurationDocument = readonly ConfigEntry[];
 
 declare function atob(base64: string): string;
 
@@ -57,7 +57,12 @@ function decoded(entry: YamlEntry): YamlEntry {
   }
 }
 
-function unpacked(entries: readonly YamlEntry[], scope: readonly Entry[], findings: Findings, depth: number): Entry[] {
+function unpacked(
+  entries: readonly YamlEntry[],
+  scope: readonly ConfigEntry[],
+  findings: Findings,
+  depth: number,
+): ConfigEntry[] {
   return entries.flatMap((entry) => {
     if (depth === maxNesting || !isEmbeddedFile(entry)) return withValuesFilledIn(entry, scope);
     const last = lookUp(scope, entry.path.join(".")) ?? entry;
@@ -72,19 +77,19 @@ function unpacked(entries: readonly YamlEntry[], scope: readonly Entry[], findin
 
 const aboutGossip = /memberlist|gossip|heartbeat|num_tokens|retransmit|pull_push|rejoin|compression_enabled|\bstore:/i;
 
-function withValuesFilledIn(entry: Entry, scope: readonly Entry[]): Entry {
+function withValuesFilledIn(entry: ConfigEntry, scope: readonly ConfigEntry[]): ConfigEntry {
   if (!entry.value?.includes(".Values.") || !aboutGossip.test(entry.name)) return entry;
   return { ...entry, value: fillIn(entry.value, valuesFor(entry, scope)) };
 }
 
-function isEmbeddedFile({ path, name, value }: Entry): boolean {
+function isEmbeddedFile({ path, name, value }: ConfigEntry): boolean {
   if (value === null || isIndex(path.at(-1)) || path.includes("annotations")) return false;
   if (fileName.test(name) || /(?:config|values|valuesContent)$/i.test(name)) return isConfiguration(value);
   return /^\{?[ \t]*"?(?:memberlist|gossip_lan)"? *[:={]/m.test(value);
 }
 
 /** A subchart's values begin at some ancestor of the template. */
-function valuesFor({ path }: Entry, scope: readonly Entry[]): ChartValues {
+function valuesFor({ path }: ConfigEntry, scope: readonly ConfigEntry[]): ChartValues {
   return (dotted) => {
     for (let depth = 0; depth < path.length; depth++) {
       const wanted = [...path.slice(0, depth).filter((step) => !isIndex(step)), dotted].join(".");

@@ -1,5 +1,5 @@
 import { ConfigurationError, type ConfigurationPlace, type ConfigurationText } from "../../configuration.ts";
-import { type Entry, entryAt } from "./entry.ts";
+import { type ConfigEntry, entryAt } from "./entry.ts";
 
 interface HclToken {
   readonly text: string;
@@ -14,12 +14,12 @@ const maxDepth = 50;
  * The settings of a file in HCL 1 or in JSON, as Consul reads both. A list of objects counts as its objects. (The HCL
  * parsers on npm are Go programs compiled to megabytes, and give no lines.)
  */
-export function hclEntries(file: ConfigurationText): Entry[] {
+export function hclEntries(file: ConfigurationText): ConfigEntry[] {
   return new HclReader(file).entries;
 }
 
 class HclReader {
-  readonly entries: Entry[] = [];
+  readonly entries: ConfigEntry[] = [];
   readonly #file: string;
   readonly #tokens: HclToken[];
   #at = 0;

@@ -1,8 +1,8 @@
-import { ConfigurationError } from "../../configuration.ts";
+import { ConfigurationError, productNames } from "../../configuration.ts";
 import { type ConfigurationDocument, kindOf } from "./documents.ts";
-import { type Entry, lookUp } from "./entry.ts";
+import { type ConfigEntry, lookUp } from "./entry.ts";
 import type { Findings } from "./findings.ts";
-import { type ProductName, productNames } from "./recognise.ts";
+import type { ProductName } from "./recognise.ts";
 
 /** Keys that give a product away; the first line whose patterns all occur decides. */
 const marks: readonly (readonly [ProductName, ...RegExp[]])[] = [
@@ -49,8 +49,8 @@ export function chooseProduct(
 }
 
 /** Each with the first entry that shows it. */
-function productsIn(entries: readonly Entry[]): Map<ProductName | "dskit", Entry> {
-  const found = new Map<ProductName | "dskit", Entry>();
+function productsIn(entries: readonly ConfigEntry[]): Map<ProductName | "dskit", ConfigEntry> {
+  const found = new Map<ProductName | "dskit", ConfigEntry>();
   for (const entry of entries) {
     const product = sectionOf(entry) ?? imageOf(entry) ?? (consulKey.test(entry.name) ? "consul" : undefined);
     if (product !== undefined && !found.has(product)) found.set(product, entry);
@@ -63,13 +63,13 @@ function productsIn(entries: readonly Entry[]): Map<ProductName | "dskit", Entry
 }
 
 /** A chart's own section, a subchart, or a file in a ConfigMap. */
-function sectionOf({ path }: Entry): ProductName | undefined {
+function sectionOf({ path }: ConfigEntry): ProductName | undefined {
   const key = path.find((step) => !/^(?:data|stringData|spec|sources?|helm|values\w*|\d+)$/.test(step)) ?? "";
   const name = key.replace(/-distributed$|\.ya?ml$/, "");
   return productNames.find((product) => product === name);
 }
 
-export function imageOf({ name, value }: Entry): ProductName | undefined {
+export function imageOf({ name, value }: ConfigEntry): ProductName | undefined {
   if (!/\b(?:image|image\.repository|chart)$/.test(name)) return undefined;
   const [, image] = /(?:^|\/)(\w+)(?:-distributed|-enterprise)?(?:[:@][^/]*)?$/.exec(value ?? "") ?? [];
   return productNames.find((product) => product === image);
@@ -88,7 +88,7 @@ function namedIn(text: string): ProductName[] {
   return productNames.filter((name) => words.includes(name));
 }
 
-function guessed(entries: readonly Entry[], findings: Findings): ProductName | "dskit" {
+function guessed(entries: readonly ConfigEntry[], findings: Findings): ProductName | "dskit" {
   const files = new Set(entries.map(({ file }) => file.replace(/.*[/\\]/, "")));
   const addresses = entries.filter(({ name }) => name.endsWith("join_members")).map(({ value }) => value);
   const [product, rival] = namedIn([...files, ...addresses].join()).filter((name) => name !== "consul");

@@ -8,7 +8,7 @@ import { readConsul } from "./consul.ts";
 import { documentsOf } from "./documents.ts";
 import { dskitProducts } from "./dskit/products.ts";
 import { readDskit } from "./dskit/read.ts";
-import type { Entry } from "./entry.ts";
+import type { ConfigEntry } from "./entry.ts";
 import { Findings } from "./findings.ts";
 import { chooseProduct } from "./product.ts";
 import { type ConfiguredProgram, consulProgram, dskitProgram } from "./programs.ts";
@@ -70,7 +70,7 @@ function listUnused(
 }
 
 /** Lists what mentions gossip in a place where no reader looks; false if the entry is about something else. */
-function listStray(entry: Entry, findings: Findings): boolean {
+function listStray(entry: ConfigEntry, findings: Findings): boolean {
   const isAboutGossip = (name: string) =>
     /gossip|memberlist|heartbeat.period|num.tokens|partition.ring|ha.tracker/i.test(name);
   // Labels are not settings, and the readers have looked at the charts' two switches.

@@ -1,4 +1,5 @@
-export const productNames = ["mimir", "loki", "tempo", "cortex", "consul"] as const;
+import { productNames } from "../../configuration.ts";
+
 export type ProductName = (typeof productNames)[number];
 
 const keys = [

@@ -1,11 +1,11 @@
 import type { ReadSetting } from "../../configuration.ts";
-import type { Entry } from "./entry.ts";
+import type { ConfigEntry } from "./entry.ts";
 import type { Findings } from "./findings.ts";
 import type { ConfiguredProgram } from "./programs.ts";
 import { expanded, isUnknown, optionValue } from "./values.ts";
 
 /** An entry under the one key that all its spellings share: in a file, in a chart's values, or as a flag. */
-export interface Setting extends Entry {
+export interface Setting extends ConfigEntry {
   readonly key: string;
 }
 
@@ -55,7 +55,7 @@ export class Settings {
 }
 
 /** The model has one value of each option for all nodes, so the one that most nodes have wins. */
-export function readOptions(
+export function readConfiguredOptions(
   program: ConfiguredProgram,
   processes: readonly { readonly nodes: number; readonly settings: Settings }[],
   findings: Findings,

@@ -1,6 +1,6 @@
 import { exactDuration, parseDuration, QuantityError } from "../../../kernel/units.ts";
 import { type MemberlistOptions, memberlistOptions } from "../options.ts";
-import { type Entry, isIndex, refuse } from "./entry.ts";
+import { type ConfigEntry, isIndex, refuse } from "./entry.ts";
 
 /**
  * Fills in `${VAR}`, `$(VAR)`, `${VAR:-default}` and Mimir's `${VAR:default}` from a container's environment or the
@@ -14,12 +14,12 @@ export function expanded(text: string, environment: ReadonlyMap<string, string>)
   );
 }
 
-export function isUnknown({ value }: Entry): boolean {
+export function isUnknown({ value }: ConfigEntry): boolean {
   return /\$[{(A-Z]|\{\{/.test(value ?? "");
 }
 
 /** A setting as a scenario writes the option. A size is the length of the value. */
-export function optionValue(option: keyof MemberlistOptions, entry: Entry): string {
+export function optionValue(option: keyof MemberlistOptions, entry: ConfigEntry): string {
   const spec = memberlistOptions[option];
   if (spec.type === "duration") return exactDuration(durationOf(entry, spec.min));
   // dskit starts at least one writer.
@@ -30,20 +30,20 @@ export function optionValue(option: keyof MemberlistOptions, entry: Entry): stri
   return bytes <= (spec.max ?? bytes) ? `${bytes} B` : refuse(entry, `longer than ${spec.max} bytes`);
 }
 
-export function wholeNumberOf(entry: Entry, min = 0, max = 100_000): number {
+export function wholeNumberOf(entry: ConfigEntry, min = 0, max = 100_000): number {
   const text = textOf(entry);
   if (/^(?:0|[1-9]\d*)(?:\.0+)?$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
   return refuse(entry, `expected a whole number from ${min} to ${max}, found "${text}"`);
 }
 
 /** Go's YAML library also reads the words of YAML 1.1, and its flags 0 and 1. */
-export function booleanOf(entry: Entry): boolean {
+export function booleanOf(entry: ConfigEntry): boolean {
   const text = textOf(entry);
   if (/^(?:true|yes|on|y|1)$/i.test(text)) return true;
   return /^(?:false|no|off|n|0)$/i.test(text) ? false : refuse(entry, `expected true or false, found "${text}"`);
 }
 
-export function durationOf(entry: Entry, min = 0): number {
+export function durationOf(entry: ConfigEntry, min = 0): number {
   const text = textOf(entry);
   try {
     const duration = text === "0" ? 0 : parseDuration(text);
@@ -54,6 +54,6 @@ export function durationOf(entry: Entry, min = 0): number {
   }
 }
 
-function textOf(entry: Entry): string {
+function textOf(entry: ConfigEntry): string {
   return isIndex(entry.path.at(-1)) ? refuse(entry, "expected one value, found a list") : (entry.value ?? "").trim();
 }

@@ -1,15 +1,15 @@
 import { type ConfigurationDocument, kindOf } from "./documents.ts";
-import { childrenOf, type Entry, isIndex, lookUp, under } from "./entry.ts";
+import { type ConfigEntry, childrenOf, isIndex, lookUp, under } from "./entry.ts";
 import { imageOf } from "./product.ts";
 
 /** A set of identical pods that run the product. */
-export interface Workload {
+export interface KubernetesWorkload {
   readonly name: string;
-  readonly place: Entry;
+  readonly place: ConfigEntry;
   readonly isDaemonSet: boolean;
   /** Its own count, or its autoscaler's minimum. */
-  readonly replicas: Entry | undefined;
-  readonly flags: readonly Entry[];
+  readonly replicas: ConfigEntry | undefined;
+  readonly flags: readonly ConfigEntry[];
   readonly environment: ReadonlyMap<string, string>;
   /** The zone that it is scheduled in, or else the one of its label. */
   readonly zone: string | undefined;
@@ -21,11 +21,12 @@ const workloadKinds = ["Deployment", "StatefulSet", "DaemonSet", "Rollout"];
 const pod = ["spec", "template", "spec"];
 
 /** `isOwnFlag` tells the product's container from sidecars where its image has another name. */
-export function workloadsIn(documents: readonly ConfigurationDocument[], isOwnFlag: RegExp): Workload[] {
+export function workloadsIn(documents: readonly ConfigurationDocument[], isOwnFlag: RegExp): KubernetesWorkload[] {
   return documents.flatMap((document) => {
     const kind = lookUp(document, "kind");
     if (kind === undefined || !workloadKinds.includes(kind.value ?? "")) return [];
-    const flagsOf = (container: Entry[]) => flagsIn([...under(container, ["command"]), ...under(container, ["args"])]);
+    const flagsOf = (container: ConfigEntry[]) =>
+      flagsIn([...under(container, ["command"]), ...under(container, ["args"])]);
     const container = [...childrenOf(document, [...pod, "containers"]).values()].find(
       (one) => one.some(imageOf) || flagsOf(one).some(({ name }) => isOwnFlag.test(name)),
     );
@@ -45,25 +46,25 @@ export function workloadsIn(documents: readonly ConfigurationDocument[], isOwnFl
   });
 }
 
-function autoscaledMinimum(documents: readonly ConfigurationDocument[], name: string): Entry | undefined {
+function autoscaledMinimum(documents: readonly ConfigurationDocument[], name: string): ConfigEntry | undefined {
   const isScaler = (one: ConfigurationDocument) => /Autoscaler|ScaledObject/.test(kindOf(one) ?? "");
   const scaler =
     documents.find((one) => isScaler(one) && lookUp(one, "spec.scaleTargetRef.name")?.value === name) ?? [];
   return lookUp(scaler, "spec.minReplicas") ?? lookUp(scaler, "spec.minReplicaCount");
 }
 
-export function scheduledZone(spec: readonly Entry[]): string | undefined {
+export function scheduledZone(spec: readonly ConfigEntry[]): string | undefined {
   return lookUp(spec, "nodeSelector.topology.kubernetes.io/zone")?.value ?? undefined;
 }
 
 /** A variable from a Secret or a field stays a placeholder, so that its default is not mistaken for its value. */
-export function environmentIn(entries: readonly Entry[], list: readonly string[]): Map<string, string> {
+export function environmentIn(entries: readonly ConfigEntry[], list: readonly string[]): Map<string, string> {
   const variables = [...childrenOf(entries, list).values()];
   return new Map(variables.map((one) => [lookUp(one, "name")?.value ?? "", lookUp(one, "value")?.value ?? "{{ … }}"]));
 }
 
 /** The flags in a list of arguments, a shell command, or a chart's mapping of flags. Each is named `-flag`. */
-export function flagsIn(entries: readonly Entry[]): Entry[] {
+export function flagsIn(entries: readonly ConfigEntry[]): ConfigEntry[] {
   const words = entries.flatMap((entry) => {
     const { path, value } = entry;
     if (path.length > 0 && !isIndex(path[0])) return [{ entry, word: `-${path.join(".")}=${value ?? "true"}` }];
@@ -94,7 +95,7 @@ function unquoted(word: string): string {
 export function chartValues(
   documents: readonly ConfigurationDocument[],
   isComponent: (key: string) => boolean,
-): Entry[] {
+): ConfigEntry[] {
   const chartKey =
     /^(?:replicas|zoneAwareReplication|extraArgs|extraEnv|extraConfig|autoscaling|kedaAutoscaling|gossipEncryption)$/;
   return documents.flatMap((document) => {

@@ -11,9 +11,9 @@ import {
   visit,
 } from "yaml";
 import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
-import { type Entry, entryAt } from "./entry.ts";
+import { type ConfigEntry, entryAt } from "./entry.ts";
 
-export interface YamlEntry extends Entry {
+export interface YamlEntry extends ConfigEntry {
   /** A literal block, whose lines are lines of the file. */
   readonly isBlock?: boolean;
 }

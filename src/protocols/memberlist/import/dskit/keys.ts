@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../../configuration.ts";
 import type { ConfigurationDocument } from "../documents.ts";
-import { type Entry, snakeCase } from "../entry.ts";
+import { type ConfigEntry, snakeCase } from "../entry.ts";
 import type { Findings } from "../findings.ts";
 import { dskitProgram } from "../programs.ts";
 import type { Setting } from "../settings.ts";
@@ -28,7 +28,7 @@ const spellings: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Empty unless the entry or flag is about gossip. */
-export function settingOf(entry: Entry): Setting[] {
+export function settingOf(entry: ConfigEntry): Setting[] {
   if (entry.value === null) return [];
   const name = snakeCase(entry.name.replace(/^-/, ""));
   for (const [pattern, key] of spellings) {
@@ -40,18 +40,19 @@ export function settingOf(entry: Entry): Setting[] {
 
 /** The settings that all processes share, the strongest last. */
 export function sharedSettings(documents: readonly ConfigurationDocument[], findings: Findings): Setting[] {
-  const isConfiguration = ({ path }: Entry) => !path.some((step) => /^(?:extraArgs|metadata|selector)$/.test(step));
+  const isConfiguration = ({ path }: ConfigEntry) =>
+    !path.some((step) => /^(?:extraArgs|metadata|selector)$/.test(step));
   const layers = documents.map((document) => document.filter(isConfiguration).flatMap(settingOf));
   refuseRivals(layers);
   const settings = layers.flat().sort((a, b) => rankOf(a) - rankOf(b));
   if (!settings.some(({ path }) => path.includes("memberlistConfig"))) return settings;
-  const isExtra = ({ path }: Entry) => path.includes("extraMemberlistConfig");
+  const isExtra = ({ path }: ConfigEntry) => path.includes("extraMemberlistConfig");
   for (const extra of settings.filter(isExtra)) findings.skip(extra, "Loki's chart ignores it beside memberlistConfig");
   return settings.filter((setting) => !isExtra(setting));
 }
 
 /** Charts merge `structuredConfig` over their own keys, and those over the base configuration. */
-function rankOf({ path }: Entry): number {
+function rankOf({ path }: ConfigEntry): number {
   if (path.includes("structuredConfig")) return 3;
   if (path.includes("memberlistConfig")) return 2;
   return path.includes("config") ? 0 : 1;

@@ -1,9 +1,9 @@
 import { isBridgeGroup } from "../../zones.ts";
-import { childrenOf, type Entry, formatPlace, lookUp, snakeCase, under } from "../entry.ts";
+import { type ConfigEntry, childrenOf, formatPlace, lookUp, snakeCase, under } from "../entry.ts";
 import type { Findings } from "../findings.ts";
 import { defaultZones } from "../reading.ts";
 import { booleanOf, expanded, isUnknown, wholeNumberOf } from "../values.ts";
-import { environmentIn, flagsIn, scheduledZone, type Workload } from "../workloads.ts";
+import { environmentIn, flagsIn, type KubernetesWorkload, scheduledZone } from "../workloads.ts";
 import { type DskitProduct, ringsOf } from "./products.ts";
 
 /** The pods of one component. */
@@ -16,18 +16,22 @@ export interface Pods {
   readonly source: string;
   /** The zones that the files spread it over. */
   readonly zones: readonly string[];
-  readonly flags: readonly Entry[];
+  readonly flags: readonly ConfigEntry[];
   readonly environment: ReadonlyMap<string, string>;
 }
 
-export function podsOfManifests(workloads: readonly Workload[], product: DskitProduct, findings: Findings): Pods[] {
-  const flagOf = ({ flags, environment }: Workload, pattern: RegExp) => {
+export function podsOfManifests(
+  workloads: readonly KubernetesWorkload[],
+  product: DskitProduct,
+  findings: Findings,
+): Pods[] {
+  const flagOf = ({ flags, environment }: KubernetesWorkload, pattern: RegExp) => {
     const flag = flags.findLast(({ name }) => pattern.test(name));
     const known = flag && { ...flag, value: expanded(flag.value ?? "", environment) };
     return known && !isUnknown(known) ? findings.use(known).value : undefined;
   };
   // The chart gives this name to pods that are in no particular zone.
-  const statedZone = (workload: Workload) =>
+  const statedZone = (workload: KubernetesWorkload) =>
     flagOf(workload, /availability-zone$/)?.replace(/^zone-default$/, "") || undefined;
   // Not all workloads of a zone need to be pinned to it, but they must agree on its name.
   const pinned = new Map(
@@ -61,7 +65,7 @@ export function podsOfManifests(workloads: readonly Workload[], product: DskitPr
 }
 
 /** One for each component that the values mention. */
-export function podsOfChart(values: readonly Entry[], product: DskitProduct, findings: Findings): Pods[] {
+export function podsOfChart(values: readonly ConfigEntry[], product: DskitProduct, findings: Findings): Pods[] {
   const components = childrenOf(values, []);
   // The charts of single binaries count their pods at the top.
   const single = lookUp(values, "replicas");
@@ -92,12 +96,12 @@ export function podsOfChart(values: readonly Entry[], product: DskitProduct, fin
   });
 }
 
-function isOn(entries: readonly Entry[], dotted: string, byDefault: boolean): boolean {
+function isOn(entries: readonly ConfigEntry[], dotted: string, byDefault: boolean): boolean {
   const entry = lookUp(entries, dotted);
   return entry === undefined || isUnknown(entry) ? byDefault : booleanOf(entry);
 }
 
-function replicasOf(component: readonly Entry[]): Entry | undefined {
+function replicasOf(component: readonly ConfigEntry[]): ConfigEntry | undefined {
   const minimum = (scaler: string, key: string) =>
     isOn(component, `${scaler}.enabled`, false) ? lookUp(component, `${scaler}.${key}`) : undefined;
   return (
@@ -107,7 +111,7 @@ function replicasOf(component: readonly Entry[]): Entry | undefined {
   );
 }
 
-function countOf(replicas: Entry | undefined, findings: Findings): number | null {
+function countOf(replicas: ConfigEntry | undefined, findings: Findings): number | null {
   if (replicas === undefined) return null;
   const entry = { ...replicas, value: expanded(replicas.value ?? "", new Map()) };
   if (isUnknown(entry)) {
@@ -118,7 +122,12 @@ function countOf(replicas: Entry | undefined, findings: Findings): number | null
   return wholeNumberOf(findings.use(entry));
 }
 
-function isDeployed(name: string, own: readonly Entry[], values: readonly Entry[], product: DskitProduct): boolean {
+function isDeployed(
+  name: string,
+  own: readonly ConfigEntry[],
+  values: readonly ConfigEntry[],
+  product: DskitProduct,
+): boolean {
   if (name === "ruler_querier") return isOn(values, "ruler.remoteEvaluationDedicatedQueryPath", false);
   const mode =
     name === "single_binary"
@@ -131,11 +140,11 @@ function isDeployed(name: string, own: readonly Entry[], values: readonly Entry[
 }
 
 /** Loki has two charts, and only the one with `deploymentMode` has zones. */
-function isZonalByDefault(name: string, values: readonly Entry[], product: DskitProduct): boolean {
+function isZonalByDefault(name: string, values: readonly ConfigEntry[], product: DskitProduct): boolean {
   return product.zonal?.includes(name) ?? (name === "ingester" && lookUp(values, "deploymentMode") !== undefined);
 }
 
-function zonesOf(component: readonly Entry[], byDefault: boolean): string[] {
+function zonesOf(component: readonly ConfigEntry[], byDefault: boolean): string[] {
   const replication = under(component, ["zoneAwareReplication"]);
   if (!isOn(replication, "enabled", byDefault)) return [];
   // A later file replaces a list as a whole.

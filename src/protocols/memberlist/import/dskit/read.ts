@@ -3,11 +3,11 @@ import { sumBy } from "../../../../kernel/sum.ts";
 import type { DeployedGroup, Deployment, ReadSetting } from "../../../configuration.ts";
 import { routingDefaults } from "../../options.ts";
 import { isBridgeGroup } from "../../zones.ts";
-import { type Entry, snakeCase, under } from "../entry.ts";
+import { type ConfigEntry, snakeCase, under } from "../entry.ts";
 import type { Findings } from "../findings.ts";
 import { dskitProgram } from "../programs.ts";
 import { assumedZones, defaultNodes, defaultSeeds, defaultZones, type Reading, type ReadProduct } from "../reading.ts";
-import { readOptions, Settings } from "../settings.ts";
+import { readConfiguredOptions, Settings } from "../settings.ts";
 import { chartValues, environmentIn, flagsIn, workloadsIn } from "../workloads.ts";
 import { settingOf, sharedSettings } from "./keys.ts";
 import { type Pods, podsOfChart, podsOfManifests } from "./pods.ts";
@@ -35,7 +35,7 @@ export function readDskit(bare: DskitProduct, reading: Reading): ReadProduct {
     const environment = new Map([...environmentIn(values, ["global", "extraEnv"]), ...one.environment]);
     return { ...one, settings: new Settings([...shared, ...one.flags.flatMap(settingOf)], environment, findings) };
   });
-  const settings = readOptions(dskitProgram, processes, findings);
+  const settings = readConfiguredOptions(dskitProgram, processes, findings);
   const deployment = deploymentOf(processes, product, settings, findings);
   const isUnbridged =
     isSet(settings, "zoneAwareRouting", "false") && !deployment.groups.some(({ name }) => isBridgeGroup(name));
@@ -72,7 +72,7 @@ function isSet(settings: readonly ReadSetting[], name: string, off: string): boo
 /** Values rest on their chart's base configuration, unless they replace it. */
 function withChart(
   product: DskitProduct,
-  values: readonly Entry[],
+  values: readonly ConfigEntry[],
   hasPods: boolean,
   findings: Findings,
 ): DskitProduct {
