@@ -177,6 +177,10 @@ test.each(["index.ts", "node/app/public.ts"])("every function that %s exports ha
   expect(comments.filter(({ comment }) => !/@example|@deprecated/.test(comment)).map(({ name }) => name)).toEqual([]);
 });
 
+test("no comment hides a merge conflict, which the compiler would not notice", () => {
+  expect(files.filter(({ text }) => /^[<>]{7} /m.test(text)).map(({ file }) => file)).toEqual([]);
+});
+
 describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
     const loaded = loadedBy("runner/simulation-worker.ts");

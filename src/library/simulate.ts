@@ -66,15 +66,11 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  * scenario and seed.
  *
  * @throws RangeError when `seed` is not a whole number from 0 to 4294967295; an Error that names node and time when the
-<<<<<<< HEAD
- * application throws.
+ * application throws at its start or in a timer, or an assertion fails in a callback. Other errors in callbacks are
+ * counted in `app.errors`.
  * @example
  * const run = simulate(loadScenario("my.yaml"), { seed: 7 });
  * console.log(run.metrics["bytes.total"]);
-=======
- * application throws at its start or in a timer, or an assertion fails in a callback. Other errors in callbacks are
- * counted in `app.errors`.
->>>>>>> 3873a5db (measure: count an application's unhandled errors, and fail on them)
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const { seed = assertDefined(given.seeds[0]) } = options;
