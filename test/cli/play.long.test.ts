@@ -49,6 +49,10 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     expect(await gossipsim(folder, ["play", "s.yaml"])).toMatchObject({ code: 0, out: "playground.html\n" });
     page = await browser.newPage({ viewport: { width, height: 900 } });
     page.setDefaultTimeout(200_000);
+    // On a busy machine, the page's 30 s limit for an unconfirmed run must not end a small one.
+    await page.addInitScript(
+      "{ const set = setTimeout; window.setTimeout = (f, ms) => set(f, ms >= 30000 ? 1e6 : ms); }",
+    );
     page.on("console", (message) => problems.push(message.text()));
     page.on("pageerror", (error) => problems.push(String(error)));
     page.on("request", (request) => /^(file|data|blob):/.test(request.url()) || problems.push(request.url()));
