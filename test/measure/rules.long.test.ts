@@ -191,7 +191,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
         expect(Math.abs(steady.bytesPerSecond / bytesIn(10 * seconds).steady.bytesPerSecond - 1)).toBeLessThan(0.15);
       },
       name === "consul" ? 3 : 15,
-      name === "consul" ? 1 : 2,
+      isCockroach || isModule ? 2 : 1,
     );
     expect(compared).toBeGreaterThan(0);
   });

@@ -84,6 +84,11 @@ test.each([
     { workload: [use, { ...update, from: 4, ttl: "1 ms" }] },
     { workload: [use, { ...update, from: 4, ttl: "1 s" }] },
   ],
+  [
+    "`protocol.joinRetryInterval`",
+    { protocol: { preset: "consul-lan" } },
+    { protocol: { preset: "consul-lan", joinRetryInterval: "1 s" } },
+  ],
   ["`measure.deadline`", { measure: { deadline: "1 ms" } }, { measure: { deadline: "3 s" } }],
   [
     "Serf allows 512 B",

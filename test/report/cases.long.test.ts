@@ -164,7 +164,9 @@ describe("compare", () => {
   });
 
   test("answers in about ten lines, and counts an overlay as one setting", async () => {
-    const { text } = await said("compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu]");
+    const { text } = await said(
+      "compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu] --set-both network.sites.within=",
+    );
     expect(text).toContain("cluster.overlay: not fixed → random graph of degree 4");
     expect(text.split("\n").filter(Boolean).length).toBeLessThanOrEqual(14);
   });

@@ -9,6 +9,8 @@ export interface CheckedScenario {
   readonly name: string;
   /** As the user named it. */
   readonly file: string;
+  /** Its protocol, policy and overlay. */
+  readonly subject?: string;
   /** The seeds that were run. */
   readonly seeds: readonly number[];
   /** In the order of the scenario's `expect`. */

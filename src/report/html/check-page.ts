@@ -52,7 +52,7 @@ function entry(row: OverviewRow, id: string, recording: Recording, commandOf: Co
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}">
 <summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${hasDeliveredLess(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
-${details(checked, id, recording, commandOf)}
+${checked.subject === undefined ? null : html`<p class="note">${checked.subject}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
 }
 

@@ -36,7 +36,7 @@ export function evidentObstacle(run: Measurements, scenario: ReportedScenario): 
   const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, lateStart, overload, noSentinel];
   const obstacles: readonly Obstacle[] = isCockroachRun(run)
     ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, splitOverlay]
-    : [lastingSplit, lossyPaths, lateStart, overload];
+    : [lastingSplit, lossyPaths, lateStart, overload, failedJoins];
   for (const obstacle of obstacles) {
     const found = obstacle(run, scenario);
     if (found !== null) return found;
@@ -47,6 +47,14 @@ export function evidentObstacle(run: Measurements, scenario: ReportedScenario): 
 /** Whether nothing is overdue, and membership was still changing when the run ended. */
 function isStillSpreading({ membership: { series }, dissemination, endTime }: Measurements): boolean {
   return dissemination.incomplete === 0 && endTime - (series.at(-2)?.time ?? 0) < standstill;
+}
+
+/** memberlist's nodes whose seeds were not up, and whose next attempt comes after the end. */
+function failedJoins(run: Measurements, { protocol }: ReportedScenario) {
+  const count = run.protocol?.counters.find(({ name }) => name === "failedJoins")?.value ?? 0;
+  const retry = "options" in protocol ? Number(protocol.options.joinRetryInterval) : Number.NaN;
+  if (count === 0 || run.membership.time !== null || !(retry === 0 || retry >= run.endTime)) return null;
+  return `${countOf(count, "join")} reached no seed, with no retry before the end (\`protocol.joinRetryInterval\`)`;
 }
 
 function lastingSplit(run: Measurements, scenario: ReportedScenario) {
@@ -212,8 +220,7 @@ function splitOverlay(run: Measurements, scenario: ReportedScenario) {
   if (parts <= 1) return null;
   const what = `at the end the connections form ${parts} separate parts, after ${countOf(connections.failed, "failed dial")}`;
   const { join, start, overlay } = scenario.cluster;
-  if (run.policy !== undefined)
-    return `${what}; the policy has not joined them (\`peers\`, \`bootstraps\`)`;
+  if (run.policy !== undefined) return `${what}; the policy has not joined them (\`peers\`, \`bootstraps\`)`;
   if (connections.failed > 0 && start.listen === "at-start")
     return `${what}; nodes dial peers that have not started, unless ${startTogether} is set`;
   const mayBeApart = overlay === undefined && join.kind === "random";

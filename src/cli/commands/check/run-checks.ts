@@ -6,6 +6,7 @@ import { gateRecord } from "../../../report/check/threshold/gate.ts";
 import { nextSeeds, sensitivityOf } from "../../../report/check/threshold/sensitivity.ts";
 import { recordOf } from "../../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report, type Run } from "../../../report/run/report.ts";
+import { formatSubject } from "../../../report/subject.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
@@ -121,6 +122,7 @@ async function judged(
       : await locateDivergence(comparison, { before: original, after: scenario }, simulator);
   const checked: CheckedScenario = {
     ...{ name, file, seeds, current, comparison, divergence },
+    subject: formatSubject([scenario]),
     failed: report.failed ?? [],
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),
