@@ -56,7 +56,7 @@ export function formatEffect(effect: FaultEffect, names: Names): string {
     case "clock":
       return `clock of ${nodes(effect.nodes)} ${formatSkew(effect.offset, effect.drift)}`;
     case "linkDown":
-      return `${effect.only ? "UDP blocked" : "link down"} ${formatLinks(effect.reach, names)}`;
+      return `${effect.only ? "UDP outage" : "link down"} ${formatLinks(effect.reach, names)}`;
     case "degrade":
       return `degradation ${formatLinks(effect.reach, names)}: ${formatDegradation(effect)}`;
     default:

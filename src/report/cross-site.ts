@@ -1,4 +1,5 @@
 import { formatBytes, formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
+import type { Measurements } from "../measure/measurements.ts";
 
 /** What cloud providers bill: all bytes that leave a site, headers and acknowledgements included. */
 export const crossSiteMetric = "steady.crossSiteWirePerSecond";
@@ -22,4 +23,9 @@ export function formatMonthlyBill(bytesPerSecond: number, { network: { pricePerG
 
 export function formatBill(bytesPerSecond: number, scenario: BilledScenario): string {
   return `${formatBytes(bytesPerSecond)}/s on the wire: ${formatMonthlyBill(bytesPerSecond, scenario)}`;
+}
+
+/** Follows a bill that extrapolates a month from a provisional rate. */
+export function doubtAbout(runs: readonly { readonly measurements: Measurements }[]): string {
+  return runs.some(({ measurements }) => measurements.bytes.unsteady) ? " (not steady)" : "";
 }

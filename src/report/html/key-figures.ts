@@ -1,7 +1,7 @@
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
-import { crossSiteMetric, formatMonthlyBill } from "../cross-site.ts";
+import { crossSiteMetric, doubtAbout, formatMonthlyBill } from "../cross-site.ts";
 import { absentMetric } from "../format.ts";
 import { crossSiteRate } from "../run/bill.ts";
 import { formatTypical } from "../run/key-metrics.ts";
@@ -47,6 +47,6 @@ export function keyFigures(report: Report): Markup {
 function billFigure(report: Report): Markup {
   const rate = crossSiteRate(report);
   if (rate === null) return html``;
-  const bill = formatMonthlyBill(rate, report.scenario);
+  const bill = formatMonthlyBill(rate, report.scenario) + doubtAbout(report.runs);
   return html`<div><dt>Across sites, on the wire</dt><dd><strong>${formatTypical(report, crossSiteMetric)}</strong> ${bill}</dd></div>\n`;
 }

@@ -1,4 +1,4 @@
-import { crossSiteMetric, formatBill, spansSites } from "../cross-site.ts";
+import { crossSiteMetric, doubtAbout, formatBill, spansSites } from "../cross-site.ts";
 import type { Report } from "./report.ts";
 
 /** Wire bytes per second between sites, in the median seed. Null with one site, or without a steady rate. */
@@ -11,6 +11,6 @@ export function crossSiteRate({ scenario, runs, replications }: Report): number 
 /** The summary's row on traffic between sites, if there is any to report. */
 export function billRows(report: Report): (readonly [label: string, text: string])[] {
   const rate = crossSiteRate(report);
-  const doubt = report.runs.some(({ measurements }) => measurements.bytes.unsteady) ? " (not steady)" : "";
+  const doubt = doubtAbout(report.runs);
   return rate === null ? [] : [["across sites", formatBill(rate, report.scenario) + doubt]];
 }

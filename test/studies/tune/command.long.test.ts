@@ -239,10 +239,10 @@ describe("tune", () => {
   });
 
   test.each([
-    ["dskit", "mimir.yaml"],
-    ["consul-lan", "consul.hcl"],
-  ])("import reads the lines for %s back to the same settings", async (preset, file) => {
-    const block = `protocol: { preset: ${preset}, gossipNodes: 2, retransmitMult: 8 }\ntune: { protocol.gossipInterval: [62.5 ms], protocol.retransmitMult: [1] }`;
+    ["dskit", "config.yaml", 26],
+    ["consul-lan", "consul.hcl", 14],
+  ])("import reads the lines for %s back to the same settings", async (preset, file, nameSize) => {
+    const block = `protocol: { preset: ${preset}, nameSize: ${nameSize} B, joinRetryInterval: 1 s, gossipNodes: 2, retransmitMult: 8 }\ntune: { protocol.gossipInterval: [62.5 ms], protocol.retransmitMult: [1] }`;
     const folder = folderWith({ "s.yaml": tiny.replace(/stop.*\n/, "") + block });
     const { recommended } = await tuned(folder, ...least);
     writeFileSync(join(folder, file), recommended[0].configuration.lines.join("\n"));
