@@ -5,6 +5,7 @@ import { formatChange } from "../../src/report/check/headline.ts";
 import { convergencePicture } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
+import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { formatWarnings, sideBySide } from "../../src/report/compare/sides.ts";
 import { recordOf } from "../../src/report/run/record.ts";
@@ -106,4 +107,24 @@ describe("a comparison", () => {
       "better: payload bytes -50 %, mainly infos",
     );
   });
+});
+
+test("one more stray miss than the other side is no loss, but many more are, and so is any against none", () => {
+  const missing = (count: number) => [
+    {
+      metrics: {
+        "dissemination.published": 500,
+        "dissemination.incomplete": count,
+        "dissemination.delivered": 1 - count / 30_000,
+      },
+    },
+  ];
+  const isLoss = ([a, b]) => deliveryGapOf(missing(a), missing(b))?.isLoss ?? false;
+  expect(
+    [
+      [2, 1],
+      [20, 1],
+      [1, 0],
+    ].map(isLoss),
+  ).toEqual([false, true, true]);
 });

@@ -70,8 +70,15 @@ function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
     return isRecorded ? null : { isLoss: true, words: "a smaller share of its versions reached every node" };
   }
   const [is, was] = [meanOf(runs, "dissemination.delivered") ?? 0, meanOf(others, "dissemination.delivered") ?? 1];
+  if (was < 1 && is > 0.99 && differByChance(runs, others)) return null;
   const against = was < 1 ? ` (delivery ratio ${formatShare(is)} against ${formatShare(was)})` : "";
   return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${words}${against}` };
+}
+
+/** Gossip misses a node now and then. Counts of such rare events differ by up to twice the root of their sum. */
+function differByChance(runs: Delivery, others: Delivery): boolean {
+  const [a = 0, b = 0] = [runs, others].map((side) => (meanOf(side, "dissemination.incomplete") ?? 0) * runs.length);
+  return a - b <= 2 * Math.sqrt(a + b);
 }
 
 function lostMembers(runs: Delivery, others: Delivery): DeliveryGap | null {
