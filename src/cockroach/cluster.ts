@@ -93,7 +93,7 @@ export class CockroachCluster implements AppWorld {
   /** Null while messages travel as records. */
   readonly #codecs: Readonly<Record<Dialect, Codec>> | null;
   readonly #compressedLength: ((payload: unknown) => number) | null;
-  /** Library nodes describe themselves once they have joined. */
+  /** Library nodes describe themselves once they have joined, and close each connection with its stream. */
   readonly #isLibrary: boolean;
   readonly #app: AppCode | undefined;
   readonly #createNode: Outside["createNode"];
@@ -161,6 +161,7 @@ export class CockroachCluster implements AppWorld {
     const machine = this.machine(host.id);
     const { id, place, isMember } = machine;
     const software = this.#softwareOf(id);
+    machine.endpoint.reusesConnections = !this.#isLibrary;
     const round = new JoinRound(this.#joinAddresses(machine));
     const node: CockroachNode = this.#createNode(host, {
       nodeId: isMember ? id : 0,

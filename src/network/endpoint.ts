@@ -55,6 +55,8 @@ export class Endpoint implements AttachedHost {
   receiver: DatagramReceiver | null = null;
   /** The process is suspended: the machine receives data, but the process does not read it. */
   isPaused = false;
+  /** Whether the gRPC connections that it dials outlive their streams, as CockroachDB's do. */
+  reusesConnections = true;
   readonly #connect: (from: Endpoint, to: Endpoint) => HostedConnection;
   /** One for each live connection: mostly so few that an index would be slower. */
   #sockets = noSockets;

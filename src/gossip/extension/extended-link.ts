@@ -54,8 +54,12 @@ export class ExtendedLink implements Neighbour, Loops {
     return this.#owner.dialled;
   }
 
+  get isSending(): boolean {
+    return !this.#backlog.isEmpty;
+  }
+
   get isTransferring(): boolean {
-    return !this.#backlog.isEmpty || this.#peersFlag === flags.moreFollows;
+    return this.isSending || this.#peersFlag === flags.moreFollows;
   }
 
   get busySince(): number {

@@ -22,6 +22,8 @@ export interface Neighbour {
   readonly responseTime: number;
   /** The highest stamp of this node that the peer has reported. */
   readonly confirmed: Stamp;
+  /** Whether this node has parts of a split delta left to send. */
+  readonly isSending: boolean;
   /** Whether parts of a split delta are still to come, in either direction. */
   readonly isTransferring: boolean;
   /** Since when it has been transferring, or waiting for the receipt of its last part; infinite if it is not. */

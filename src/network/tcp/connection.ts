@@ -38,7 +38,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   get isShared(): boolean {
-    return true;
+    return this.dialer.reusesConnections;
   }
 
   get isUp(): boolean {
@@ -87,6 +87,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   streamEnded(stream: Stream): void {
     const place = this.#streams.indexOf(stream);
     if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
+    if (!this.dialer.reusesConnections) for (const side of [0, 1] as const) this.fail(side, "closed");
   }
 
   get writeQuota(): number {
