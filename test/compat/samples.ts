@@ -39,6 +39,9 @@ export async function storeAll(folder: string): Promise<Map<string, Buffer>> {
   await output(folder, "sweep sizes.yaml --no-charts --no-html --quiet");
   await output(folder, "verify crash.yaml --record verify.json");
   await output(folder, "tune tuned.yaml --no-charts --quiet");
+  // A few runs show the journal's shape.
+  const journal = join(folder, "reports/tuned-tune.journal");
+  writeFileSync(journal, `${readFileSync(journal, "utf8").split("\n", 3).join("\n")}\n`);
   new AddressFile(join(folder, "addresses.json")).write(["127.0.0.1:7946"]);
   const paths = [
     ...["reports/tuned-tune.journal", "addresses.json"],

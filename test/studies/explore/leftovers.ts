@@ -80,7 +80,7 @@ export function expectNothingGoesOn(world: RandomWorld): void {
 
 /** Bytes that a world holds in addition after some thousands of messages more, in the steady state after its faults. */
 export async function growthOf(world: RandomWorld, probes: readonly Probe[] = []): Promise<number> {
-  const { scheduler } = begin(prolonged(world), { seed: 1, wire: world.wire, probes });
+  const { scheduler } = begin(driverOf(prolonged(world)), { seed: 1, wire: world.wire, probes });
   const end = endOf(world);
   scheduler.run(end + 5 * minute);
   const before = await usedHeap();
