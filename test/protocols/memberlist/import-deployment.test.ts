@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../../src/library/scenarios.ts";
 import { readMemberlistConfiguration } from "../../../src/protocols/memberlist/import/read.ts";
+import { isConfiguration } from "../../../src/protocols/memberlist/import/recognise.ts";
 import { nearestName } from "../../../src/scenario/nearest-name.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
@@ -33,8 +34,13 @@ test.each([
   ["Loki", "schema_config: {}\ningester: { lifecycler: { ring: { kvstore: { consul: { host: a } } } } }"],
   ["Mimir", "blocks_storage: { backend: s3 }\ncompactor: { data_dir: /data }"],
   ["Cortex", "blocks_storage: { backend: s3 }\ningester: { lifecycler: { num_tokens: 64 } }"],
+  ["Consul", "global:\n  name: consul"],
+  ["Consul", "server = true"],
+  ["Loki", "write:\n  replicas: 6"],
   ["Consul", 'datacenter = "north"'],
-])("recognizes %s without any gossip setting", (program, text) => expect(read(text).program).toBe(program));
+])("recognizes %s without any gossip setting", (program, text) =>
+  expect([isConfiguration(text), read(text).program]).toEqual([true, program]),
+);
 
 test.each([
   ["values over the chart's defaults", values, {}, ["4 ingester 512/15", "1 querier"]],

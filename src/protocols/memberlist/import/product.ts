@@ -52,7 +52,7 @@ export function chooseProduct(
 function productsIn(entries: readonly ConfigEntry[]): Map<ProductName | "dskit", ConfigEntry> {
   const found = new Map<ProductName | "dskit", ConfigEntry>();
   for (const entry of entries) {
-    const product = sectionOf(entry) ?? imageOf(entry) ?? (consulKey.test(entry.name) ? "consul" : undefined);
+    const product = sectionOf(entry) ?? imageOf(entry) ?? (isOfConsul(entry) ? "consul" : undefined);
     if (product !== undefined && !found.has(product)) found.set(product, entry);
   }
   if (found.size > Number(found.has("consul"))) return found;
@@ -60,6 +60,10 @@ function productsIn(entries: readonly ConfigEntry[]): Map<ProductName | "dskit",
   const [product = "dskit", mark = /\bmemberlist\b/] = marks.find(([, ...patterns]) => patterns.every(first)) ?? [];
   const entry = first(mark);
   return entry === undefined ? found : found.set(product, entry);
+}
+
+function isOfConsul({ name, value }: ConfigEntry): boolean {
+  return consulKey.test(name) || /^(?:global\.name=consul|server=(?:true|false))$/.test(`${name}=${value}`);
 }
 
 /** A chart's own section, a subchart, or a file in a ConfigMap. */

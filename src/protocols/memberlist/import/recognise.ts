@@ -5,7 +5,7 @@ export type ProductName = (typeof productNames)[number];
 const keys = [
   ...productNames.map((name) => `${name}(?:-distributed|\\.ya?ml)?`),
   "memberlist|memberlistConfig|extraMemberlistConfig|structuredConfig|deploymentMode|singleBinary",
-  "ingester|distributor|store_gateway|blocks_storage|schema_config|metrics_generator",
+  "ingester|distributor|store_gateway|blocks_storage|schema_config|metrics_generator|limits_config|auth_enabled|multitenancy_enabled",
   "gossip_[lw]an|gossipEncryption|retry_join|retry_interval|reconnect_timeout|bootstrap_expect|bootstrapExpect|encrypt|data_dir",
 ].join("|");
 
@@ -14,6 +14,7 @@ const signs = [
   // CockroachDB's localities have data centres too, but not at the start of a line.
   /^\{?[ \t]*"?datacenter"?[ \t]*(?:= *"|:)/m,
   /^storage:\s+trace:|-memberlist\.[a-z]|\b(?:grafana|cortexproject|hashicorp)\/(?:mimir|loki|tempo|cortex|consul)(?![\w/-])/m,
+  /^ +name: "?consul"?\s*$|^server *= *(?:true|false)|^write:\s+(?:\{ *)?replicas:/m,
 ];
 
 /** A quick look for a key, flag or image that only these products have. */
