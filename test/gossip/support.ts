@@ -97,7 +97,7 @@ export function makeStore(
     deletesOnGet: old,
     ownMayBeDistant: old,
     ratchetsClock: !old,
-    dice: made,
+    rng: made,
     observer: null,
   });
   return made;

@@ -76,7 +76,7 @@ network: { sites: { latency: 1 ms } }
   });
   const { code, out } = await gossipsim(folder, ["run", "my.yaml", "--real", "--no-html", "--no-charts"]);
   expect(code).toBe(0);
-  expect(out).toMatch(/^my: 3 nodes, seed 1, .* of real time over gRPC$/m);
+  expect(out).toMatch(/^my: 3 nodes, seed 1, .* of real time over gRPC; cockroach-2.1/m);
   expect(out).toContain("on average the process was late by");
   const report = JSON.parse(readFileSync(join(folder, "reports/my/report.json"), "utf8"));
   expect(report.runs[0].real).toEqual({

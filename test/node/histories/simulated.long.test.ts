@@ -14,3 +14,17 @@ test("random histories meet expect.invariants, with every message encoded", { ti
   const property = fc.property(histories, (history) => void expect(problemsOf(history, true)).toEqual([]));
   fc.assert(property, { numRuns: Math.ceil(count / 25) });
 });
+
+test("a value that was adopted during a partition of hours does not return to the side that replaced it", () => {
+  const writes = [
+    { at: 58, node: 2, key: "e", ttl: null },
+    { at: 226, node: 4, key: "e", ttl: 10 },
+  ];
+  const faults = [
+    { kind: "partition", at: 211, span: 224, node: 0, side: 91 },
+    { kind: "stop", at: 199, span: 116, node: 2 },
+  ];
+  expect(
+    problemsOf({ nodes: 7, seed: 3, variant: "hours", seeds: 1, lateStart: 204, writes, faults } as never),
+  ).toEqual([]);
+});

@@ -7,11 +7,10 @@ import { isProtocolKey, quoted } from "../keys.ts";
 import { limits } from "../limits.ts";
 import type { Platform } from "../platform.ts";
 import { latest, timeBetween } from "../time.ts";
+import { encodeProvenance, type Provenance, parseProvenance, provenanceKey } from "./provenance.ts";
 
 /** A version of a key. Without data it is a tombstone. */
 export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
-
-export type Provenance = Pick<Info, "key" | "nodeId" | "originStamp">;
 
 /** The longest time to live of a tombstone. Only legacy members drop it then; others wait for a checkpoint. */
 const longestTombstone: Duration = hour;
@@ -31,8 +30,6 @@ export class Replica {
   /** Upper bounds of the application's live values. */
   #bytes = 0;
   #keys = 0;
-  /** The infos that this node has adopted, as they were first published, and the time that it gave them. */
-  readonly #adopted = new Map<string, { readonly original: Provenance; readonly time: Stamp }>();
 
   constructor(platform: Platform) {
     this.#platform = platform;
@@ -103,21 +100,21 @@ export class Replica {
    * made after that.
    */
   republish(info: Info): void {
+    if (this.stored(info.key)?.value.time !== info.value.time) return;
     // Not 1, which would tie with a retraction of the original.
     const time = later(info.value.time, 2);
-    this.#adopted.set(info.key, { original: this.originalOf(info), time });
+    const { gossip, timing } = this.#platform;
+    const outlivesTombstones = timeBetween(this.#platform.wallTime(), info.ttlStamp) > longestTombstone;
+    if (outlivesTombstones && !info.isEmpty && !isProtocolKey(info.key) && gossip.store.size < limits.keys)
+      this.write(provenanceKey(info.key), encodeProvenance({ ...this.originalOf(info), time }), timing.failureTimeout);
     this.#put(info.key, { value: { bytes: info.value.bytes, time }, ttlStamp: info.ttlStamp });
   }
 
-  /** The info as it was before this node adopted it. */
+  /** The info as it was before any node adopted it. */
   originalOf({ key, nodeId, originStamp, value }: Info): Provenance {
-    const adopted = this.#adopted.get(key);
-    return adopted?.time === value.time ? adopted.original : { key, nodeId, originStamp };
-  }
-
-  evict(infos: readonly Info[]): void {
-    this.#platform.gossip.store.evict(infos);
-    for (const [key, { time }] of this.#adopted) if (this.stored(key)?.value.time !== time) this.#adopted.delete(key);
+    const stored = this.stored(provenanceKey(key));
+    const known = stored && parseProvenance(stored.value.bytes);
+    return known?.key === key && known.time === value.time ? known : { key, nodeId, originStamp, time: value.time };
   }
 
   /** Publishes what was written so far, and from now on at once. What `first` writes goes ahead of it. */

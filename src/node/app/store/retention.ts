@@ -2,7 +2,15 @@ import type { InfoRecord } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
 import { never } from "../../../gossip/stamp.ts";
 import { hasData, valueData } from "../../../gossip/wire/checksum.ts";
-import { checkpointPrefix, isProtocolKey, memberPrefix, resendPrefix, rollCallKey, suspectPrefix } from "../keys.ts";
+import {
+  checkpointPrefix,
+  isProtocolKey,
+  memberPrefix,
+  provenancePrefix,
+  resendPrefix,
+  rollCallKey,
+  suspectPrefix,
+} from "../keys.ts";
 import { parseMemberRecord } from "../member-record.ts";
 import { isOfApplication } from "../values.ts";
 
@@ -16,7 +24,7 @@ export function isRetained(info: InfoRecord): boolean {
   return text === sentinelKey || isShared(info);
 }
 
-const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPrefix];
+const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPrefix, provenancePrefix];
 
 /** Whether an info belongs to the whole cluster, so that any node may publish it again. CockroachDB's never do. */
 export function isShared({ key, value, ttlStamp }: InfoRecord): boolean {

@@ -3,11 +3,11 @@ import { sentinelKey } from "../../../gossip/keys.ts";
 import { later, never, type Stamp, unset } from "../../../gossip/stamp.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import { type Duration, hour, minute } from "../../../kernel/time.ts";
-import { checkpointPrefix, idAfter, memberPrefix, rollCallKey } from "../keys.ts";
+import { checkpointPrefix, idAfter, memberPrefix, provenancePrefix, rollCallKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
 import { earliest, latest, stampOfUnixTime, timeBetween } from "../time.ts";
 import { type Checkpoint, encodeCheckpoint, keyHash, parseCheckpoint } from "./checkpoint.ts";
-import type { Provenance } from "./replica.ts";
+import { type Provenance, parseProvenance } from "./provenance.ts";
 import { isRetained, isShared } from "./retention.ts";
 
 /** Tombstones are kept for at least this long, unless they exceed the budget. */
@@ -49,7 +49,7 @@ export class Tombstones {
     } else {
       const left = info.isEmpty ? 0 : Math.max(0, timeBetween(platform.wallTime(), ttlStamp));
       this.#deaths.set(key, platform.elapsed() + left);
-      if (!this.#isOfMember(info)) this.#arrivedWeight += weightOf(info);
+      if (!this.#isInUse(info)) this.#arrivedWeight += weightOf(info);
       if (this.#arrivedWeight > budget / 2) this.#reviewSoon();
     }
     if (key.startsWith(checkpointPrefix)) this.#adopt(info);
@@ -69,7 +69,8 @@ export class Tombstones {
 
   /** A new tombstone also reaches the nodes that got the value from this one. */
   #removeIfStale(info: Info): void {
-    if (info.isEmpty || !isShared(info.record) || !isDiscardable(info) || this.#isDead(info)) return;
+    if (info.isEmpty || !isShared(info.record) || !isDiscardable(info) || this.#isDead(info) || this.#isInUse(info))
+      return;
     const { replica } = this.#parts;
     const original = replica.originalOf(info);
     for (const checkpoint of this.#checkpoints.values())
@@ -77,11 +78,11 @@ export class Tombstones {
   }
 
   #evict(): void {
-    const { platform, replica } = this.#parts;
+    const { platform } = this.#parts;
     const checkpoints = [...this.#checkpoints.values()];
     const gone = this.#dead().filter((info) => checkpoints.some((checkpoint) => rulesOut(checkpoint, info)));
     for (const { key } of gone) this.#deaths.delete(key);
-    replica.evict(gone);
+    platform.gossip.store.evict(gone);
     platform.gossip.forgetUnusedIds();
   }
 
@@ -134,10 +135,13 @@ export class Tombstones {
   }
 
   #isDead(info: Info): boolean {
-    return (info.isEmpty || info.isExpired(this.#parts.platform.wallTime())) && !this.#isOfMember(info);
+    return (info.isEmpty || info.isExpired(this.#parts.platform.wallTime())) && !this.#isInUse(info);
   }
 
-  #isOfMember({ key }: Info): boolean {
+  /** These outlive their expiry for as long as what they describe is there. */
+  #isInUse({ key, value }: Info): boolean {
+    const adopted = key.startsWith(provenancePrefix) ? parseProvenance(value.bytes) : null;
+    if (adopted !== null) return this.#parts.replica.stored(adopted.key)?.value.time === adopted.time;
     const id = idAfter(memberPrefix, key);
     return id !== null && this.#parts.roster.has(id);
   }
@@ -147,7 +151,7 @@ function isDiscardable({ key, record }: Info): boolean {
   return key !== sentinelKey && key !== rollCallKey && isRetained(record);
 }
 
-function rulesOut({ covered, keys }: Checkpoint, { key, nodeId, originStamp }: Provenance): boolean {
+function rulesOut({ covered, keys }: Checkpoint, { key, nodeId, originStamp }: Info | Provenance): boolean {
   return originStamp <= (covered.get(nodeId) ?? unset) && !keys.has(keyHash(key));
 }
 
