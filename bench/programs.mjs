@@ -77,7 +77,7 @@ function simulated({ file, options, publishFrom }, nodes, latency, seed) {
     seed,
     duration: `${seconds} s`,
     protocol: { program: join(folder, file), options, membership: publishFrom === undefined },
-    cluster: { nodes, join: [1], start: { within: "1 s", order: "ids" } },
+    cluster: { nodes, join: "first", start: { within: "1 s" } },
     network: { sites: { latency } },
     workload: publishFrom ? [{ key: "news", size: "1 KiB", from: 1, at: `${publishFrom} s`, every: "1 s" }] : [],
   };

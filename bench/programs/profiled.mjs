@@ -16,8 +16,8 @@ export default async function start(host) {
 }
 
 /**
- * Time in Node.js itself belongs to whoever called it, but for the microtasks that it runs. Loading modules counts as
- * the simulator's; garbage collection is left out.
+ * Time in Node.js itself belongs to whoever called it, except for the program's microtasks and signatures, which the
+ * simulator only passes on. Loading modules counts as the simulator's; garbage collection is left out.
  *
  * @param {import("node:inspector").Profiler.Profile} profile
  */
@@ -25,7 +25,7 @@ function shareOf({ nodes }) {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const hits = { simulator: 0, program: 0, neither: 0 };
   const visit = ({ callFrame: { url }, hitCount, children = [] }, caller) => {
-    const isProgram = /node_modules|^wasm|task_queues/.test(url);
+    const isProgram = /node_modules|^wasm|task_queues|crypto\/sig/.test(url);
     const owner = /dist\/bundle|sucrase/.test(url) ? "simulator" : isProgram ? "program" : caller;
     hits[owner] += hitCount;
     for (const id of children) visit(byId.get(id), owner);

@@ -1,4 +1,4 @@
-import { cpSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { namedBlocks, run } from "./support.ts";
@@ -16,9 +16,10 @@ export function describePrograms(project: string): void {
       cpSync(join(project, "node_modules/gossipsim/examples/gossipsub"), example, { recursive: true });
       const npm = (...args: string[]) => run(example, "npm", args);
       expect(await npm("ci", "--ignore-scripts", "--prefer-offline", "--no-audit")).toMatchObject({ code: 0 });
-      const small = ["--", "--set", "cluster.nodes=6", "--set", "duration=9s"];
-      expect(await npm("run", "record", ...small)).toMatchObject({ code: 0 });
-      const larger = await npm("test", ...small, "--set", "protocol.options.D=6");
+      const file = join(example, "gossipsub.yaml");
+      writeFileSync(file, readFileSync(file, "utf8").replace("duration: 15 s", "duration: 9 s"));
+      expect(await npm("run", "record")).toMatchObject({ code: 0 });
+      const larger = await npm("test", "--", "--set", "protocol.options.D=6");
       expect(larger).toMatchObject({ code: 1, out: expect.stringMatching(/bytes.*\+\d+/) });
     });
   });

@@ -120,11 +120,10 @@ function details(measurements: Measurements): string[] {
     "## Bytes by component",
     byComponent(measurements),
     "## Bytes by kind of message",
-    byKind(bytes),
+    byKind(bytes, measurements.protocol?.isOpaque),
     "## Bytes on the wire",
     onTheWire(measurements),
-    "## Infos by key",
-    byKey(bytes),
+    ...(measurements.protocol?.isOpaque ? [] : ["## Infos by key", byKey(bytes)]),
     "## Dissemination by key",
     disseminationTable(dissemination),
     ...(isCockroachRun(measurements) ? ["## Connections", connectionTable(measurements)] : counters(measurements)),
@@ -185,12 +184,18 @@ function counters({ protocol }: Measurements): string[] {
     : ["## The protocol's counters", markdownTable("lrl", ["counter", "value", "name"], rows)];
 }
 
-function byKind({ total, byKind }: BytesMeasurement): string {
+function byKind({ total, byKind }: BytesMeasurement, isOpaque = false): string {
   const rows = Object.entries(byKind).map(([name, { messages, infos, bytes }]) => ({
     name,
     counts: [messages, infos],
     bytes,
   }));
+  if (isOpaque)
+    return sumTable(
+      ["kind", "messages"],
+      rows.map((row) => ({ ...row, counts: row.counts.slice(0, 1) })),
+      total,
+    );
   return sumTable(["kind", "messages", "infos"], rows, total);
 }
 

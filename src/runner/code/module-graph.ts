@@ -6,6 +6,7 @@ import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
 import { type CompiledFile, compileFile } from "./compile.ts";
+import { requiredExport } from "./rewrite.ts";
 
 /** Values that stand in for the global ones of these names. */
 export type Globals = Readonly<Record<string, unknown>>;
@@ -127,7 +128,10 @@ export class ModuleGraph {
 
   #exportsOf(evaluation: Evaluation, specifier: string, importer: string, isImport: boolean): unknown {
     const file = this.#resolve(specifier, importer, isImport);
-    if (file !== null) return this.#load(evaluation, file).exports;
+    if (file !== null) {
+      const { exports } = this.#load(evaluation, file);
+      return !isImport && Object.hasOwn(Object(exports), requiredExport) ? Object(exports)[requiredExport] : exports;
+    }
     if (specifier === "gossipsim/gossip") return gossipModule;
     const shared = createRequire(importer)(specifier);
     if (this.#packages === undefined || !/^(?:node:)?module$/.test(specifier)) return shared;

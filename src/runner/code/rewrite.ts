@@ -15,6 +15,9 @@ export function isTypeScriptFile(file: string): boolean {
   return /\.[cm]?ts$/.test(file);
 }
 
+/** Stands for the export called "module.exports", which `require` returns. sucrase cannot parse a name in quotes. */
+export const requiredExport = "__requiredExport";
+
 /** Marks the source's own `require` and `exports`, which a module may declare, while sucrase adds others. */
 const mask = "_0wn_";
 
@@ -24,10 +27,9 @@ export function rewriteModule(file: string, source: string): string {
   const isTypeScript = isTypeScriptFile(file);
   try {
     // TypeScript's `import a = require(…)` is syntax, and must stay.
-    const masked = renameImportKeywords(source, isTypeScript).replace(
-      /\bexports\b|\brequire\b(?<!\bimport \w+ = require)/g,
-      `$&${mask}`,
-    );
+    const masked = renameImportKeywords(source, isTypeScript)
+      .replace(/(?<=\bas\s*)(["'])module\.exports\1(?=\s*[,}])/, ` ${requiredExport}`)
+      .replace(/\bexports\b|\brequire\b(?<!\bimport \w+ = require)/g, `$&${mask}`);
     return transform(masked, {
       transforms: isTypeScript ? ["typescript", "imports"] : ["imports"],
       disableESTransforms: true,

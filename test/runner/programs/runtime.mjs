@@ -48,7 +48,8 @@ test("each life has its own modules, however they are loaded", async () => {
       "node_modules/modern/package.json": '{ "type": "module", "exports": { "import": "./a.js" } }',
       "node_modules/modern/a.js":
         "let n = await new Promise((r) => setTimeout(r, 5, 0)); export const next = () => ++n;",
-      "node_modules/old/index.js": `try { require("./fast.node"); } catch {} var n = 010; exports.__esModule = true; exports.default = () => ++n; exports.later = async () => (await import("modern")).next();`,
+      "node_modules/old/index.js": `try { require("./fast.node"); } catch {} var n = 07 + require("./one.mjs"); exports.__esModule = true; exports.default = () => ++n; exports.later = async () => (await import("modern")).next();`,
+      "node_modules/old/one.mjs": 'const one = 1; export { one as "module.exports" };',
       "node_modules/old/fast.node": "",
     },
   );
