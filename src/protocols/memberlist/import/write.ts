@@ -37,6 +37,8 @@ export function writeMemberlistConfiguration({
       : program === dskitProgram
         ? inYaml(settings)
         : inHcl(settings, preset.replace("consul-", "gossip_"));
+  if (program === dskitProgram && options.zoneAwareRouting)
+    lines.push("# also give each pod its instance_availability_zone, and the bridges `role: bridge`");
   const note = `${program === undefined ? "//" : "#"} not set here: ${lacking.join(", ")}`;
   return { program: program?.name ?? "memberlist.Config (Go)", lines: lacking.length === 0 ? lines : [...lines, note] };
 }
