@@ -13,9 +13,6 @@ export interface ProtobufType<Read, Written> {
  *
  * @example
  * node.addInfo("load:1", { requests: 300 }, { codec: protobufCodec(root.lookupType("Load")) });
- *
- * @example
- * node.addInfo("load", { requests: 7 }, { codec: protobufCodec(root.lookupType("Load")) });
  */
 export function protobufCodec<Read, Written = Read>(type: ProtobufType<Read, Written>): ValueCodec<Read, Written> {
   return {
