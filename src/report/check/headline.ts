@@ -119,7 +119,7 @@ function formatSum(name: string, total: Change, parts: readonly Change[]): Telli
   const [most] = parts;
   const mainly =
     most !== undefined && assertDefined(amounts[0]) * 2 > all
-      ? `, mainly ${most.metric.name.replace(/^\w+\./, "")}`
+      ? `, mainly ${most.metric.name.replace(/^(?:protocol\.)?\w+\./, "")}`
       : "";
   return { direction: total.direction, words: `${name} ${formatAmount(total)}${mainly}` };
 }

@@ -48,7 +48,11 @@ export function attribute({ changes }: Comparison): Attribution[] {
     },
     { area: "overlay", total: null, parts: under("connections.", "overlay.", "hops.").sort(byShare), keys: [] },
   ];
-  return areas.filter(({ parts }) => parts.length > 0);
+  // A program's payload has no known components, so it is told apart by transport.
+  const transports = named(["protocol.bytes.tcp", "protocol.bytes.udp"]).sort(byAmount);
+  return areas
+    .map((one) => (one.area === "bytes" && one.parts.length === 0 ? { ...one, parts: transports } : one))
+    .filter(({ parts }) => parts.length > 0);
 }
 
 function byAmount(a: Change, b: Change): number {
