@@ -28,3 +28,20 @@ test("a value that was adopted during a partition of hours does not return to th
     problemsOf({ nodes: 7, seed: 3, variant: "hours", seeds: 1, lateStart: 204, writes, faults } as never),
   ).toEqual([]);
 });
+
+test("a node that wakes after hours does not remove a checkpoint that it has not seen", () => {
+  const writes = [
+    { at: 31, node: 3, key: "a", ttl: 10 },
+    { at: 176, node: 4, key: "d", ttl: 1, size: 140_000 },
+    { at: 196, node: 3, key: "b", ttl: null },
+    { at: 240, node: 4, key: "b", ttl: 10 },
+  ];
+  const faults = [
+    { kind: "pause", at: 218, span: 242, node: 5 },
+    { kind: "clock", at: 121, span: 17, node: 4, offset: 30 },
+    { kind: "gone", at: 226, span: 29, node: 3 },
+  ];
+  expect(
+    problemsOf({ nodes: 6, seed: 157, variant: "hours", seeds: 2, lateStart: 162, writes, faults } as never),
+  ).toEqual([]);
+});

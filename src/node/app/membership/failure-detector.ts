@@ -64,8 +64,9 @@ export class FailureDetector {
     const wasVisit = now - since < Math.min(tick, second) && replica.stored(memberKey(id))?.hops !== 1;
     if (id === 0 || wasVisit || platform.isGuest()) return;
     timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
-      if (extension.isLinked(id) || roster.get(id) === undefined || roster.isLegacy(id) || this.#isSuspected(id))
-        return;
+      // A newer link may lead to another process with that id, which is waiting for this suspicion.
+      const isLinked = [...extension.links].some((link) => link.peerId === id && link.since <= now);
+      if (isLinked || roster.get(id) === undefined || roster.isLegacy(id) || this.#isSuspected(id)) return;
       replica.write(suspectKey(id), new Uint8Array(), failureTimeout, this.#timeOf(memberKey(id)));
       timers.after(tick, () => this.#isSuspected(id) && this.#dial(id));
     });

@@ -3,7 +3,7 @@ import { IdCollisionError } from "../collision-error.ts";
 import { memberKey } from "../keys.ts";
 import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
-import { timeBetween } from "../time.ts";
+import { timeBetween, unixTimeOf } from "../time.ts";
 
 interface Rival extends MemberRecord {
   /** The time of the record by which it was first seen. */
@@ -35,17 +35,17 @@ export class IdGuard {
     if (owner !== null) this.#collided(new IdCollisionError(platform.id, owner, true));
     const seen = this.#look();
     if (owner !== null || seen === null) return owner === null;
-    const { rival, hasRenewed } = seen;
+    const { rival, hasRenewed, time } = seen;
     const now = platform.elapsed();
     if (!isChallenged) rival.unchallengedAt = now;
     const beats = rival.foundedAt === null || roster.needsHeartbeats;
     // Nobody has missed it for as long as any failure takes to show.
-    const isUnmissed = !beats && rival.unchallengedAt - rival.seenAt > 1.25 * failureTimeout;
-    if (hasRenewed || isUnmissed || extension.isLinked(platform.id)) {
+    const isUnmissed = !beats && rival.unchallengedAt - rival.seenAt > 2 * failureTimeout;
+    if ((hasRenewed && unixTimeOf(time) > roster.self.startedAt) || isUnmissed || extension.isLinked(platform.id)) {
       this.#collided(new IdCollisionError(platform.id, rival.address, true));
       return false;
     }
-    return beats ? timeBetween(rival.time, platform.wallTime()) > 1.5 * heartbeat : now - rival.unchallengedAt > tick;
+    return beats ? timeBetween(time, platform.wallTime()) > 1.5 * heartbeat : now - rival.unchallengedAt > tick;
   }
 
   /** Another process's record has replaced this node's. `renew` answers it, and a live rival will do the same. */
@@ -60,7 +60,7 @@ export class IdGuard {
     this.#collided(new IdCollisionError(self.id, address, stops));
   }
 
-  #look(): { readonly rival: Rival; readonly hasRenewed: boolean } | null {
+  #look(): { readonly rival: Rival; readonly time: Stamp; readonly hasRenewed: boolean } | null {
     const { platform, replica } = this.#parts;
     const value = replica.stored(memberKey(platform.id))?.value;
     const record = value === undefined ? null : parseMemberRecord(value.bytes);
@@ -68,6 +68,6 @@ export class IdGuard {
     const now = platform.elapsed();
     if (this.#rival?.address !== record.address || this.#rival.startedAt !== record.startedAt)
       this.#rival = { ...record, time: value.time, seenAt: now, unchallengedAt: now, isReported: false };
-    return { rival: this.#rival, hasRenewed: value.time > this.#rival.time };
+    return { rival: this.#rival, time: value.time, hasRenewed: value.time > this.#rival.time };
   }
 }

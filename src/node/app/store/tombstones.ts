@@ -114,7 +114,11 @@ export class Tombstones {
     };
     const own = `${checkpointPrefix}${platform.id}:${roster.self.startedAt}`;
     replica.write(own, encodeCheckpoint(checkpoint), 0);
-    for (const key of this.#checkpoints.keys()) if (key !== own) replica.remove(key);
+    // Only the versions that it includes: the other side of a partition may have later ones.
+    for (const key of this.#checkpoints.keys()) {
+      const included = key === own ? undefined : replica.stored(key);
+      if (included !== undefined) replica.retract(included);
+    }
   }
 
   #coverage(dead: readonly Info[], until: Stamp): Map<number, Stamp> {
