@@ -32,8 +32,11 @@ function inNameOf<Result>(caller: string, place: RegExp, read: () => Result): Re
   try {
     return read();
   } catch (error) {
-    if (error instanceof ScenarioError)
+    if (error instanceof ScenarioError) {
       error.message = `${caller}: ${error.lines.map((line) => line.replace(place, "")).join("; ")}`;
+      // The reader's own frames would crowd out the line of the test.
+      Error.captureStackTrace(error, inNameOf);
+    }
     throw error;
   }
 }

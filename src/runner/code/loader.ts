@@ -69,14 +69,16 @@ function describedError(
   return `${typeof source === "string" ? source : lineIn(source, error)}: ${moment}${kind}${message}`;
 }
 
-/** The innermost line of the module in the stack; failing that, its entry and the innermost line of a package. */
+/** The innermost line of the module in the stack, or else its entry, and the line of the package that threw. */
 function lineIn({ folder, files }: ModuleCode, { stack = "" }: Error): string {
   const names = files.map(({ path }) => resolvePath(folder, path));
+  let inPackage = "";
   for (const frame of stack.split("\n")) {
     const [, head = "", line] = /^(.*?):(\d+)(?::\d+\)?)?$/.exec(frame) ?? [];
     const name = names.find((own) => head === own || head.endsWith(` ${own}`) || head.endsWith(`(${own}`));
-    if (name !== undefined) return `${name}:${line}`;
+    if (name !== undefined) return `${name}:${line}${inPackage}`;
+    const [, file] = /^ +at .*node_modules[\\/](.*)/.exec(head) ?? [];
+    if (file !== undefined && !/^(?:gossipsim|piscina)\b/.test(file)) inPackage ||= ` (in ${file}:${line})`;
   }
-  const [, inPackage] = /^ +at .*node_modules[\\/](?!gossipsim\b|piscina\b)(.*?:\d+)/m.exec(stack) ?? [];
-  return inPackage === undefined ? String(names[0]) : `${names[0]} (in ${inPackage})`;
+  return `${names[0]}${inPackage}`;
 }

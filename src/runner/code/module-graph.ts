@@ -56,9 +56,9 @@ export class ModuleGraph {
     return this.#load({ modules: {}, globals }, this.#entry).exports;
   }
 
-  /** Evaluates the entry with the thread's own globals, and allows top-level `await`. */
-  async evaluateAsync(): Promise<{ readonly exports: unknown }> {
-    const evaluation = { modules: {}, globals: {} };
+  /** Like `evaluate`, but allows top-level `await`. */
+  async evaluateAsync(globals: Globals): Promise<{ readonly exports: unknown }> {
+    const evaluation = { modules: {}, globals };
     await this.#awaitImports(evaluation, this.#entry);
     return this.#load(evaluation, this.#entry);
   }

@@ -30,18 +30,29 @@ export function rewriteModule(file: string, source: string): string {
     const masked = renameImportKeywords(source, isTypeScript)
       .replace(/(?<=\bas\s*)(["'])module\.exports\1(?=\s*[,}])/, ` ${requiredExport}`)
       .replace(/\bexports\b|\brequire\b(?<!\bimport \w+ = require)/g, `$&${mask}`);
-    return transform(masked, {
+    const rewritten = transform(masked, {
       transforms: isTypeScript ? ["typescript", "imports"] : ["imports"],
       disableESTransforms: true,
     })
       .code.replace(/\brequire\b(?<!\bimport \w+ = require)/g, () => "import$static")
       .replace(/\bexports\b(?<!\bmodule\.exports)/g, () => "import$exports")
       .replaceAll(mask, "");
+    return hoistExportedFunctions(source, rewritten);
   } catch (cause) {
     const { message, loc } = cause as Error & { loc?: { line: number; column: number } };
     const error = new SyntaxError(message.replace(/ \(\d+:\d+\)$/, ""), { cause });
     throw Object.assign(error, { stack: `${error}\n    at ${file}:${loc?.line ?? 1}:${loc?.column ?? 1}` });
   }
+}
+
+/** In a cycle of imports, a module's functions can be called before its body has run. */
+function hoistExportedFunctions(source: string, rewritten: string): string {
+  const assignments = [...source.matchAll(/\bexport (default )?(?:async )?function[\s*]+([\w$]+)\s*[(<]/g)]
+    // What the rewriting has left alone is in a string or a comment.
+    .filter(([declaration]) => !rewritten.includes(declaration))
+    .map(([, isDefault, name]) => `import$exports.${isDefault ? "default" : name} = ${name};`)
+    .filter((assignment) => rewritten.includes(assignment));
+  return rewritten.replace(/^"use strict";/, (directive) => directive + assignments.join(""));
 }
 
 export function staticImportsOf(rewritten: string): string[] {

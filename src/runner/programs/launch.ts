@@ -4,9 +4,10 @@ import { MessageChannel, type MessagePort, resourceLimits, Worker } from "node:w
 import type { CallReply } from "../../simulation/system.ts";
 import { outOfMemory } from "../out-of-memory.ts";
 import type { OnProgress, SimulationJob } from "../simulator.ts";
-import type { StepOutcome, Stepper, StepRequest, StepResult } from "../stepping/requests.ts";
+import type { StepOutcome, Stepper, StepResult } from "../stepping/requests.ts";
 import { fromThread } from "../thread-error.ts";
 import type { WorkerTask } from "../worker-task.ts";
+import { cloneForCall, type Parcel, pack, unpack } from "./parcel.ts";
 import type { ProgramMessage, ProgramOrder, ProgramTaskResult, SentCallError } from "./thread-messages.ts";
 
 class ProgramThread {
@@ -70,24 +71,16 @@ export function programStepper(job: SimulationJob): Stepper {
   const posted = new Int32Array(new SharedArrayBuffer(4));
   const thread = new ProgramThread({ job, port: port2, posted });
   return {
-    accept: cloned,
+    accept: (request) => (request.kind === "call" ? cloneForCall(request.method, request) : request),
     async step(requests) {
-      port1.postMessage(requests);
+      port1.postMessage(pack(requests));
       Atomics.add(posted, 0, 1);
       Atomics.notify(posted, 0);
-      const result = await thread.answer<StepResult>();
+      const result = unpack(await thread.answer<Parcel<StepResult>>());
       for (const outcome of result.outcomes.values() as Iterable<StepOutcome | SentCallError>)
         if ("fields" in outcome) Object.assign(outcome.error as Error, outcome.fields);
       return result;
     },
     close: () => void thread.close(),
   };
-}
-
-function cloned(request: StepRequest): StepRequest {
-  try {
-    return structuredClone(request);
-  } catch (cause) {
-    throw new TypeError("a program runs in another thread, so its methods take data, and no functions", { cause });
-  }
 }

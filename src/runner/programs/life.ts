@@ -110,7 +110,7 @@ export class Life {
 
   /** To be called before the program sends these bytes on a socket of this life. */
   sending(to: number, data: Uint8Array): void {
-    if (current !== this) refuseUse(`using a socket of node ${this.host.id}`, "all nodes share globalThis");
+    if (current !== this) refuseUse(`using a socket of node ${this.host.id}`, "all nodes share the built-in modules");
     try {
       this.cluster.onSend?.(to, data);
     } catch (error) {

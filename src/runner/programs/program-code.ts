@@ -12,6 +12,7 @@ import type { SystemProtocol } from "../../simulation/system.ts";
 import { failureIn } from "../code/loader.ts";
 import { ModuleGraph } from "../code/module-graph.ts";
 import { programDeclarations } from "../code/user-code.ts";
+import { globalObjectOf } from "./builtins/global-object.ts";
 import { Life, type ProgramCluster } from "./life.ts";
 import { installedPackages } from "./packages.ts";
 import { PublishedValues } from "./published-values.ts";
@@ -21,8 +22,9 @@ import { RunningProgram } from "./running-program.ts";
 export function programCode(scenario: Scenario, onSend: ProgramCluster["onSend"]): ProtocolCode {
   const module = assertDefined(protocolModuleOf(scenario) ?? undefined);
   const graph = new ModuleGraph(module, installedPackages);
-  const load = async (): Promise<Program> => {
-    const { exports } = await graph.evaluateAsync();
+  const load = async (life: Life): Promise<Program> => {
+    const global = globalObjectOf(life);
+    const { exports } = await graph.evaluateAsync({ global, globalThis: global });
     const program = typeof exports === "function" ? exports : Object(exports).default;
     if (typeof program === "function") return program;
     throw new TypeError("expected a program as the default export: export default async function (host) { … }");
@@ -38,7 +40,7 @@ export function programCode(scenario: Scenario, onSend: ProgramCluster["onSend"]
 function programProtocol(
   shared: Omit<ProgramCluster, "lives">,
   module: ModuleCode,
-  load: () => Promise<Program>,
+  load: (life: Life) => Promise<Program>,
 ): SystemProtocol {
   const { scenario } = shared.run;
   const cluster = { ...shared, lives: new Map<number, Life>() };

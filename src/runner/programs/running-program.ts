@@ -2,6 +2,7 @@ import type { Program, ProgramNode } from "../../protocols/program.ts";
 import type { Item, Node } from "../../protocols/protocol.ts";
 import type { CallReply } from "../../simulation/system.ts";
 import { exitSignal, type Life } from "./life.ts";
+import { cloneForCall } from "./parcel.ts";
 import { type ProgramContext, programHost } from "./program-host.ts";
 import { bytesOfValue } from "./published-values.ts";
 import { type ProgramDatagram, udpPortsOf } from "./sockets/udp-handle.ts";
@@ -15,11 +16,11 @@ export class RunningProgram implements Node {
   /** A test's calls of `publish`, which wait for the simulator to make their items. */
   readonly #chosen: { readonly key: string; readonly data: Buffer; readonly invoke: () => void }[] = [];
 
-  constructor(life: Life, context: ProgramContext, load: () => Promise<Program>) {
+  constructor(life: Life, context: ProgramContext, load: (life: Life) => Promise<Program>) {
     this.life = life;
     this.#context = context;
     life.turn(() => {
-      this.#started = load()
+      this.#started = load(life)
         .then((program) => program(programHost(life, context)))
         .then(Object);
       this.#whenStarted(() => {
@@ -66,7 +67,7 @@ export class RunningProgram implements Node {
     const answer = () =>
       this.#started
         .then((node) => invoke(node, method, values))
-        .then(structuredClone)
+        .then((result) => cloneForCall(method, result))
         .then(reply.resolve, reply.reject);
     const [key, data] = [values[0], bytesOfValue(values[1])];
     if (method === "publish" && typeof key === "string" && data !== null) {

@@ -8,6 +8,7 @@ import { toThread } from "../thread-error.ts";
 import { prepareTask, throttled } from "../worker-task.ts";
 import { virtualizeBuiltins } from "./builtins/install.ts";
 import { deepError } from "./life.ts";
+import { pack, unpack } from "./parcel.ts";
 import { programCode } from "./program-code.ts";
 import type { ProgramMessage, ProgramOrder, ProgramTaskResult, SentCallError } from "./thread-messages.ts";
 
@@ -50,11 +51,11 @@ function serveSteps({ job, port, posted }: Extract<ProgramOrder, { job: unknown 
   const run = new SteppedRun(job);
   for (let served = 0; ; served++) {
     while (Atomics.load(posted, 0) === served) Atomics.wait(posted, 0, served);
-    const { now, outcomes } = run.step(receiveMessageOnPort(port)?.message);
+    const { now, outcomes } = run.step(unpack(receiveMessageOnPort(port)?.message));
     const sent = [...outcomes].map(
       ([id, outcome]) => [id, "error" in outcome ? sendable(outcome.error) : outcome] as const,
     );
-    post({ value: { now, outcomes: new Map(sent) } });
+    post({ value: pack({ now, outcomes: new Map(sent) }) });
   }
 }
 

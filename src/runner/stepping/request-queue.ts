@@ -23,7 +23,18 @@ export class RequestQueue {
     this.#stepper = stepper;
   }
 
-  ask<Value>(request: StepRequest): Promise<Value> {
+  async ask<Value>(request: StepRequest): Promise<Value> {
+    try {
+      return await this.#enqueue(request);
+    } catch (error) {
+      // The error comes from a later step or another thread, so its stack lacks the line of the test that waits.
+      const callers = new Error().stack?.match(/\n +at async .*/g)?.join("") ?? "";
+      if (error instanceof Error && !error.stack?.includes(callers)) Reflect.set(error, "stack", error.stack + callers);
+      throw error;
+    }
+  }
+
+  #enqueue<Value>(request: StepRequest): Promise<Value> {
     return new Promise((resolve, reject) => {
       if (this.#end !== null) throw this.#end.error;
       this.#unsent.set(++this.#lastId, this.#stepper.accept?.(request) ?? request);

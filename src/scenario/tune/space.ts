@@ -8,6 +8,7 @@ import { isWhole, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
 import { effectiveValue } from "../print.ts";
+import { isProgram, writtenOptionsOf } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { remembering, withoutSections } from "../sweep/study.ts";
@@ -111,12 +112,19 @@ interface Field extends TunedField {
   readonly isDeclared: boolean;
 }
 
+function howToVary(scenario: Scenario, { prefix, specs }: TunableOptions): string {
+  const block = (path: string, options: object) =>
+    `a block such as \`tune: { ${path}${Object.keys(options)[0] ?? "fanout"}: [1, 2, 4] }\``;
+  return isProgram(scenario.protocol)
+    ? `list the program's options to try in ${block("protocol.options.", writtenOptionsOf(scenario))}`
+    : `the protocol declares nothing \`tunable\`; add that, or ${block(prefix, specs)}`;
+}
+
 function fieldsOf(tuned: TunedScenario, options: TunableOptions): Field[] {
   const { fields } = tuned.tuning;
   const declared = declaredFields(tuned, options);
   if (fields.length === 0 && declared.length === 0) {
-    const example = `tune: { ${options.prefix}${Object.keys(options.specs)[0] ?? "fanout"}: [1, 2, 4] }`;
-    const problem = `nothing to vary: the protocol declares nothing \`tunable\`; add that, or a block such as \`${example}\``;
+    const problem = `nothing to vary: ${howToVary(tuned.scenario, options)}`;
     throw new ScenarioError({ file: tuned.file, line: 0, column: 0 }, problem);
   }
   if (fields.length === 0) return declared;

@@ -28,6 +28,8 @@ test("the template runs only with permission, and has no metrics that cannot be 
   const [{ metrics }] = JSON.parse(readFileSync(join(folder, "reports/program/report.json"), "utf8")).runs;
   expect(metrics["dissemination.delivered"]).toBe(1);
   expect(Object.keys(metrics).filter((name) => /hops|infos|redundancy/.test(name))).toEqual([]);
+  const { err } = await command(folder, "tune scenario.yaml --allow-code --minimize bytes.wire");
+  expect(err).toContain("tune: { protocol.options.retryMs:");
 });
 
 test("verify finds randomness that changes no length", async () => {

@@ -60,6 +60,46 @@ test("each life has its own modules, however they are loaded", async () => {
   await sim.stop();
 });
 
+test("each life has its own global variables", async () => {
+  const sim = await start(`const key = Symbol.for("pool");
+    export default (host) => {
+      const name = host.id + "." + host.life;
+      if (!(key in globalThis)) Object.defineProperty(globalThis, key, { value: name });
+      global.single ??= name;
+      if (name === "1.1") Object.assign(globalThis, { btoa: () => "own", extra: 1, Reflect, Object });
+      return { read: () => [global[key], single, btoa("a"), typeof extra, Object.keys(global).includes("extra")] };
+    };`);
+  assert.deepEqual(await sim.node(1).read(), ["1.1", "1.1", "own", "number", true]);
+  assert.deepEqual(await sim.node(2).read(), ["2.1", "2.1", "YQ==", "undefined", false]);
+  await sim.restart(1);
+  assert.deepEqual(await sim.node(1).read(), ["1.2", "1.2", "YQ==", "undefined", false]);
+  await sim.stop();
+});
+
+test("calls keep Buffers, and their errors have the line of the test", async () => {
+  const sim = await start("export default () => ({ echo: (value) => value, leak: () => () => {} });");
+  const value = { plain: Uint8Array.of(1), map: new Map([["a", [Buffer.from("b")]]]) };
+  assert.deepEqual(await sim.node(1).echo(value), value);
+  await assert.rejects(async () => await sim.node(1).leak(), {
+    message: /^leak: .*no functions/,
+    stack: /runtime.mjs/,
+  });
+  await sim.stop();
+});
+
+test("a package may have a cycle and an unused TLS socket, and is named when it is refused", async () => {
+  const sim = await start('import { go } from "client";\nexport default () => ({ go: () => go() });', {
+    "node_modules/client/index.js": `import { socket } from "./b.js";
+      export function go() { socket.write("a"); }
+      export function dummy() { return new (require("stream").PassThrough)(); }
+      export class Old {} // export function Old() {}`,
+    "node_modules/client/b.js": `import tls from "tls"; import { dummy } from "./index.js";
+      export const socket = new tls.TLSSocket(dummy());`,
+  });
+  await sim.advance("1 s");
+  await assert.rejects(sim.node(1).go(), /node.mjs:2 \(in client.index.js:2\): node 1 at 1 s: TLS/);
+});
+
 const talker = `import net from "node:net"; import crypto from "node:crypto"; import { once } from "node:events";
   export default (host) => {
     let received = 0;

@@ -5,6 +5,7 @@ import dns from "node:dns";
 import http2 from "node:http2";
 import https from "node:https";
 import { createRequire } from "node:module";
+import { PassThrough } from "node:stream";
 import tls from "node:tls";
 import threads from "node:worker_threads";
 import { UserError } from "../../../kernel/user-error.ts";
@@ -30,6 +31,7 @@ export function virtualizeBuiltins(): void {
     virtualizeFiles();
     virtualizeMachine();
     virtualizeProcess();
+    forbidTls();
     forbidTheRest();
   } catch (error) {
     const cause = `its internals failed the self-test (${Object(error).message})`;
@@ -37,9 +39,18 @@ export function virtualizeBuiltins(): void {
   }
 }
 
-function forbidTheRest(): void {
-  forbid(tls, ["connect", "createServer", "Server", "TLSSocket"], "TLS (tls.*)", "use plain TCP");
+function forbidTls(): void {
+  forbid(tls, ["connect", "createServer", "Server"], "TLS (tls.*)", "use plain TCP");
   forbid(https, ["request", "get", "createServer", "Server"], "TLS (https.*)", "use plain HTTP");
+  // Some HTTP clients, such as got, wrap a dummy stream when they are loaded, only to get at a class of Node.js.
+  const { TLSSocket } = tls;
+  virtualize(tls, "TLSSocket", (_, stream) =>
+    stream instanceof PassThrough ? new TLSSocket(stream) : refuseUse("TLS (tls.TLSSocket)", "use plain TCP"),
+  );
+  forbid(TLSSocket.prototype, ["connect", "write", "end"], "TLS (TLSSocket.*)", "use plain TCP");
+}
+
+function forbidTheRest(): void {
   forbid(http2, ["connect", "createServer", "createSecureServer"], "HTTP/2 (http2.*)");
   forbid(
     children,
@@ -68,7 +79,7 @@ function forbidTheRest(): void {
   for (const name of ["fetch", "WebSocket", "EventSource"].filter((one) => one in globalThis)) {
     Object.defineProperty(globalThis, name, {
       value: function refused() {
-        refuseUse(`the global ${name}`, "use node:http, or a package such as node-fetch or ws");
+        refuseUse(`the global ${name}`, `use the undici package's: globalThis.${name} = undici.${name}`);
       },
       writable: true,
     });
