@@ -1,15 +1,15 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { sum, sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
+import type { LimitsBetween } from "../network/fabric/host-queue.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { hostRates } from "../simulation/network.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { KeyGroups } from "./key-group.ts";
 import { LinkBytes } from "./link-bytes.ts";
 import type { BytesMeasurement } from "./measurements.ts";
 import { NodeSums } from "./node-sums.ts";
 import { summarize, summarizeTally } from "./statistics.ts";
-import { UplinkBacklog } from "./uplinks.ts";
+import { type Waiting, WireBacklog } from "./wire-backlog.ts";
 
 /** The traffic up to a moment. */
 export interface BytesSoFar {
@@ -49,8 +49,8 @@ export function bytesProbe(options: {
   const { scenario, kinds, bin, from: start = 0, to: end = Number.POSITIVE_INFINITY, isOf = () => true } = options;
   const places = scenario.cluster.nodes;
   const nodes = places.length;
-  const rates = places.map((place) => hostRates(scenario, place).up);
-  const uplinks = rates.some(Number.isFinite) ? new UplinkBacklog(rates, bin) : null;
+  const backlog = new WireBacklog(bin);
+  let limitsBetween: LimitsBetween = () => [];
   const byKind = kinds.map((): Counter => ({ messages: 0, bytes: 0, infos: 0 }));
   const groups = new KeyGroups((key) => ({ key, bytes: 0, infos: 0 }));
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
@@ -77,12 +77,17 @@ export function bytesProbe(options: {
   const addWire = (time: Time, from: number, to: number, bytes: number) => {
     const sums = series.at(time - start);
     sums.wire += bytes;
-    if (uplinks !== null && from !== to) uplinks.add(time - start, from, bytes);
-    if (hasSites && sites[from - 1] !== sites[to - 1]) sums.crossSiteWire += bytes;
+    const isCrossSite = hasSites && sites[from - 1] !== sites[to - 1];
+    if (isCrossSite) sums.crossSiteWire += bytes;
+    const limits = limitsBetween(from, to);
+    if (limits.length > 0) backlog.add(time - start, limits, bytes, isCrossSite);
   };
 
   return {
     borrowsMessages: true,
+    networkCreated(limits) {
+      limitsBetween = limits;
+    },
     messageSent(time, node, message, to) {
       const { kind, lengths, length, infoCount } = message;
       const counter = assertDefined(byKind[kinds.indexOf(kind)]);
@@ -127,12 +132,12 @@ export function bytesProbe(options: {
       const length = Math.max(0, Math.min(time, end) - start);
       series.extendTo(length);
       wholeBins = Math.floor(length / bin);
-      const backlogs = uplinks?.finish(length) ?? [];
+      const backlogs = backlog.finish(length);
       postpone(backlogs, (index) => series.at(index * bin));
-      takeOff(wire, backlogs.at(-1) ?? 0);
+      takeOff(wire, backlogs.at(-1)?.wire ?? 0);
     },
     soFar(now) {
-      const moment = { time: now, total: total(), wire: wireTotal() };
+      const moment = { time: now, total: total(), wire: wireTotal() - backlog.waitingAt(now - start).wire };
       moments.push(moment);
       return moment;
     },
@@ -186,14 +191,13 @@ export function bytesProbe(options: {
 }
 
 /** Moves the wire bytes that still wait at the end of a bin into the next one. */
-function postpone(backlogs: readonly number[], binAt: (index: number) => Sums): void {
+function postpone(backlogs: readonly Waiting[], binAt: (index: number) => Sums): void {
   let waiting = { wire: 0, crossSiteWire: 0 };
   for (const [index, backlog] of backlogs.entries()) {
     const sums = binAt(index);
-    const [offered, crossSite] = [sums.wire + waiting.wire, sums.crossSiteWire + waiting.crossSiteWire];
-    waiting = { wire: backlog, crossSiteWire: offered === 0 ? 0 : Math.round((crossSite * backlog) / offered) };
-    sums.wire = offered - backlog;
-    sums.crossSiteWire = crossSite - waiting.crossSiteWire;
+    sums.wire += waiting.wire - backlog.wire;
+    sums.crossSiteWire += waiting.crossSiteWire - backlog.crossSiteWire;
+    waiting = backlog;
   }
 }
 

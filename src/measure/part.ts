@@ -44,7 +44,7 @@ export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
     }) as Required<Probe>[Name];
   };
   for (const name of happenings) show(name);
-  for (const name of ["nodeUp", "nodeDown", "ended"] as const) {
+  for (const name of ["networkCreated", "nodeUp", "nodeDown", "ended"] as const) {
     if (probe[name] !== undefined) shown[name] = probe[name] as never;
   }
   return shown;

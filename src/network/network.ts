@@ -1,7 +1,8 @@
+import { assertDefined } from "../kernel/assert.ts";
 import { type Duration, second } from "../kernel/time.ts";
 import { Endpoint } from "./endpoint.ts";
 import { Fabric, type FabricOptions } from "./fabric/fabric.ts";
-import type { LimitedQueue } from "./fabric/host-queue.ts";
+import type { LimitedQueue, RateLimit } from "./fabric/host-queue.ts";
 import type { Rule, Rules } from "./rules/rules.ts";
 import { Connection } from "./tcp/connection.ts";
 import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
@@ -18,6 +19,8 @@ export interface NetworkOptions extends FabricOptions, TransportParts {
   /** Whether the UDP and IP headers of datagrams cost bytes; by default they do. */
   readonly countsUdpHeaders?: boolean;
 }
+
+const noLimits: readonly RateLimit[] = [];
 
 /** The options for a protocol that uses the operating system's sockets directly, without gRPC. */
 export function plainSockets(counted: Counted): Partial<NetworkOptions> {
@@ -52,6 +55,7 @@ export class Network extends Fabric implements Transport {
   readonly #congestionFrom: Duration;
   readonly #endpoints: Endpoint[] = [];
   readonly #connect: (from: Endpoint, to: Endpoint) => Connection;
+  #hasHostLimits = false;
 
   constructor(options: NetworkOptions) {
     super(options);
@@ -76,6 +80,7 @@ export class Network extends Fabric implements Transport {
   attach(id: number, site: number, rates: { readonly up?: number; readonly down?: number } = {}): Endpoint {
     const endpoint = new Endpoint(this.place(id, site, rates), this.#connect);
     this.#endpoints.push(endpoint);
+    this.#hasHostLimits ||= !endpoint.up.isUnlimited || !endpoint.down.isUnlimited;
     this.udp.attach(endpoint);
     return endpoint;
   }
@@ -92,6 +97,20 @@ export class Network extends Fabric implements Transport {
   /** The run is over: reports to the observer what has left by now. */
   settle(): void {
     for (const endpoint of this.#endpoints) endpoint.settle();
+  }
+
+  /** The limited links that a packet from host to host would pass now. */
+  limitsBetween(from: number, to: number): readonly RateLimit[] {
+    const { links, rules } = this;
+    if (from === to || !(this.#hasHostLimits || links?.hasLimits || rules.limiting.length > 0)) return noLimits;
+    const sender = assertDefined(this.#endpoints[from - 1]);
+    const receiver = assertDefined(this.#endpoints[to - 1]);
+    const limits = links?.hasLimits ? links.limitsBetween(sender.site, receiver.site).slice() : [];
+    if (!sender.up.isUnlimited) limits.push(sender.up);
+    if (!receiver.down.isUnlimited) limits.push(receiver.down);
+    for (const rule of rules.limiting)
+      if (rule.isActive && rule.link.includes(from, to)) limits.push(...rule.queues(from, to));
+    return limits;
   }
 
   limitedQueues(): LimitedQueue[] {

@@ -28,7 +28,7 @@ export function createNetwork(
   );
   const links = linksOf(network);
   scheduleLatencyChanges(network, links, scheduler);
-  return new Network({
+  const created = new Network({
     scheduler,
     random,
     topology: new Topology({ siteCount: sites.length, latency, loopback, jitter: jitterOf(jitter) }),
@@ -51,6 +51,8 @@ export function createNetwork(
     },
     ...changes,
   });
+  trace.networkCreated((from, to) => created.limitsBetween(from, to));
+  return created;
 }
 
 /** Bits per second of a node's host: what its group says, or else the file of the sites, or else `network.host`. */

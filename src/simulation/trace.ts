@@ -1,5 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
-import type { LimitedQueue } from "../network/fabric/host-queue.ts";
+import type { LimitedQueue, LimitsBetween } from "../network/fabric/host-queue.ts";
 import type { MessageParts, PacketContent, PacketLink, TransportComponent, Waypoint } from "../network/observer.ts";
 import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "./faults/fault-effect.ts";
@@ -72,6 +72,8 @@ export interface Probe<Of extends Traced = Traced> {
    * left.
    */
   wireControl?(time: Time, node: number, component: TransportComponent, bytes: number, to: number): void;
+  /** Comes before any traffic, and not at all on a real network. */
+  networkCreated?(limitsBetween: LimitsBetween): void;
   /**
    * Packets left, or arrived: see `PacketObserver`. Acknowledgements that travel alone come as late as with
    * `wireControl`.
@@ -274,6 +276,10 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
 
   leaving(time: Time, node: number): void {
     for (const probe of this.#probes) probe.leaving?.(time, node);
+  }
+
+  networkCreated(limitsBetween: LimitsBetween): void {
+    for (const probe of this.#probes) probe.networkCreated?.(limitsBetween);
   }
 
   queues(time: Time, queues: readonly LimitedQueue[]): void {

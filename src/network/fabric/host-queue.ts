@@ -7,7 +7,7 @@ import { type Duration, second, type Time } from "../../kernel/time.ts";
 export class HostQueue {
   /** Nothing ever waits. */
   readonly isUnlimited: boolean;
-  readonly #bitsPerSecond: number;
+  readonly bitsPerSecond: number;
   #emptyAt: Time = 0;
   /** The latest stretch of work without a pause, and the longest and the sum of those before it. They affect no packet. */
   #busyFrom: Time = 0;
@@ -18,7 +18,7 @@ export class HostQueue {
   /** `bitsPerSecond` may be Infinity. */
   constructor(bitsPerSecond: number) {
     this.isUnlimited = bitsPerSecond === Number.POSITIVE_INFINITY;
-    this.#bitsPerSecond = bitsPerSecond;
+    this.bitsPerSecond = bitsPerSecond;
   }
 
   /** Sends `bytes`, not before `time`; returns when the last bit has left. */
@@ -55,7 +55,7 @@ export class HostQueue {
       busy: this.#busyBefore + latest,
       backlog: Math.max(this.#longestBusy, latest),
       currentBacklog: this.#busyUntil >= now ? latest : 0,
-      queuedBytes: Math.floor((Math.max(0, this.#busyUntil - now) * this.#bitsPerSecond) / (8 * second)),
+      queuedBytes: Math.floor((Math.max(0, this.#busyUntil - now) * this.bitsPerSecond) / (8 * second)),
     };
   }
 
@@ -72,9 +72,15 @@ export class HostQueue {
 
   /** How long it takes to send these bytes. */
   serialization(bytes: number): Duration {
-    return Math.ceil((bytes * 8 * second) / this.#bitsPerSecond);
+    return Math.ceil((bytes * 8 * second) / this.bitsPerSecond);
   }
 }
+
+/** A link's capacity. All traffic over one link gets the same object. */
+export type RateLimit = Pick<HostQueue, "bitsPerSecond">;
+
+/** The limits on the way from host to host, at the time of the call. */
+export type LimitsBetween = (from: number, to: number) => readonly RateLimit[];
 
 export interface QueueLoad {
   readonly busy: Duration;

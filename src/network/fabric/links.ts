@@ -1,7 +1,7 @@
 import { notNull } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { HostQueue, type LimitedQueue } from "./host-queue.ts";
+import { HostQueue, type LimitedQueue, type RateLimit } from "./host-queue.ts";
 import type { Jitter } from "./topology.ts";
 
 /** One direction of a link between two sites. */
@@ -44,6 +44,9 @@ export class Links {
   readonly #links: QueuedLink[];
   readonly #loss: number;
   #route: Route;
+  /** By the two sites, for the current routes. */
+  #limits: (readonly RateLimit[])[][] = [];
+  readonly hasLimits: boolean;
   /** Latencies may change during the run, or routes. */
   readonly hasChangingLatencies: boolean;
   readonly hasChangingRoutes: boolean;
@@ -60,6 +63,7 @@ export class Links {
     hasChangingRoutes?: boolean;
   }) {
     this.#links = options.links.map((link) => ({ ...link, queue: new HostQueue(link.rate) }));
+    this.hasLimits = this.#links.some(({ queue }) => !queue.isUnlimited);
     this.#route = options.route;
     this.#loss = options.loss;
     this.hasChangingLatencies = options.hasChangingLatencies ?? false;
@@ -82,6 +86,12 @@ export class Links {
     return this.#links.map(({ from, to, queue }) => ({ kind: "link", ends: [from, to], queue }));
   }
 
+  limitsBetween(from: number, to: number): readonly RateLimit[] {
+    this.#limits[from] ??= [];
+    this.#limits[from][to] ??= this.way(from, to, null).hops.map(({ queue }) => queue);
+    return this.#limits[from][to];
+  }
+
   get route(): Route {
     return this.#route;
   }
@@ -89,6 +99,7 @@ export class Links {
   /** Changes the routing from now on. */
   setRoute(route: Route): void {
     this.#route = route;
+    this.#limits = [];
     this.routeChanges++;
   }
 

@@ -79,6 +79,8 @@ export class Rule {
  */
 export class Rules {
   readonly #all: Rule[] = [];
+  /** Those that limit a rate, whether active or not. */
+  readonly limiting: Rule[] = [];
   /** The active ones that drop everything: they are asked for each packet. */
   readonly #dropping = new Set<Rule>();
 
@@ -86,6 +88,7 @@ export class Rules {
   add(link: LinkSelector, verdict: Partial<PacketVerdict>): Rule {
     const rule = new Rule(link, { ...pass, ...verdict }, this.#dropping);
     this.#all.push(rule);
+    if (Number.isFinite(rule.verdict.rate)) this.limiting.push(rule);
     return rule;
   }
 

@@ -1,0 +1,103 @@
+import { assertDefined } from "../kernel/assert.ts";
+import { type Duration, second, type Time } from "../kernel/time.ts";
+import type { RateLimit } from "../network/fabric/host-queue.ts";
+
+/** Wire bytes that wait for a link, and those of them that are bound for another site. */
+export interface Waiting {
+  wire: number;
+  crossSiteWire: number;
+}
+
+/** What one link has carried in the current bin. */
+interface Meter extends RateLimit {
+  readonly id: number;
+  carried: number;
+}
+
+/** The bytes that wait for the same links. */
+interface Flow {
+  readonly meters: readonly Meter[];
+  readonly isCrossSite: boolean;
+  bytes: number;
+}
+
+/**
+ * The network reports bytes when a host queues them. This holds them back until every link on their way has room, so
+ * that no bin counts more than a link can carry. It cannot read the network's queues, which acknowledgements bypass.
+ */
+export class WireBacklog {
+  readonly #bin: Duration;
+  readonly #meters = new Map<RateLimit, Meter>();
+  readonly #flows = new Map<string, Flow>();
+  readonly #backlogs: Waiting[] = [];
+
+  constructor(bin: Duration) {
+    this.#bin = bin;
+  }
+
+  add(time: Time, limits: readonly RateLimit[], bytes: number, isCrossSite: boolean): void {
+    this.#advance(time);
+    // An acknowledgement may be reported after its bin has closed. It has waited since, if anything has.
+    for (let index = Math.floor(time / this.#bin); this.#backlogs[index]?.wire; index++)
+      addTo(assertDefined(this.#backlogs[index]), bytes, isCrossSite);
+    const meters = limits.map((limit) => this.#meterOf(limit));
+    const rest = bytes - this.#carry(time, meters, bytes);
+    if (rest === 0) return;
+    const key = `${isCrossSite} ${meters.map(({ id }) => id)}`;
+    const flow = this.#flows.get(key);
+    if (flow === undefined) this.#flows.set(key, { meters, isCrossSite, bytes: rest });
+    else flow.bytes += rest;
+  }
+
+  waitingAt(time: Time): Waiting {
+    this.#advance(time);
+    return this.#drain(time);
+  }
+
+  /** What waits at the end of each bin. The last bin may be cut short. */
+  finish(time: Time): readonly Waiting[] {
+    const last = this.waitingAt(time);
+    return time % this.#bin > 0 ? [...this.#backlogs, last] : this.#backlogs;
+  }
+
+  #meterOf(limit: RateLimit): Meter {
+    let meter = this.#meters.get(limit);
+    if (meter === undefined) {
+      meter = { id: this.#meters.size, bitsPerSecond: limit.bitsPerSecond, carried: 0 };
+      this.#meters.set(limit, meter);
+    }
+    return meter;
+  }
+
+  /** Returns how many of the bytes fit through all these links by `time`. */
+  #carry(time: Time, meters: readonly Meter[], bytes: number): number {
+    const seconds = (time - this.#backlogs.length * this.#bin) / second;
+    let fitting = bytes;
+    for (const { bitsPerSecond, carried } of meters)
+      fitting = Math.min(fitting, Math.max(0, Math.floor((bitsPerSecond * seconds) / 8) - carried));
+    for (const meter of meters) meter.carried += fitting;
+    return fitting;
+  }
+
+  #drain(time: Time): Waiting {
+    const waiting = { wire: 0, crossSiteWire: 0 };
+    for (const [key, flow] of this.#flows) {
+      flow.bytes -= this.#carry(time, flow.meters, flow.bytes);
+      if (flow.bytes === 0) this.#flows.delete(key);
+      addTo(waiting, flow.bytes, flow.isCrossSite);
+    }
+    return waiting;
+  }
+
+  #advance(time: Time): void {
+    for (let end = (this.#backlogs.length + 1) * this.#bin; end <= time; end += this.#bin) {
+      this.#backlogs.push(this.#drain(end));
+      for (const meter of this.#meters.values()) meter.carried = 0;
+    }
+  }
+}
+
+function addTo(waiting: Waiting, bytes: number, isCrossSite: boolean): void {
+  waiting.wire += bytes;
+  if (isCrossSite) waiting.crossSiteWire += bytes;
+}
