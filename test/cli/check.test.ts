@@ -25,7 +25,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^ +scenario +payload .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB of payload\n$/,
+      /^simulated: cockroach-2.1, shipped policy, self-organizing\n +scenario +payload .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB of payload\n$/,
     );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });

@@ -85,3 +85,12 @@ export function hasDetails(checked: CheckedScenario): boolean {
     isRedefined(checked)
   );
 }
+
+/** What was simulated: one line if the scenarios agree, else a line for each subject with its scenarios. */
+export function subjectLines(all: readonly CheckedScenario[]): string[] {
+  const subjects = [...new Set(all.flatMap(({ subject }) => subject ?? []))];
+  return subjects.map((subject) => {
+    const names = all.filter((checked) => checked.subject === subject).map(({ name }) => name);
+    return `simulated: ${subject}${names.length === all.length ? "" : ` (${names.join(", ")})`}`;
+  });
+}

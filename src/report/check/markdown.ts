@@ -4,7 +4,7 @@ import { mostSignificant } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
-import { type CheckedScenario, hasDetails, type Recording } from "./checked.ts";
+import { type CheckedScenario, hasDetails, type Recording, subjectLines } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import {
@@ -69,11 +69,15 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
   const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";
   const sections = detailed.map((row) => section(row, recording, detail)).join("\n\n");
+  const subjects = subjectLines(rows.map(({ checked }) => checked));
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
   return [
     `${markdownMarker}\n### gossipsim check: ${formatStates(rows)}${withheld}`,
     ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
     ...(shown.length === 0 ? [] : [overviewTable(shown)]),
+    ...(subjects.length > 1
+      ? [folded("What was simulated", codeBlock(subjects))]
+      : subjects.map((line) => plain(line))),
     ...(detail.note === null ? [] : [`_Omitted for length: ${detail.note}._`]),
     ...(others.length === 0 ? [] : [folded(`${more}: ${formatStates(others)}`, overviewTable(others))]),
     ...(detailed.length === 0 ? [] : [folded(`Details of ${countOf(detailed.length, "scenario")}`, sections)]),

@@ -2,7 +2,7 @@ import { changeLines } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { alignedTable } from "../text-table.ts";
-import { type CheckedScenario, hasDetails, type Recording, type State } from "./checked.ts";
+import { type CheckedScenario, hasDetails, type Recording, type State, subjectLines } from "./checked.ts";
 import { type ComparisonDetails, type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
@@ -19,7 +19,7 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
   const bandwidth = formatBandwidth(all);
   const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
   const blocks = [
-    table(rows),
+    [...subjectLines(all), ...table(rows)],
     ...shown.map((checked) => section(checked, detailLines(checked, recording, isVerbose))),
     ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
