@@ -19,11 +19,18 @@ export interface AccountDeadlines {
 
 export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "timing">): AccountDeadlines {
   const { deadline } = scenario.measure;
-  if (deadline === undefined) return derivedDeadlines(scenario, timing);
-  return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
+  if (deadline !== undefined) return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
+  const derived = derivedDeadlines(scenario, timing);
+  return { ...derived, delivery: derived.delivery + repairTime(scenario, timing) };
 }
 
-/** What a healthy cluster needs at most, whatever `measure.deadline` asks of it. */
+/** A heartbeat that gossip missed is not lost until the next one, or the protocol's repair, has had its turn. */
+function repairTime({ workload }: Scenario, { repair = 0 }: Timing): Duration {
+  const heartbeat = volumesOf(workload).reduce((longest, { every }) => Math.max(longest, every ?? 0), 0);
+  return roundedUp(Math.min(heartbeat, repair));
+}
+
+/** What a healthy cluster needs at most without repairs, whatever `measure.deadline` asks of it. */
 export function derivedDeadlines(scenario: Scenario, { hops, round, join, detection }: Timing): AccountDeadlines {
   const { network, cluster, host } = scenario;
   const sites = cluster.nodes.map(({ site }) => site);

@@ -41,7 +41,7 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
     sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
     disturbances: volumes.filter(matters).map(({ at, every, phases, ttl }) => {
       if (every === null) return { at, over: at + spread + second + (resends ? ttl : 0) };
-      return { at, over: at + (resends ? spread + (phases > 1 ? every : 0) : 0) };
+      return { at, over: at + (resends ? spread + (phases > 1 && !timing.sendsOnce ? every : 0) : 0) };
     }),
   };
 }

@@ -8,7 +8,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { ConfigurationReader } from "./configuration.ts";
 import type { OptionSpecs, OptionValue } from "./options.ts";
-import type { Timing } from "./timing.ts";
+import type { ClusterLoad, Timing } from "./timing.ts";
 import type { Tunable, TuningContext } from "./tunable.ts";
 
 /** @experimental */
@@ -171,8 +171,8 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly configuration?: ConfigurationReader;
   /** As `Protocol.tunable`, for one scenario. */
   tunable?(context: TuningContext): Tunable;
-  /** Its periods in a cluster of this size, whose workload publishes at so many different moments per second. */
-  timing?(options: Options, cluster: { readonly nodes: number; readonly updateRate: number }): Timing;
+  /** Its periods in a cluster of this size and workload. */
+  timing?(options: Options, cluster: ClusterLoad): Timing;
   /** The defaults of the options that no preset holds, as a scenario would write them. */
   readonly defaults?: Readonly<Record<string, OptionValue>>;
   /** Options that contradict each other. */

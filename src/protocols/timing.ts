@@ -6,6 +6,8 @@ export interface Timing {
   readonly hops: number;
   /** The longest that a node waits before it passes an update on. */
   readonly round: Duration;
+  /** Where the protocol makes up for what its gossip misses: the period in which it does. */
+  readonly repair?: Duration;
   /** How long a node that has just started may take to join. */
   readonly join: Duration;
   /** How long the first node may take to notice that a peer is dead. */
@@ -13,6 +15,15 @@ export interface Timing {
   /** How long after the nodes' start the protocol's traffic becomes regular. */
   readonly warmUp: Duration;
   readonly periodic: readonly PeriodicTraffic[];
+  /** Whether an update is never sent again once it has spread, so that traffic does not grow with what nodes hold. */
+  readonly sendsOnce?: boolean;
+}
+
+/** What a protocol's timing may depend on, apart from its options. */
+export interface ClusterLoad {
+  readonly nodes: number;
+  /** The periodic workload: `count` updates of `size` bytes in each interval, at `phases` different times. */
+  readonly updates: readonly Readonly<Record<"every" | "count" | "size" | "phases", number>>[];
 }
 
 export interface PeriodicTraffic {

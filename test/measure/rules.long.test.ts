@@ -138,6 +138,32 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     );
   });
 
+  test.each(["downlink", "link", "degraded"])("wire bytes stay within a saturated %s, which is named", (kind) => {
+    holds(
+      { kbits: between(8, 15), end: between(12_000, 16_000) },
+      ({ kbits, end, ...size }) => {
+        const rate = `${kbits} kbit/s`;
+        const link = { between: ["a", "b"], rate };
+        const network = {
+          sites: { names: ["a", "b"], latency: "1 ms" },
+          ...{ downlink: { host: { down: rate } }, link: { links: [link] } }[kind],
+        };
+        const faults = kind === "degraded" ? [{ at: "0 s", degrade: link }] : [];
+        const { met, bytes, saturated } = delivered(
+          world(size, { every: "200 ms", size: "400 B" }, { duration: `${end} ms`, network, faults }),
+        );
+        expect([met, saturated[0]?.kind]).toEqual([false, kind]);
+        const [carried, links] =
+          kind === "downlink" ? [bytes.wireRate.max, size.nodes] : [bytes.steady.crossSiteWirePerSecond, 2];
+        expect(carried).toBeLessThanOrEqual(links * kbits * 125);
+        expect(carried).toBeGreaterThan(0.5 * kbits * 125);
+        expect(bytes.perSecond.wire.reduce((a, b) => a + b)).toBe(bytes.wire.total);
+      },
+      5,
+      1,
+    );
+  });
+
   // memberlist stops after a few transmissions, and so misses a node now and then.
   test.runIf(isCockroach || isModule)("a healthy cluster meets it, wherever the run ends", () => {
     const fields = {
@@ -201,4 +227,35 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     const duration = `${steadyDuration(scenarioOf(fields)) / 1e9} s`;
     expect(reportOf({ ...fields, duration }).measurements.bytes.unsteady).toBeUndefined();
   });
+});
+
+test("a dskit heartbeat that gossip missed is under way until the next one is overdue", () => {
+  const account = (seed: number, measure: object) =>
+    reportOf({
+      seed,
+      measure: { from: "60 s", ...measure },
+      duration: "74 s",
+      protocol: { preset: "dskit", compression: false, retransmitMult: 2 },
+      cluster: { nodes: 9, start: { order: "ids" } },
+      workload: [{ key: "k:{node}", from: "all", size: "64 B", at: "5 s", every: "15 s", phase: "random" }],
+    }).measurements.dissemination.account;
+  for (const seed of [1, 2]) {
+    expect(account(seed, { deadline: "3 s" }).missed).toBeGreaterThan(0);
+    expect(account(seed, {}).missed).toBe(0);
+    expect(account(seed, {}).underWay).toBeGreaterThan(0);
+  }
+});
+
+test("a push/pull that is small beside the broadcasts is not waited for", () => {
+  const bytesIn = (duration: string, every: string) =>
+    reportOf({
+      duration,
+      protocol: protocols.memberlist,
+      cluster: { nodes: 10, start: { order: "ids" } },
+      workload: [{ key: "k:{node}", from: "all", size: "100 B", every, phase: "random" }],
+    }).measurements.bytes;
+  const { steady, unsteady } = bytesIn("12 s", "3 s");
+  expect(unsteady).toBeUndefined();
+  expect(steady.wireBytesPerSecond / bytesIn("120 s", "3 s").steady.wireBytesPerSecond).toBeCloseTo(1, 1);
+  expect(bytesIn("25 s", "10 s").unsteady.reason).toContain("push/pull");
 });

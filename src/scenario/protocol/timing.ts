@@ -1,4 +1,3 @@
-import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second } from "../../kernel/time.ts";
 import type { ProtocolDeclarations } from "../../protocols/protocol.ts";
 import { doublings, type Timing } from "../../protocols/timing.ts";
@@ -18,10 +17,8 @@ interface LoadedModule {
 export function protocolTiming(scenario: Scenario, loaded?: LoadedModule): Timing {
   const { protocol, cluster, workload } = scenario;
   if (isCockroach(protocol)) return cockroachTiming(scenario);
-  const updateRate = sumBy(volumesOf(workload), ({ phases, every }) =>
-    every === null ? 0 : (phases * second) / every,
-  );
-  const shipped = shippedIn(scenario)?.timing?.(protocol.options, { nodes: cluster.nodes.length, updateRate });
+  const updates = volumesOf(workload).flatMap(({ every, ...rest }) => (every === null ? [] : { every, ...rest }));
+  const shipped = shippedIn(scenario)?.timing?.(protocol.options, { nodes: cluster.nodes.length, updates });
   if (shipped !== undefined) return shipped;
   const round = (loaded && roundOf(loaded)) || (maySetTimers(protocol) ? second : 0);
   const periodic = [{ name: "the protocol's rounds", period: round }];
