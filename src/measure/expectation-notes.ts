@@ -1,4 +1,4 @@
-import { second } from "../kernel/time.ts";
+import { second, type Time } from "../kernel/time.ts";
 import type { Expectation } from "../scenario/expect/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { formatUndecided } from "./account.ts";
@@ -9,7 +9,7 @@ import { formatUnsteady, type SteadyState } from "./steady.ts";
 
 interface Evidence {
   readonly scenario: Scenario;
-  readonly whole: Pick<Measurements, "bytes">;
+  readonly whole: Pick<Measurements, "bytes" | "detection" | "endTime">;
   /** Dissemination in the expectation's part of the run. */
   readonly spread: DisseminationMeasurement | undefined;
   steadyIn(window: Span): SteadyState;
@@ -27,16 +27,27 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
     const end = Number.isFinite(window.to) ? "window" : "run";
     return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, end)}`;
   }
+  if (metric.startsWith("detection.") && found.value === null) return whyUnnoticed(whole);
   if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;
   if (found.value === null) return whyUntimed(spread);
   return "censored" in found ? null : formatUndecided([spread.account]);
 }
 
+/** Why no detection has a time, although none was missed. */
+function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): string | null {
+  if (account === undefined || account.missed > 0) return null;
+  if (account.underWay > 0) return formatUnderWay(endTime + account.deadline);
+  return account.excused > 0 ? "the outage was over before all live nodes had to notice it" : null;
+}
+
+function formatUnderWay(due: Time): string {
+  return `still under way when the run ended; \`duration: ${Math.floor(due / second) + 1} s\` would decide it`;
+}
+
 /** Why updates were published and none of them has a time; null if the account does not tell. */
 export function whyUntimed({ published, account }: DisseminationMeasurement): string | null {
   if (published === 0 || account === undefined) return null;
-  if (account.lastDue !== null)
-    return `still under way when the run ended; \`duration: ${Math.floor(account.lastDue / second) + 1} s\` would decide it`;
+  if (account.lastDue !== null) return formatUnderWay(account.lastDue);
   return account.done > 0 && account.missed === 0
     ? "published before the other nodes started, so there is no time to measure; publish later (`at`)"
     : null;

@@ -168,7 +168,7 @@ network: { sites: { latency: 5 ms } }
     expect(out).toMatch(
       /^tiny, three, four: seed 1; .*\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/,
     );
-    expect(out).toMatch(/wire bytes: tiny, .*\n {2}one seed cannot .*\n {2}but tiny delivered less than three: /);
+    expect(out).toMatch(/wire bytes: tiny, .*\n {2}one seed cannot .*\n {2}but tiny had less to deliver than three: /);
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",

@@ -55,6 +55,15 @@ test.each([
     { cluster: { nodes: 4, overlay: "ring" } },
   ],
   ["`faults.0.for` would end it", { faults: [split] }, { faults: [{ ...split, for: "1 s" }] }],
+  ["every node was down (`faults`)", { faults: [{ at: "5 s", crash: "all" }] }, { faults: [] }],
+  [
+    "`network.keepalive.silence`",
+    {
+      network: { sites: { latency: "900 ms" }, keepalive: { heartbeat: "200 ms", silence: "500 ms" } },
+      duration: "40 s",
+    },
+    { network: { sites: { latency: "900 ms" }, keepalive: { heartbeat: "200 ms", silence: "6 s" } } },
+  ],
   ["`network.loss`", { network: { sites, loss: "70 %" } }, { network: { sites } }],
   [
     "`network.connectTimeout`",
@@ -105,4 +114,17 @@ test.each([
   const mended = reportOf({ ...fields, ...remedy });
   expect(whyUnconverged(mended)).toBeNull();
   expect(causesOf(mended).join()).not.toContain(advice);
+});
+
+test("a detection that the end cuts short names a duration that decides it", () => {
+  const fields = {
+    protocol: { preset: "memberlist-lan" },
+    cluster: { nodes: 4 },
+    faults: [{ at: "10 s", crash: 2 }],
+    expect: { "detection.dead.max": { max: "20 s" } },
+  };
+  const short = reportOf({ ...fields, duration: "11 s" });
+  expect(short.verdicts[0].met).toBe(false);
+  const [, duration] = /`duration: (\d+ s)` would decide it/.exec(JSON.stringify(short));
+  expect(reportOf({ ...fields, duration }).verdicts[0].met).toBe(true);
 });

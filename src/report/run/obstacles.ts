@@ -16,6 +16,7 @@ type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null
 
 /** What kept nodes from knowing each other. Without evidence of a cause, it says what the run does show. */
 export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
+  if (run.nodesAtEnd?.allStarted && run.nodesAtEnd.down === run.nodes) return "every node was down (`faults`)";
   const found = evidentObstacle(run, scenario);
   if (found !== null) return found;
   const end = formatDuration(run.endTime);
@@ -118,11 +119,8 @@ function lastingFault({ faults, dissemination }: Measurements, scenario: Reporte
 
 function lasted({ words, impact }: FaultMeasurement, scenario: ReportedScenario): string {
   const source = scenario.faults[impact?.source ?? -1];
-  if (source === undefined) return `the ${words} lasted until the end`;
-  const place = `faults.${impact?.source}`;
-  const isEndless = "for" in source && source.for === Number.POSITIVE_INFINITY;
-  const setting = isEndless ? `\`${place}.for\` would end it` : `\`${place}\` outlasts \`duration\``;
-  return `the ${words} lasted until the end; ${setting}`;
+  const isEndless = source !== undefined && "for" in source && source.for === Number.POSITIVE_INFINITY;
+  return `the ${words} lasted until the end${isEndless ? `; \`faults.${impact?.source}.for\` would end it` : ""}`;
 }
 
 function slowPaths({ connections }: Measurements, { network }: ReportedScenario) {
@@ -132,7 +130,7 @@ function slowPaths({ connections }: Measurements, { network }: ReportedScenario)
   const trips = `round trips of up to ${formatDuration(roundTrip)}`;
   if (connections.failed > 0 && roundTrip >= connectTimeout)
     return `${trips} exceed \`network.connectTimeout\` (${formatDuration(connectTimeout)})`;
-  return connections.closed > 0 && roundTrip + keepalive.heartbeat > keepalive.silence
+  return connections.closed + connections.failed > 0 && roundTrip + keepalive.heartbeat > keepalive.silence
     ? `${trips} make healthy connections exceed \`network.keepalive.silence\` (${formatDuration(keepalive.silence)})`
     : null;
 }

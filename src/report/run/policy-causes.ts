@@ -23,7 +23,7 @@ export function policyAtWork(run: Measurements, scenario: ReportedScenario, isAp
   if (goesOn(dropped) && !(isTurnedAway && forwarded.count > dropped.count))
     return `the policy closed ${countOf(dropped.count, "connection")} (\`keeps\`, \`cull\`)`;
   if (isTurnedAway)
-    return `the policy dials nodes that are full, which forwarded ${countOf(forwarded.count, "caller")} (\`admit\`, \`limits\`)`;
+    return `the policy dials nodes that are full, which forwarded ${countOf(forwarded.count, "caller")} (\`peers\`, \`shortcut\`, \`admit\`, \`limits\`)`;
   return null;
 }
 

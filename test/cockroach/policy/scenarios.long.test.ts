@@ -198,10 +198,14 @@ describe("a user's policy", () => {
     ["names ids", () => ({ peers: () => ["3"] }), /never settled: the policy dials "3", which is no node's address/],
     ["holds all", () => ({ link: () => ({ dueAt: () => 1e15 }) }), /never settled: the sentinel expires .*`dueAt`/],
     ["crowds a node", (node) => ({ shortcut: () => node.addressOf(1) }), /dials nodes that are full, .*`limits`/],
-  ])("that %s is named as the cause", (_, start, cause) => {
+  ])("that %s is named as the cause, which goes with the methods that the advice names", (_, start, cause) => {
     const scenario = regions("cluster.nodes=5", "cluster.placement=east", "protocol.policy=", "duration=12s");
-    const run = simulate(scenario, { policy: { name: "own", start } });
-    expect(causesOf(buildReport(scenario, [run])).join(" ")).toMatch(cause);
+    const causesWith = (start) =>
+      causesOf(buildReport(scenario, [simulate(scenario, { policy: { name: "own", start } })])).join(" ");
+    const advice = causesWith(start);
+    expect(advice).toMatch(cause);
+    const isKept = ([method]) => !advice.includes(`\`${method === "link" ? "dueAt" : method}\``);
+    expect(causesWith((node) => Object.fromEntries(Object.entries(start(node)).filter(isKept)))).toBe("");
   });
 
   test("that parts the cluster for good after it has converged does not pass", () => {
