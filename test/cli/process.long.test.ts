@@ -200,6 +200,7 @@ describe("only the modules that are needed are loaded", () => {
 
   /** Scenarios may name networks, and draw them. */
   const reading = [
+    "@ts-graphviz/ast",
     "fast-xml-builder",
     "fast-xml-parser",
     "graphology",
@@ -225,12 +226,9 @@ describe("only the modules that are needed are loaded", () => {
     // report.html holds compressed data.
     const withPage = [...needed, "fflate"].sort();
     expect(await loaded("run", "tiny.yaml", "--no-charts")).toEqual(withPage);
-    expect(await loaded("run", "tiny.yaml")).toEqual([
-      "@napi-rs/canvas",
-      "chart.js",
-      "chartjs-node-canvas",
-      ...withPage,
-    ]);
+    expect(await loaded("run", "tiny.yaml")).toEqual(
+      ["@napi-rs/canvas", "chart.js", "chartjs-node-canvas", ...withPage].sort(),
+    );
   });
 });
 

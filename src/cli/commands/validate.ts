@@ -1,6 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
-import { settingRemarks } from "../../report/run/remarks.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
@@ -92,6 +91,7 @@ async function check(
   const { countOf, formatMetric } = await import("../../report/format.ts");
   const { formatReplay } = await import("../../report/run/format-replay.ts");
   const { formatCost } = await import("../../runner/run-cost.ts");
+  const { settingRemarks } = await import("../../report/run/remarks.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
   const { loadPolicy, loadProtocol } = await import("../../runner/code/user-code.ts");

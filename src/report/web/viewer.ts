@@ -135,6 +135,7 @@ function within(view: Partial<View>, { run }: ReportedModel, end: Time): Partial
 /** Moves the time on while the view says so. */
 function play(store: ViewStore, end: Time, signal: AbortSignal): void {
   let last: number | null = null;
+  let isRunning = false;
   const frame = (now: number) => {
     if (signal.aborted) return;
     const { isPlaying, time, to, slowMotion } = store.view;
@@ -147,9 +148,15 @@ function play(store: ViewStore, end: Time, signal: AbortSignal): void {
       store.update({ time: next, isPlaying: next < stop });
     }
     last = isPlaying ? now : null;
-    requestAnimationFrame(frame);
+    // A paused page asks for no frames, which would keep the processor busy.
+    isRunning = isPlaying;
+    if (isRunning) requestAnimationFrame(frame);
   };
-  requestAnimationFrame(frame);
+  store.listen(({ isPlaying }) => {
+    if (!isPlaying || isRunning) return;
+    isRunning = true;
+    requestAnimationFrame(frame);
+  });
 }
 
 /** The address names what is shown, once it no longer changes. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { launchChromium } from "../../../scripts/chromium.mjs";
 import { formatBytes, formatPercent } from "../../../src/kernel/units.ts";
 import type { Report } from "../../../src/report/run/report.ts";
@@ -20,6 +20,7 @@ const problems: string[] = [];
 beforeAll(async () => {
   if (!isMissing) browser = await launchChromium();
 });
+afterEach(() => Promise.all(browser?.contexts().map((context) => context.close()) ?? []));
 afterAll(() => browser?.close());
 
 async function open(file: string, hash = ""): Promise<Page> {
