@@ -52,6 +52,7 @@ test("a threshold passes refactorings and improvements, and fails regressions, a
   for (const [line, code, verdict, words] of [
     ["host.random();", 0, "tolerated", /^ok .*changed since the baseline: module app\.mjs\n/ms],
     ["size = 700;", 0, "tolerated", /^improved .*record it: npx gossipsim check scenario\.yaml --update/ms],
+    ["if (node.id === 3) return;", 0, "tolerated", /if delivering less is intended, record it/],
     ["size = 1200;", 1, "changed", /^CHANGED .*worse by more than 5 %.*most in infos \(load\)/ms],
   ] as const) {
     write("app.mjs", appWith(line));
@@ -62,6 +63,26 @@ test("a threshold passes refactorings and improvements, and fails regressions, a
   const oneSeed = await simulateAll(loaded, { app() {} });
   expect(() => compareWithBaseline(oneSeed, file)).toThrow("simulateAll(scenario, { baseline: file })");
   expect((await cli('check --set faults=[{"at":"2s","partition":[[3],[1,2]]}]')).code).toBe(1);
+});
+
+test("a recording says why it takes more seeds", async () => {
+  const { cli } = project(
+    gated.replace("5 s", "2 s").replace("5 %", "5 %, metrics: [bytes.total]"),
+    'export default (node, host) => node.addInfo("k" + node.id, "x".repeat(9000 + 4000 * host.random()));',
+  );
+  const { err, out } = await cli("check --update");
+  expect(err).toContain(`app: recording ${/recorded (\d+)/.exec(out)![1]} seeds because of the noise in bytes.total`);
+});
+
+test("a cluster that is down fails, and so do runs that end early", async () => {
+  const { cli, write } = project(`${gated}seeds: 5`);
+  await cli("check --update");
+  expect(await cli('check --set faults=[{"at":"3s","crash":"1-3"}]')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("membership.share"),
+  });
+  write("app.mjs", appWith("host.after(0, () => null.field);"));
+  expect((await cli("check")).out).toMatch(/FAILED: seed 3: app\.mjs:3: .*\n {2}and \d+ more seeds\n/);
 });
 
 test("a rare regression fails in every report, and its command replays it", async () => {
@@ -157,11 +178,38 @@ describe("an exception in a callback", () => {
         code: 1,
         out: expect.stringMatching(/app\.mjs:3: node \d at [\d.]+ s: TypeError/),
       });
+    expect((await cli("check --update")).err).toContain("not updated: an application has unhandled errors");
     const withLimit = (max: number) => cli(`check --no-baselines --set expect={"app.errors":{"max":${max}}}`);
     expect([(await withLimit(1)).code, (await withLimit(1000)).code]).toEqual([1, 0]);
     write("app.mjs", appWith(`${throwing} node.on("error", () => {});`));
     expect((await cli("check --update")).code).toBe(0);
   });
+
+  const boom = () => {
+    throw new Error("boom");
+  };
+  const reportOf = (app: App) => {
+    const { folder } = project(`${scenario}faults: [{ at: 3 s, stop: 3, drain: 1 s }]`);
+    return simulateAll(loadScenario(join(folder, "scenario.yaml")), { app });
+  };
+
+  test.each<[string, number, App]>([
+    ["a leave listener", 2, (node) => void node.on("leave", boom)],
+    ["a callback of ready", 3, (node) => void node.ready().then(boom)],
+    ["the error listener", 2, (node) => void [node.on("leave", boom), node.on("error", boom)]],
+  ])("is counted in %s", async (_, count, app) => {
+    expect(await reportOf(app)).toMatchObject({
+      runs: [{ metrics: { "app.errors": count } }],
+      verdicts: [{ met: false }],
+    });
+  });
+
+  // Tests written for 0.2 assert in timers, and would pass in silence if this became a verdict.
+  test.each<[string, App]>([
+    ["after", (_, host) => void host.after(100, boom)],
+    ["every", (_, host) => void host.every(100, boom)],
+    ["the clean-up function", () => boom],
+  ])("ends the run in %s", (_, app) => expect(reportOf(app)).rejects.toThrow(/node \d at .*boom/));
 
   test("is counted each time, and is a verdict of the library", async () => {
     const { folder, cli } = project(`${gated}seeds: 1`, "export default () => {}");

@@ -45,6 +45,8 @@ test.each<[string, string, string, Values, Values]>([
   ["one doubled seed among improvements", "worse", bytes, twenty(100), twenty(50, 200)],
   ["a slow mode that the baseline saw only in single updates", "undecided", time, twenty(10), twenty(10, 1000)],
   ["a median far beyond the slowest recorded update", "worse", time, twenty(10), twenty(10, 3000)],
+  ["all seeds slower, and one in a slow mode", "worse", time, twenty(10), twenty(15, 1000)],
+  ["most seeds slower, but the mean faster", "undecided", time, twenty(10, 1000), twenty(15, 15, 500)],
   ["a slow mode of membership", "undecided", "membership.time", twenty(10), twenty(10, 3000)],
   ["a seed that never finishes", "worse", time, twenty(10), twenty(10, null)],
   ["one more seed that never finishes", "undecided", time, twenty(10, null), twenty(10, null, null)],
@@ -56,6 +58,18 @@ test.each<[string, string, string, Values, Values]>([
   ["a rare event in one seed", "undecided", "connections.failed", twenty(0), twenty(0, 2)],
 ])("%s: %s", (_, result, name, before, after) => {
   expect(judge(name, before, after).result).toBe(result);
+});
+
+test("lost membership fails as delivery does, unless it is in a single seed", () => {
+  const record = (shares: Values) =>
+    makeRecord(
+      ...shares.map((share, index) => makeRun(index + 1, { [bytes]: 9, "membership.share": share }, `${share}`)),
+    );
+  const verdict = (shares: Values, gate = gateOn(...headlineMetrics)) =>
+    compareToBaseline(record(twenty(1)), record(shares), { tolerances: [], gate }).verdict;
+  expect(verdict(twenty(0.5))).toBe("changed");
+  expect(verdict(twenty(1, 0.8))).toBe("tolerated");
+  expect(verdict(twenty(0.5), gateOn(bytes))).toBe("tolerated");
 });
 
 test("a lower bound is never an improvement", () => {

@@ -101,6 +101,8 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   // With --set, recording would not give what was compared.
   if (commands.record === null) return advice;
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);
+  else if (gate?.result === "better" && comparison.shortfall !== null)
+    advice.push(`a broken application also sends less; if delivering less is intended, record it: ${commands.record}`);
   else if (gate?.result === "better") advice.push(`to keep the improvement, record it: ${commands.record}`);
   else if (redefined.length > 0) advice.push(`to record with today's definitions: ${commands.record}`);
   if (gate === undefined && !changedInputs.some((input) => input.startsWith("settings (")) && mayBeNoise(comparison))

@@ -12,9 +12,8 @@ import { type CheckedScenario, outcomeOf } from "./checked.ts";
 import { formatGate } from "./threshold/text.ts";
 
 /**
- * The result of a scenario in a few words, without its name, as all reporters print it. `better and worse: payload
- * bytes
- * -10.1 %, mainly stamps; slower: dissemination.t99.p50 +2338 %`.
+ * The result of a scenario in a few words, without its name, as all reporters print it.
+ * `better and worse: payload bytes -10.1 %, mainly stamps; slower: dissemination.t99.p50 +2338 %`.
  */
 export function headline(checked: CheckedScenario): string {
   const { failed, seeds, expectations, comparison } = checked;

@@ -62,8 +62,13 @@ function briefLines(checked: CheckedScenario, recording: Recording): string[] {
 }
 
 function problemLines({ problems }: Details): string[] {
-  return problems.map(({ state, subject, text }) => `${state.toUpperCase()}: ${subject}: ${text}`);
+  const lines = problems.map(({ state, subject, text }) => `${state.toUpperCase()}: ${subject}: ${text}`);
+  if (problems[0]?.state !== "failed" || lines.length <= maxFailedRuns) return lines;
+  return [...lines.slice(0, maxFailedRuns), `and ${countOf(lines.length - maxFailedRuns, "more seed")}`];
 }
+
+/** Broken code fails in each of up to 200 seeds, and standard error has listed them all. */
+const maxFailedRuns = 3;
 
 function detailLines(checked: CheckedScenario, recording: Recording, isVerbose: boolean): string[] {
   const details = detailsOf(checked, recording);

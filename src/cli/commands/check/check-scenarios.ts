@@ -51,6 +51,8 @@ function warnOfOrphans(folder: BaselineFolder, planned: readonly PlannedCheck[],
 function obstacleTo(done: readonly CheckedScenario[]): string | null {
   const outcomes = done.map(outcomeOf);
   if (outcomes.includes("failed")) return "not all runs finished";
+  if (done.some(({ expectations }) => expectations.some(({ label, met }) => label === "app.errors" && !met)))
+    return "an application has unhandled errors";
   return outcomes.includes("violated") ? "a scenario violates its own expectations (expect)" : null;
 }
 

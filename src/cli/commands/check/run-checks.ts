@@ -4,6 +4,7 @@ import { compareToBaseline, missingValues, seedsToCheck } from "../../../report/
 import type { CheckedScenario } from "../../../report/check/checked.ts";
 import { gateRecord } from "../../../report/check/threshold/gate.ts";
 import { nextSeeds, sensitivityOf } from "../../../report/check/threshold/sensitivity.ts";
+import { formatMoreSeeds } from "../../../report/check/threshold/text.ts";
 import { recordOf } from "../../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report, type Run } from "../../../report/run/report.ts";
 import { formatSubject } from "../../../report/subject.ts";
@@ -61,12 +62,12 @@ export async function runChecks(
           scenario: { ...loaded.scenario, seeds },
         })),
         reproduction: ({ file }, seed) => runCommand(file, seed, overrides, ...codeOption(io)),
-        async onDone({ index, runs: latest, failed }) {
+        async onDone({ index, runs: latest, failed }, { warn }) {
           const { check, earlierRuns, seeds: latestSeeds } = assertDefined(round[index]);
           const runs = [...earlierRuns, ...latest];
           const seeds = [...earlierRuns.map(({ seed }) => seed), ...latestSeeds];
           const report = runs.length === 0 ? null : buildReport({ ...check.loaded.scenario, seeds }, runs, failed);
-          const more = update && report !== null ? furtherSeeds(report) : [];
+          const more = update && report !== null ? furtherSeeds(report, warn) : [];
           if (more.length > 0) pending.push({ check, seeds: more, earlierRuns: runs });
           else results.set(check, report === null ? failedCheck(check, failed) : await judged(check, report, context));
         },
@@ -91,10 +92,15 @@ function firstSeeds({ loaded: { scenario }, baseline }: PlannedCheck, update: bo
   return baseline === null ? seeds : seedsToCheck(scenario, baseline);
 }
 
-/** None for a scenario that cannot be recorded anyway. */
-function furtherSeeds({ scenario: { gate, seeds }, runs, verdicts, failed }: Report): number[] {
+/** None for a scenario that cannot be recorded anyway. Announces them, since they may take nine times as long. */
+function furtherSeeds(
+  { scenario: { name, gate, seeds }, runs, verdicts, failed }: Report,
+  announce: (line: string) => void,
+): number[] {
   if (gate?.hasFixedSeeds !== false || failed !== undefined || verdicts.some(({ met }) => !met)) return [];
-  return nextSeeds(runs, gate, assertDefined(seeds[0]));
+  const more = nextSeeds(runs, gate, assertDefined(seeds[0]));
+  if (more.length > 0) announce(`${name}: ${formatMoreSeeds(sensitivityOf(runs, gate), runs.length + more.length)}`);
+  return more;
 }
 
 async function judged(

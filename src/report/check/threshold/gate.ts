@@ -23,7 +23,7 @@ export interface GateResult {
  */
 export function gateRecord(record: Baseline, { metrics }: Pick<Gate, "metrics">): Baseline {
   if (record.means !== undefined) return record;
-  const shown = [...metrics, ...headlineMetrics, "membership.time"];
+  const shown = [...metrics, ...headlineMetrics, "membership.time", "membership.share"];
   const columns = [...new Set([...shown, ...shown.map(maximumOf)])];
   const runs = record.runs.map(({ seed, fingerprint, course, ...run }): RecordedRun => {
     const censored = columns.filter((name) => run.censored?.includes(name));
@@ -63,6 +63,7 @@ export function compareWithThreshold(
   const isLoss = ofMeans.shortfall?.isLoss === true;
   const metrics = gate.metrics
     .map((name) => judgeMetric(name, threshold, before.runs, after.runs))
+    .concat(lostMembership(gate, before, after))
     // A cluster that loses updates sends less, which is no improvement.
     .map((judged): JudgedMetric => (isLoss && judged.result === "better" ? { ...judged, result: "ok" } : judged));
   const result = overallResult(metrics);
@@ -75,6 +76,16 @@ export function compareWithThreshold(
     verdict: result === "worse" ? "changed" : result === "undecided" ? result : passed,
     gate: { threshold, result, metrics, sources },
   };
+}
+
+/**
+ * Membership is part of delivery: a cluster that is down, or has no workload, misses no update. It is judged only once
+ * its mean has fallen, since any single run may end while a node is joining.
+ */
+function lostMembership({ metrics, threshold }: Gate, baseline: Recorded, current: Recorded): JudgedMetric[] {
+  if (!metrics.includes("dissemination.delivered") || metrics.includes("membership.share")) return [];
+  const judged = judgeMetric("membership.share", threshold, baseline.runs, current.runs);
+  return (judged.after ?? 0) < (judged.before ?? 0) * (1 - threshold) ? [judged] : [];
 }
 
 function meanRun({ scenario, settings, means = {} }: Baseline): Recorded {

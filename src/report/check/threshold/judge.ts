@@ -1,7 +1,7 @@
 import { mean, meanOrNull } from "../../../kernel/sum.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
-import { looseMarginOfMean, marginOfMean } from "./noise.ts";
+import { isClearMajority, looseMarginOfMean, marginOfMean } from "./noise.ts";
 import { finiteValue, isUnfinished, type Outlier, outliersOf, signOf } from "./outliers.ts";
 
 /**
@@ -77,6 +77,9 @@ function resultOf(regressions: readonly number[], allowed: number): MetricResult
   if (regressions.every((regression) => regression === 0)) return "ok";
   const [shift, margin] = [mean(regressions), marginOfMean(regressions)];
   if (Math.abs(shift) > Math.max(allowed, margin)) return shift > 0 ? "worse" : "better";
+  // A few seeds that got far worse widen the interval, and would hide that all the others got worse too.
+  const worseSeeds = regressions.filter((regression) => regression > allowed).length;
+  if (shift > allowed && isClearMajority(worseSeeds, regressions.length)) return "worse";
   return shift <= allowed && shift + looseMarginOfMean(regressions) <= 2 * allowed ? "ok" : "undecided";
 }
 

@@ -15,6 +15,14 @@ export function looseMarginOfMean(sample: readonly number[]): number {
   return marginOfMean(sample, studentT975);
 }
 
+/**
+ * A sign test: whether `count` of `total` is more than half, beyond chance. Hoeffding's bound at 0.25 % is so
+ * conservative that it adds few false alarms to those of the t-test: it takes 18 of 20.
+ */
+export function isClearMajority(count: number, total: number): boolean {
+  return count > total / 2 + Math.sqrt(3 * total);
+}
+
 function varianceOf(sample: readonly number[]): number {
   const centre = mean(sample);
   return sumBy(sample, (value) => (value - centre) * (value - centre)) / (sample.length - 1);

@@ -82,6 +82,12 @@ export function outlierLines({ metric: { name, unit }, outliers }: JudgedMetric)
   ];
 }
 
+/** Why a recording goes on, up to `seeds`. */
+export function formatMoreSeeds(all: readonly Sensitivity[], seeds: number): string {
+  const noisiest = all.reduce((a, b) => (b.seedsNeeded > a.seedsNeeded ? b : a));
+  return `recording ${seeds} seeds because of the noise in ${noisiest.metric}; for fewer, ${lessNoise}`;
+}
+
 /** What a baseline that was just recorded can detect, and what to do if that is too little. */
 export function sensitivityLines(all: readonly Sensitivity[], seeds: number): string[] {
   const sizes = all.flatMap(({ metric, detectable }) =>
