@@ -107,7 +107,8 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
       await page.keyboard.press("Enter");
     }
     const fingerprint = await expectReproduced(folder);
-    for (const part of ["# kept", "[ 4, 5, 6 ]", "loss: 5 %", "gossipNodes: 2"]) expect(await yaml()).toContain(part);
+    for (const part of ["# kept", "[ [ 1-3 ], [ rest ] ]", "loss: 5 %", "gossipNodes: 2"])
+      expect(await yaml()).toContain(part);
     await page.reload();
     expect(await page.locator("#fingerprint").innerText()).toBe(fingerprint);
   });

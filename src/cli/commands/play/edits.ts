@@ -43,6 +43,7 @@ export function setPreset(document: Document, preset: string, isSameProtocol: bo
 
 /** Keeps the faults of the controls valid: halves stay halves, and a node that is gone no longer crashes. */
 export function setNodes(document: Document, nodes: number): void {
+  const isHalves = halvesIn(document);
   setField(document, "cluster.nodes", `${nodes}`);
   for (const [index, { crash, partition }] of [...writtenFaults(document).entries()].reverse()) {
     if ((typeof crash === "number" && crash > nodes) || (isHalves(partition) && nodes < 2))
@@ -52,13 +53,14 @@ export function setNodes(document: Document, nodes: number): void {
   }
 }
 
-export function halvesOf(nodes: number): number[][] {
-  const ids = Array.from({ length: nodes }, (_, index) => index + 1);
-  return [ids.slice(0, nodes >> 1), ids.slice(nodes >> 1)];
+export function halvesOf(nodes: number): (string | number)[][] {
+  return [[nodes < 4 ? 1 : `1-${nodes >> 1}`], ["rest"]];
 }
 
-export function isHalves(partition: unknown): boolean {
-  return Array.isArray(partition) && partition.join(";") === halvesOf(partition.flat().length).join(";");
+/** Returns a test for a partition into halves of the document's present size. */
+function halvesIn(document: Document): (partition: unknown) => boolean {
+  const halves = halvesOf(Number(document.getIn(["cluster", "nodes"]))).join(";");
+  return (partition) => Array.isArray(partition) && partition.join(";") === halves;
 }
 
 export function writtenFaults(document: Document): WrittenFault[] {
@@ -80,7 +82,10 @@ export function removeFault(document: Document, index: number): void {
 /** The faults of a text in words. It need not be a valid scenario, so that a wrong fault can be removed. */
 export function listedFaults(text: string): string[] {
   try {
-    return writtenFaults(parseDocument(text)).slice(0, 100).map(formatWrittenFault);
+    const document = parseDocument(text);
+    return writtenFaults(document)
+      .slice(0, 100)
+      .map((fault) => formatWrittenFault(fault, halvesIn(document)));
   } catch {
     // The engine reports what is wrong with the text.
     return [];
@@ -88,7 +93,7 @@ export function listedFaults(text: string): string[] {
 }
 
 /** "crash 7 at 5 s", "partition in half at 5 s for 5 s". */
-function formatWrittenFault(fault: WrittenFault): string {
+function formatWrittenFault(fault: WrittenFault, isHalves: (value: unknown) => boolean): string {
   const plain = (value: unknown) => (isHalves(value) ? "in half" : JSON.stringify(value).replaceAll('"', ""));
   return Object.entries(fault)
     .map(([key, value]) => `${key} ${plain(value)}`)

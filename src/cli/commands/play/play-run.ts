@@ -6,6 +6,7 @@ import { recorder } from "../../../measure/recording/recorder.ts";
 import { countOf } from "../../../report/format.ts";
 import { buildReport } from "../../../report/run/report.ts";
 import { shippedDriver } from "../../../runner/shipped-driver.ts";
+import { formatShape } from "../../../scenario/overlay/overlay-words.ts";
 import { effectiveValue } from "../../../scenario/print.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
@@ -31,8 +32,10 @@ export function playRun({ text, files, fields, approvedNodes }: PlayRequest, rep
     const root = readPlayable({ file: editedFile, text, read });
     const { scenario } = root;
     const nodes = scenario.cluster.nodes.length;
+    const { overlay } = scenario.cluster;
+    const described: Record<string, string> = overlay ? { "cluster.overlay": formatShape(overlay.shape) } : {};
     const values = fields.flatMap((field) => {
-      const value = field === "cluster.nodes" ? nodes : effectiveValue(root, field.split("."));
+      const value = field === "cluster.nodes" ? nodes : (effectiveValue(root, field.split(".")) ?? described[field]);
       return value === undefined ? [] : [[field, String(value)]];
     });
     reply({

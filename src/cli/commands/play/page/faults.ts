@@ -56,8 +56,10 @@ export function makeFaults(apply: (edit: ScenarioEdit) => void): FaultPanel {
     show(outline) {
       nodes = outline.nodes;
       node.max = `${nodes}`;
+      const quarter = Math.round(outline.duration / 4);
+      const rounded = quarter - (quarter % 1e9) || quarter;
       // A default value gives way to whatever the visitor has typed.
-      for (const input of [at, length]) input.defaultValue = exactDuration(Math.round(outline.duration / 4));
+      for (const input of [at, length]) input.defaultValue = exactDuration(rounded);
     },
     list: (faults) => list.replaceChildren(...faults.map(chip)),
     onNodeClick(event) {

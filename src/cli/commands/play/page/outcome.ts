@@ -37,7 +37,7 @@ export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenar
   );
   return [
     make("h2", {}, "Reproduce"),
-    ...downloads,
+    ...downloads.flatMap((download) => [download, make("span", {}, " ")]),
     copyableCommand(`npx gossipsim run ${name} --verbose`),
     make(
       "p",
