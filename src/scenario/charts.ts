@@ -8,7 +8,7 @@ export const chartsSchema = mapping({
     .describe('Heading of every chart. `""` leaves out the heading and the notes, for a figure with its own caption.'),
   width: whole(400, 4000)
     .exactOptional()
-    .describe("Width in pixels (default 1200). Text keeps its size, so a narrower chart is easier to read in print."),
+    .describe("Width in pixels (default 1200). Text keeps its size as long as the curves have room."),
   height: whole(300, 4000).exactOptional().describe("Height in pixels (default 700)."),
 });
 

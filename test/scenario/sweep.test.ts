@@ -23,6 +23,10 @@ describe("levels", () => {
     expect(inRange(range)).toEqual(levels);
   });
 
+  test("that are shapes are labelled in words", () => {
+    expect(inRange("[ring, { kind: tree, children: 3 }]", "cluster.overlay")).toEqual(["ring", "tree, children 3"]);
+  });
+
   test("are written in the unit of the last value", () => {
     expect(inRange("{ from: 500 us, to: 8 ms, step: x4 }", "network.sites.latency")).toEqual([
       "0.5 ms",

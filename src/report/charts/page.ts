@@ -1,12 +1,44 @@
 import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
 import { sumBy } from "../../kernel/sum.ts";
 import { wrap } from "../text-layout.ts";
+import { legendOf } from "./legend.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
 import { colours, font, fontFamily, pictureSize } from "./style.ts";
 
-/** A picture for Chart.js: an empty chart with heading and legend, in whose area each panel is a chart of its own. */
+/** A picture for Chart.js. If its size leaves too little room for the panels, it is laid out larger and scaled down. */
 export function pageConfig(picture: Picture): ChartConfiguration {
+  const { width, height } = { ...pictureSize, ...picture.size };
+  if (width >= pictureSize.width && height >= pictureSize.height) return frameConfig(picture, drawPanels);
+  return frameConfig({ ...picture, heading: "", notes: [], panels: [] }, (chart) => drawScaled(chart, picture));
+}
+
+function drawScaled(chart: Chart, picture: Picture): void {
+  const { ctx, width, height } = chart;
+  const Page = chart.constructor as typeof Chart;
+  const pageAt = (zoom: number, config: ChartConfiguration) =>
+    new Page(canvasPart(ctx, Math.round(width * zoom), Math.round(height * zoom)) as never, config);
+  const hasRoomAt = (zoom: number) => {
+    const page = pageAt(zoom, {
+      ...frameConfig(picture, drawPanels),
+      plugins: [{ id: "layout-only", beforeRender: () => false }],
+    });
+    const { rows, width, free } = arrangePanels(page, picture);
+    page.destroy();
+    return width >= minPanel.width && free >= Math.max(minPanel.height * rows.length, 0.55 * height * zoom);
+  };
+  // At the default size, every picture fits as well as it can.
+  const max = Math.max(pictureSize.width / width, pictureSize.height / height);
+  let zoom = 1;
+  while (zoom < max && !hasRoomAt(zoom)) zoom += 0.125;
+  ctx.save();
+  ctx.scale(1 / zoom, 1 / zoom);
+  pageAt(zoom, frameConfig(picture, drawPanels)).destroy();
+  ctx.restore();
+}
+
+/** An empty chart with heading and legend, whose area `fill` draws. */
+function frameConfig(picture: Picture, fill: (chart: Chart, picture: Picture) => void): ChartConfiguration {
   const entries = legendOf(picture);
   const [headingSize, noteSize] = (picture.size?.width ?? pictureSize.width) < 900 ? [18, 13] : [22, 15];
   const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontFamily, size, weight });
@@ -57,7 +89,7 @@ export function pageConfig(picture: Picture): ChartConfiguration {
           ctx.fillRect(0, 0, width, height);
         },
         afterDraw(chart) {
-          drawPanels(chart, picture);
+          fill(chart, picture);
         },
       },
     ],
@@ -74,12 +106,6 @@ function fitted(lines: readonly string[], style: string): string[] {
     return lines.flatMap((line, index) => ((rooms[index] ?? 0) >= line.length ? line : wrap(line, rooms[index] ?? 0)));
   };
   return broken as unknown as string[];
-}
-
-/** The first curve of each label. */
-function legendOf({ panels }: Picture): Curve[] {
-  const named = panels.flatMap(({ curves }) => curves).filter(({ label }) => label !== "");
-  return named.filter(({ label }, index) => named.findIndex((other) => other.label === label) === index);
 }
 
 /** An entry without a symbol: on a line of its own, the title would pass for that of the axis above it. */
@@ -103,19 +129,27 @@ function legendItem({ label, look, kind, width = 2, radius = 0, area }: Curve): 
   };
 }
 
+/** The least size in pixels at which a panel's titles and ticks leave room for its curves. */
+const minPanel = { width: 260, height: 200 };
+
 /** In rows, each with the width of the picture and an equal share of the height, after the labels above its panels. */
-function drawPanels(chart: Chart, { panels, columns: wanted = 1 }: Picture): void {
-  const { ctx, chartArea } = chart;
+function arrangePanels({ ctx, chartArea }: Chart, { panels, columns: wanted = 1 }: Picture) {
   // In a narrow, tall picture the panels stand below each other.
-  const columns = chartArea.width / wanted < Math.min(260, (1.4 * chartArea.height) / panels.length) ? 1 : wanted;
-  const Panels = chart.constructor as typeof Chart;
+  const isNarrow = chartArea.width / wanted < Math.min(minPanel.width, (1.4 * chartArea.height) / panels.length);
+  const columns = isNarrow ? 1 : wanted;
   const width = Math.floor(chartArea.width / columns);
   const laidOut = panels.map((panel) => layOut(ctx, panel, width));
   const rows = Array.from({ length: Math.ceil(panels.length / columns) }, (_, row) => {
     const inRow = laidOut.slice(row * columns, (row + 1) * columns);
     return { inRow, above: Math.max(...inRow.map(({ above }) => above)) };
   });
-  const free = chartArea.height - sumBy(rows, ({ above }) => above);
+  return { rows, width, free: chartArea.height - sumBy(rows, ({ above }) => above) };
+}
+
+function drawPanels(chart: Chart, picture: Picture): void {
+  const { ctx, chartArea } = chart;
+  const Panels = chart.constructor as typeof Chart;
+  const { rows, width, free } = arrangePanels(chart, picture);
   let { top } = chartArea;
   for (const { inRow, above } of rows) {
     const height = Math.floor(above + free / rows.length);

@@ -76,6 +76,8 @@ export interface Curve {
   readonly label: string;
   readonly points: readonly Point[];
   readonly look: Look;
+  /** A bound or the like, which comes last in the legend. */
+  readonly isGuide?: boolean;
   /** Steps keep each value until the next point; dots have no line. */
   readonly kind: "line" | "steps" | "dots" | "bars";
   /** In pixels, of the line or the frame; 2 unless given. */

@@ -1,5 +1,6 @@
 import { Chart, type ChartDataset } from "chart.js";
 import { logTicks } from "../charts/axis.ts";
+import { legendOf } from "../charts/legend.ts";
 import { drawIntervals } from "../charts/panel.ts";
 import { formatMetric } from "../format.ts";
 import type { CurvesData } from "../html/convergence-block.ts";
@@ -22,12 +23,9 @@ export function startConvergence(
   const canvases = panels.map(({ x, y }) =>
     make("canvas", { role: "img", "aria-label": `${y.title} against ${x.title}` }),
   );
-  const series = new Map(
-    panels.flatMap(({ curves }) => curves).flatMap(({ label, look }) => (label ? [[label, look.colour]] : [])),
-  );
   const isDotted = (label: string) =>
     panels[0]?.curves.some((curve) => curve.label === label && (curve.look.dash?.[0] ?? 9) < 4);
-  const entries = [...series].map(([label, colour]) => {
+  const entries = legendOf({ panels }).map(({ label, look: { colour } }) => {
     const entry = make(
       "button",
       { type: "button", "aria-pressed": "true" },

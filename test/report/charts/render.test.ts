@@ -58,6 +58,15 @@ describe("a picture", () => {
     expect(Buffer.from(await renderPng(picture)).equals(Buffer.from(png))).toBe(true);
   });
 
+  it("is scaled down only if its size leaves the panels no room", async () => {
+    const scales = async (panels: Picture["panels"]) => {
+      const svg = await renderSvg({ ...picture, panels, columns: panels.length, size: { width: 500, height: 380 } });
+      return /<text [^>]*transform="scale\(0\.\d/.test(new TextDecoder().decode(svg));
+    };
+    expect(await scales(picture.panels.slice(1))).toBe(false);
+    expect(await scales([...picture.panels, ...picture.panels])).toBe(true);
+  });
+
   it("stacks areas from the first one up, each in its own colour", async () => {
     const area = (label: string, y: number, colour: string) =>
       ({

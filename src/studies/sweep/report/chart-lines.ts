@@ -53,7 +53,11 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
       title: titleOf(points, layout.panels),
       x,
       y,
-      curves: [...bounds, ...limitCurves(limits, { x, y }, "y"), ...curves],
+      curves: [
+        ...bounds.map((curve) => ({ ...curve, isGuide: true })),
+        ...limitCurves(limits, { x, y }, "y"),
+        ...curves,
+      ],
       marks: marksOf(points, name, layout.along),
       labels,
     };
