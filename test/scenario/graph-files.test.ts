@@ -1,6 +1,8 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import { settingsOf } from "../../src/report/run/record.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 
@@ -65,7 +67,9 @@ describe("graph files", () => {
 
   test("an ambiguous file names the settings, and each gives its reading", () => {
     const text = "1 2 3\n2 3 4\n3 4 5\n4 5 1\n5 1 2\n";
-    expect(() => read(5, text)).toThrow(/5 edges \(format: edge-list\).*10 edges \(format: adjacency-list\)/);
+    expect(read(5, text).scenario.remarks.join()).toMatch(
+      /5 edges \(format: edge-list\).*10 edges \(format: adjacency-list\)/,
+    );
     expect(edges(5, text, "format: edge-list")).toBe("1-2 1-5 2-3 3-4 4-5");
     expect(edges(5, text, "format: adjacency-list").split(" ")).toHaveLength(10);
     const numbered = "0,0,1\n1,0,2\n2,0,3\n3,2,3\n";
@@ -81,7 +85,31 @@ describe("graph files", () => {
     expect(edges(5, text, "header: false")).toBe("1-2 1-3 1-4 1-5 4-5");
   });
 
+  test("a first line that may be pandas' column numbers gets a remark until header decides", () => {
+    const text = "0,1\n0,2\n2,1\n";
+    expect(read(3, text).scenario.remarks.join()).toMatch(/"0,1", was read as an edge.*header to true if it is pandas/);
+    expect(edges(3, text, "header: true")).toBe("1-3 2-3");
+    expect(settingsOf(read(3, text).scenario)).toBe(settingsOf(read(3, text, "header: false").scenario));
+    expect(read(3, text, "header: false").scenario.remarks).toEqual([]);
+    expect(read(3, `${text}1,0\n`).scenario.remarks).toEqual([]);
+    expect(read(3, "0,1\na,b\nb,c\n").scenario.remarks.join()).toContain("was read as pandas' column numbers");
+  });
+
   test.each([
+    ["weights that could be neighbours", "1 2 3\n2 3 4\n3 4 5\n4 5 1\n5 1 2\n"],
+    ["some weights", "1,5\n5,4,1\n4,3\n3,2,1\n2,1\n"],
+    ["weights without a heading", "from to\n1 2 1\n2 3 1\n3 4 1\n4 5 1\n5 1 1\n"],
+    ["nodes in a column called id", "id,next,cost\n1,2,1\n2,3,1\n3,4,1\n4,5,1\n5,1,1\n"],
+    ["a first edge that could be counts", "5 4\n4 3\n3 2\n2 1\n1 5\n"],
+    ["notes after the names", "a b lan\nb c\nc d slow wan link\nd e\ne a\n"],
+    ["sources above targets", "0 0 1 2 3\n1 4 2 3 4\n"],
+  ])("reads the edges of a ring with %s", (_, text) => {
+    expect(edges(5, text)).toBe("1-2 1-5 2-3 3-4 4-5");
+  });
+
+  test.each([
+    [gzipSync("1 2\n2 3\n").toString(), "this is a gzip file"],
+    ["New York Oslo {}\nSan Jose Oslo {}\n", "seem to contain spaces"],
     ["c a path\np edge 3 2\ne 1 2\ne 2 3\n", "this is a DIMACS file"],
     ["3 2\n2\n1 3\n2\n", "this is a METIS file"],
     ["% bip unweighted\n1 1\n2 3\n", "bipartite"],
@@ -118,6 +146,19 @@ describe("graph files", () => {
       }
     },
   );
+
+  test("compare and sweep repeat what was assumed", { tags: "slow" }, async () => {
+    const folder = folderWith({
+      "g.csv": "0,1\n0,2\n2,1\n",
+      "a.yaml": `${scenarioOf(3, "{ file: g.csv }")}sweep: { network.sites.latency: [1 ms, 2 ms] }`,
+      "b.yaml": `${scenarioOf(3, "ring")}sweep: { cluster.nodes: [3, 4, 5] }`,
+    });
+    const output = async (...args: string[]) =>
+      (await gossipsim(folder, [...args, "--no-charts", "--no-html", "--jobs", "1"])).out.replace(/\s+/g, " ");
+    expect(await output("compare", "a.yaml", "--set", "cluster.overlay=line")).toContain("pandas' column numbers");
+    expect(await output("sweep", "a.yaml")).toContain("pandas' column numbers");
+    expect(await output("sweep", "b.yaml")).toContain("the 100 ms within which nodes start");
+  });
 
   test("reads back what networkx, pandas, NumPy and SciPy write", { tags: "slow" }, ({ skip }) => {
     const python = "/usr/bin/python3";

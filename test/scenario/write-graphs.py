@@ -7,6 +7,7 @@ import sys
 
 import networkx as nx
 import numpy as np
+import pandas as pd
 import scipy.io
 
 
@@ -44,6 +45,9 @@ def files_of(graph: nx.Graph, numbered: bool) -> dict[str, str]:
         files["weighted edgelist"] = written(nx.write_weighted_edgelist, graph, ...)
         files["pandas edges"] = edges.to_csv()
         files["pandas edges u v"] = edges.rename(columns={"source": "u", "target": "v"}).to_csv(sep="\t")
+        files["pandas json"] = edges.to_json()
+        if 0 not in graph:
+            files["pandas unnamed columns"] = pd.DataFrame(list(graph.edges())).to_csv(index=False)
         if numbered:
             files["numpy edges"] = written(np.savetxt, ..., np.array(list(graph.edges())))
     return files

@@ -1,5 +1,6 @@
 import { formatUndecided } from "../../measure/account.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { isOverlayRemark } from "../../scenario/overlay/file/named-graph.ts";
 import { metricNamed } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
@@ -107,7 +108,9 @@ export function formatCaveats({ sides, columns }: SideBySide): string[] {
     .filter(({ label }) => hasRates || label === "saturated")
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
   return [
-    ...new Set(sides.flatMap(({ report }) => runRemarks(report))),
+    ...new Set(
+      sides.flatMap(({ report }) => [...report.scenario.remarks.filter(isOverlayRemark), ...runRemarks(report)]),
+    ),
     ...ofRates.map(({ name, label, text }) => `${name} is ${label}: ${text}`),
   ];
 }

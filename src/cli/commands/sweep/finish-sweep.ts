@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
+import { formatDuration } from "../../../kernel/units.ts";
 import { renderPage } from "../../../report/html/page.ts";
 import { settingRemarks } from "../../../report/run/remarks.ts";
 import { visibleText } from "../../../report/safe-text.ts";
@@ -11,12 +12,14 @@ import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
+import { isOverlayRemark } from "../../../scenario/overlay/file/named-graph.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { judgePoint } from "../../../studies/sweep/plan/judge-point.ts";
 import type { Plan, PlannedRun } from "../../../studies/sweep/plan/plan.ts";
 import { analyseSweep } from "../../../studies/sweep/report/analysis.ts";
 import { sweepJson } from "../../../studies/sweep/report/json.ts";
 import { runsTable } from "../../../studies/sweep/report/runs-table.ts";
+import { sizeAxisOf } from "../../../studies/sweep/report/size-axis.ts";
 import { sweepMarkdown } from "../../../studies/sweep/report/summary.ts";
 import type { FailedSweepRun, SweepResult, SweepRun } from "../../../studies/sweep/report/sweep.ts";
 import { sweepTerminal } from "../../../studies/sweep/report/terminal.ts";
@@ -105,7 +108,7 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
   return {
     name: scenario.name,
     subject: formatSubject(kinds),
-    remarks: [...new Set(kinds.flatMap(settingRemarks))].slice(0, 2),
+    remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep)))].slice(0, 2),
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),
     points,
@@ -131,6 +134,19 @@ function resultOf({ study, seeds, runs }: Plan, { finished, failed }: SweepOutco
   };
 }
 
+function remarksOn(scenario: Scenario, { axes, metrics }: Plan["study"]["sweep"]): string[] {
+  const { start, overlay, descriptors } = scenario.cluster;
+  const isFitted = (sizeAxisOf(axes)?.nodes.length ?? 0) > 2 && (metrics?.includes("membership.time") ?? descriptors);
+  // On a fixed overlay, gossip often takes less time than the nodes take to start.
+  const isFlattened = isFitted && overlay !== undefined && start.within > 0;
+  const flattened = `membership.time includes the ${formatDuration(start.within)} within which nodes start, which lowers its exponent; --set cluster.start.within=0s leaves that out`;
+  return [
+    ...scenario.remarks.filter(isOverlayRemark),
+    ...settingRemarks(scenario),
+    ...(isFlattened ? [flattened] : []),
+  ];
+}
+
 /** A run of an older version has no value for newer metrics. */
 function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
   return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
@@ -147,7 +163,7 @@ function usualMetrics(kinds: readonly Scenario[]): MetricName[] {
 /** The scenario of one point for each combination of protocol, policy and overlay. */
 function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"]): Scenario[] {
   const isOfKind = (setting: string) =>
-    /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind)?)=/.test(setting);
+    /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind|\.file)?)=/.test(setting);
   const firsts = new Map<string, number>();
   for (const point of sweep.points.keys()) {
     const kind = settingsAt(point).filter(isOfKind).join();

@@ -1,6 +1,6 @@
 import { failAt } from "../../table/rows.ts";
 import { show } from "../../written.ts";
-import { type GraphRow, isWholeNumber, nodeInCell } from "./graph-rows.ts";
+import { type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
 import { NamedGraph } from "./named-graph.ts";
 
 /** Each list is a node followed by its neighbours. */
@@ -20,7 +20,10 @@ export function markedLists(rows: readonly GraphRow[]): string[][] | null {
       .join(" ")
       .split(/:(?= |$)|[\s,;[\]']/)
       .filter(Boolean);
-  if (/^(?:neighbou?rs|peers)$/i.test(rows[0]?.cells[1] ?? "")) return rows.slice(1).map(split);
+  const hasRowEach = nodesInColumns(rows, [0]).size === rows.length;
+  const hasOneCell = rows.every(({ cells }) => cells.length <= 2);
+  if ((hasRowEach || hasOneCell) && /^(?:neighbou?rs|peers)$/i.test(rows[0]?.cells[1] ?? ""))
+    return rows.slice(1).map(split);
   if (rows.every(({ cells }) => /^[^\s:]+ ?:(?: |$)/.test(cells.join(" ")))) return rows.map(split);
   return null;
 }

@@ -1,6 +1,7 @@
 import { endIn, headingWords } from "../../table/headings.ts";
 import { failAt, sampleSize } from "../../table/rows.ts";
-import { type GraphHints, type GraphRow, isWholeNumber, nodeInCell } from "./graph-rows.ts";
+import { judgeFirstRow } from "./first-row.ts";
+import { type GraphHints, type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
 import { NamedGraph } from "./named-graph.ts";
 
 /** Where the edges are in a table. */
@@ -10,10 +11,12 @@ export interface EdgeLayout {
   readonly ends: readonly number[];
   /** The row just above the body: the names of the columns, a title, or the numbers of nodes and edges. */
   readonly head: { readonly row: GraphRow; readonly kind: "header" | "title" | "counts" } | null;
+  /** What was assumed about the first row, if it could be something else. */
+  readonly remark?: string | undefined;
 }
 
 /** Throws `ScenarioError` for a row without both ends. */
-export function readEdgeList({ body, ends, head }: EdgeLayout): NamedGraph {
+export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGraph {
   const [from = 0, to = 1] = ends;
   const graph = new NamedGraph(`an edge list${from + to === 1 ? "" : ` (columns ${from + 1} and ${to + 1})`}`);
   const header = head?.kind === "header" ? head.row.cells.join() : null;
@@ -24,22 +27,21 @@ export function readEdgeList({ body, ends, head }: EdgeLayout): NamedGraph {
       nodeInCell(graph, row.cells[column] || failAt(row, column, "expected the two nodes of a connection"));
     graph.edges.push([end(from), end(to)]);
   }
-  if (
-    head?.kind === "counts" &&
-    head.row.cells.length === 2 &&
-    head.row.cells.every((cell) => graph.names.includes(cell))
-  ) {
+  if (remark !== undefined) graph.remarks.push(remark);
+  // networkx writes nothing but the two nodes before its attributes.
+  const split = body.find(({ cells, written }) => cells.length > 2 && / \{(?:'.*)?\}$/.test(written));
+  if (split !== undefined)
     graph.remarks.push(
-      `the first line of the overlay's file, "${head.row.cells.join(" ")}", was read as the numbers of nodes and edges; set cluster.overlay.header to false if it is an edge, or to true to confirm`,
+      `names in line ${split.line} of the overlay's file seem to contain spaces; write it with tabs between them`,
     );
-  }
   return graph;
 }
 
 export function edgeLayoutOf(rows: readonly GraphRow[], { count, header, ends }: GraphHints): EdgeLayout {
   const below = (index: number, kind: "header" | "title" | "counts"): EdgeLayout => {
     const [row, body] = [rows[index], rows.slice(index + 1)];
-    const columns = ends?.map((column) => column - 1) ?? (row && kind === "header" ? endsBelow(row, body) : [0, 1]);
+    const columns =
+      ends?.map((column) => column - 1) ?? (row && kind === "header" ? endsBelow(row, body, count) : [0, 1]);
     return { body, ends: columns, head: row === undefined ? null : { row, kind } };
   };
   if (header !== undefined) return below(header ? 0 : -1, "header");
@@ -52,12 +54,13 @@ export function edgeLayoutOf(rows: readonly GraphRow[], { count, header, ends }:
     return below(start - 1, missing === 0 || (missing === 1 && isRowNumbered(rows.slice(start))) ? "header" : "title");
   }
   const [first = [], second = []] = rows.slice(0, 2).map(({ cells }) => cells);
-  const rest = new Set(rows.slice(1).flatMap(({ cells }) => cells.slice(0, 2)));
+  const rest = nodesInColumns(rows.slice(1));
   const isSize = (cell: string | undefined) => cell === `${rest.size}` || cell === `${count}`;
   if (first.length === 1 && isSize(first[0]) && rows.slice(2).every(({ cells }) => cells.length > 1))
     return below(second.join() === `${rows.length - 2}` ? 1 : 0, "counts");
-  if (first.length > 1 && first.slice(0, -1).every(isSize) && first.at(-1) === `${rows.length - 1}`)
-    return below(0, "counts");
+  const judged = judgeFirstRow(rows, count);
+  if (judged !== null)
+    return { ...(judged.kind === "edge" ? below(-1, "header") : below(0, judged.kind)), remark: judged.remark };
   // Unknown words above named nodes are a header if the cluster has no room for them.
   const isSpare = rest.size === count && first.every((cell) => !rest.has(cell) && !isWholeNumber(cell));
   return below(isSpare ? 0 : -1, "header");
@@ -77,16 +80,21 @@ function isHeader(rows: readonly GraphRow[], index: number): boolean {
   return below.length > 0 && !below.some((row) => row.cells.slice(0, 2).some((cell) => names.includes(cell)));
 }
 
-function endsBelow({ cells }: GraphRow, body: readonly GraphRow[]): number[] {
-  // R's write.table has no cell above the row numbers.
+const otherColumn =
+  /^(?:unnamed \d+|index|row|(?:edge|link)(?: id)?|id|time(?:stamp)?|(?:weight|cost|latency|delay|rtt|distance|length)\b.*)?$/;
+
+function endsBelow({ cells }: GraphRow, body: readonly GraphRow[], count: number): number[] {
+  const fits = (columns: readonly number[]) => nodesInColumns(body, columns).size === count;
+  // R's write.table has no cell above its row numbers, which it quotes. A path with unnamed weights looks much the same.
   const isShort = cells.length > 1 && body.every((row) => row.cells.length === cells.length + 1) && isRowNumbered(body);
-  const words = [...(isShort ? [""] : []), ...cells.map(headingWords)];
+  const hasRowNumbers = isShort && (body.every(({ written }) => written.startsWith('"')) || !fits([0, 1]));
+  const words = [...(hasRowNumbers ? [""] : []), ...cells.map(headingWords)];
   const ends = words.map(endIn);
   if (ends.includes("from") && ends.includes("to")) return [ends.indexOf("from"), ends.indexOf("to")];
-  const isOther = (word: string) =>
-    /^(?:unnamed \d+|index|row|(?:edge|link)(?: id)?|id|weight|time(?:stamp)?)?$/.test(word);
-  const columns = words.flatMap((word, column) => (isOther(word) ? [] : column));
-  return columns.length >= 2 ? columns.slice(0, 2) : [0, 1];
+  const columns = words.flatMap((word, column) => (otherColumn.test(word) ? [] : column)).slice(0, 2);
+  // "id" may be that of the edge or of its first node.
+  const isNodeId = words[0] === "id" && fits([0, 1]) && !fits(columns);
+  return columns.length < 2 || isNodeId ? [0, 1] : columns;
 }
 
 /** Whether the first column counts the rows, from 0 or from 1. */

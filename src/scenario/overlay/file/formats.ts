@@ -19,6 +19,8 @@ export function readGraph(source: NamedFile, hints: GraphHints): NamedGraph {
     ({ begins, extension }) => begins?.test(start) || (hints.format === undefined && extension?.test(file)),
   );
   if (other !== undefined) refuseGraph(file, `this is ${other.name}; convert it to an edge list or GraphML`, 1);
+  const packing = Object.entries(signatures).find(([, signature]) => text.startsWith(signature));
+  if (packing !== undefined) refuseGraph(file, `this is ${packing[0]}`);
   refuseBinary(text, (line, column) => ({ file, line, column }));
   const graph = readStructured({ file, text }, start, hints.count);
   if (graph === null) return readGraphTable({ file, text }, hints);
@@ -59,6 +61,13 @@ function fromWritten({ format, nodes, edges }: WrittenGraph): NamedGraph {
   for (const { from, to } of edges) graph.edges.push([from, to]);
   return graph;
 }
+
+/** SNAP, KONECT and Network Repository publish their graphs compressed. The bytes are as UTF-8 decodes them. */
+const signatures = {
+  "a gzip file; unpack it with gunzip": "\x1f\uFFFD",
+  "a bzip2 file; unpack it with bunzip2": "BZh91AY",
+  "a zip archive or a spreadsheet; unpack it, or save it as CSV": "PK\x03\x04",
+};
 
 /** Most of these would pass for a table of something. */
 const unsupported: readonly { readonly name: string; readonly begins?: RegExp; readonly extension?: RegExp }[] = [

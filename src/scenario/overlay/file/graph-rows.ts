@@ -16,13 +16,16 @@ export interface GraphHints {
 export interface GraphRow extends TableRow {
   /** The texts of the fields, with whole numbers in their plain form and without empty cells at the end. */
   readonly cells: readonly string[];
+  /** Its line as the file has it. */
+  readonly written: string;
 }
 
 /** The rows of a table of nodes, without comments and networkx's attributes. Throws `ScenarioError`. */
 export function graphRows({ file, text: original }: NamedFile): GraphRow[] {
   // networkx names the nodes of a grid "(0, 1)", and does not quote them.
   const hasTuples = /^\([\d, ]+\)[ \t,;]\(|^\([\d, ]+\) \d+$/m.test(original);
-  const lines = original.split("\n").map((line) => {
+  const written = original.split("\n");
+  const lines = written.map((line) => {
     if (/^\s*%/.test(line)) return "";
     const bare = line.slice(0, /[\s,;]"?\{['"}]/.exec(line)?.index).replace(/ (?:--|<?->) /, "\t");
     return hasTuples ? bare.replace(/\([\d, ]+\)/g, '"$&"') : bare;
@@ -36,7 +39,12 @@ export function graphRows({ file, text: original }: NamedFile): GraphRow[] {
     const fields = separator === "|" && /^\s*[|│┃║]/.test(lines[row.line - 1] ?? "") ? row.fields.slice(1) : row.fields;
     const cells = fields.map(({ text }) => plainNumber(text));
     if (cells.every((cell) => /^[-–—]?$/.test(cell))) return [];
-    return { ...row, fields, cells: cells.slice(0, cells.findLastIndex(Boolean) + 1) };
+    return {
+      ...row,
+      fields,
+      written: written[row.line - 1] ?? "",
+      cells: cells.slice(0, cells.findLastIndex(Boolean) + 1),
+    };
   });
 }
 
@@ -53,4 +61,9 @@ export function isWholeNumber(cell: string | undefined): boolean {
 /** Tables are often typed by hand, so names that differ only by case or spacing are one node. */
 export function nodeInCell(graph: NamedGraph, cell: string): number {
   return graph.node(cell, /^-?\d+$/.test(cell) ? cell : plainName(cell));
+}
+
+/** The distinct cells of these columns, counted from 0. */
+export function nodesInColumns(rows: readonly GraphRow[], columns: readonly number[] = [0, 1]): Set<string> {
+  return new Set(rows.flatMap(({ cells }) => columns.flatMap((column) => cells[column] ?? [])));
 }

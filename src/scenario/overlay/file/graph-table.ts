@@ -9,9 +9,11 @@ import {
   squareTableOf,
 } from "./adjacency.ts";
 import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
-import { type GraphHints, type GraphRow, graphRows, isWholeNumber } from "./graph-rows.ts";
-import { distinctEdges, type NamedGraph, refuseGraph } from "./named-graph.ts";
+import { type GraphHints, type GraphRow, graphRows, isWholeNumber, nodesInColumns } from "./graph-rows.ts";
+import { distinctEdges, NamedGraph, refuseGraph } from "./named-graph.ts";
 import { numberedIndices } from "./node-ids.ts";
+
+const asEdges = "format: edge-list";
 
 /** One way to read a table, and the setting that asks for it. */
 interface Reading {
@@ -21,7 +23,7 @@ interface Reading {
 
 /**
  * Reads an edge list, an adjacency list or an adjacency matrix. Plain rows do not say which they are, so every
- * plausible reading is tried, and exactly one must have the cluster's size. Throws `ScenarioError`.
+ * plausible reading is tried, and the cluster's size decides. Throws `ScenarioError`.
  */
 export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph {
   const { file, text } = source;
@@ -42,21 +44,45 @@ export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph
       squareTableOf(rows) ?? refuseGraph(file, "expected an adjacency matrix: a square table of numbers"),
     );
   const lists = markedLists(rows) ?? multilineLists(rows);
-  if (lists !== null || format === "adjacency-list")
+  if (format === "adjacency-list")
     return readAdjacencyList(lists ?? rows.slice(hints.header ? 1 : 0).map(({ cells }) => cells));
-  const readings = plausibleReadings(rows, layout, hints);
+  const readings =
+    lists === null
+      ? plausibleReadings(rows, layout, hints)
+      : [{ graph: readAdjacencyList(lists), setting: "format: adjacency-list" }];
   const fitting = readings.filter(({ graph }) => graph.names.length === hints.count);
-  if (fitting.length > 1) {
-    const choices = fitting.map(
-      ({ graph, setting }) => `${graph.format} of ${distinctEdges(graph.edges).size} edges (${setting})`,
-    );
-    refuseGraph(file, `this could be ${choices.join(" or ")}; add one of these settings to cluster.overlay`);
-  }
-  const reading = fitting[0] ?? readings[0];
-  if (reading !== undefined) return reading.graph;
+  const graph = chooseReading(file, fitting) ?? edgesDespiteLooks(layout, readings, hints.count) ?? readings[0]?.graph;
+  if (graph !== undefined) return graph;
   // A row without two nodes is the likeliest mistake, and this throws with its place.
   readEdgeList(layout);
   return refuseGraph(file, "the rows differ in length; set cluster.overlay.format to edge-list or adjacency-list");
+}
+
+/** Of several readings, a plain edge list wins with a remark, unless it has self-loops. Throws `ScenarioError`. */
+function chooseReading(file: string, fitting: readonly Reading[]): NamedGraph | undefined {
+  const [first] = fitting;
+  if (first === undefined || fitting.length === 1) return first?.graph;
+  const choices = fitting
+    .map(({ graph, setting }) => `${graph.format} of ${distinctEdges(graph.edges).size} edges (${setting})`)
+    .join(" or ");
+  const advice = "add one of these settings to cluster.overlay";
+  if (first.setting !== asEdges || first.graph.edges.some(([a, b]) => a === b))
+    refuseGraph(file, `this could be ${choices}; ${advice}`);
+  first.graph.remarks.push(`the overlay's file could be ${choices}, and was read as the first; ${advice}`);
+  return first.graph;
+}
+
+/** Rows that look like something else are still edges if only that gives the cluster's size. */
+function edgesDespiteLooks(layout: EdgeLayout, tried: readonly Reading[], count: number): NamedGraph | undefined {
+  const { body, ends } = layout;
+  const isEdge = ({ cells }: GraphRow) => new Set(ends.flatMap((end) => cells[end] || [])).size === 2;
+  if (tried.some(({ setting }) => setting === asEdges)) return undefined;
+  if (!body.every(isEdge) || nodesInColumns(body, ends).size !== count) return undefined;
+  const graph = readEdgeList(layout);
+  graph.remarks.push(
+    "only two columns of the overlay's file were read; set cluster.overlay.format to adjacency-list if the others are neighbours, or to edge-list to confirm",
+  );
+  return graph;
 }
 
 /** By the extension, or by what networkx writes: a time stamp above adjacency lists. */
@@ -83,18 +109,22 @@ function isMutual(lists: readonly (readonly string[])[]): boolean {
 
 /** The likeliest first. */
 function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { count }: GraphHints): Reading[] {
+  const transposed = inTwoRows(rows, count);
+  if (transposed !== null) return [{ graph: transposed, setting: asEdges }];
   const square = squareTableOf(rows) ?? squareTableOf(layout.body);
   const isMatrix = square !== null && (looksLikeMatrix(square) || square.left > 0);
   const matrix = isMatrix ? [{ graph: readAdjacencyMatrix(square), setting: "format: adjacency-matrix" }] : [];
   const lists = layout.body.map(({ cells }) => cells);
   const hasLoop = lists.some(([a, b]) => a === b);
   if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
-  if (!isMatrix && new Set(lists.flatMap((cells) => layout.ends.map((end) => cells[end]))).size !== count)
-    refuseDamagedMatrix(rows, count);
-  const edgeList = () => ({ graph: readEdgeList(layout), setting: "format: edge-list" });
+  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count) refuseDamagedMatrix(rows, count);
+  const edgeList = () => ({ graph: readEdgeList(layout), setting: asEdges });
   const widths = new Set(lists.map(({ length }) => length));
   const isUniform = widths.size === 1;
-  if (layout.head?.kind === "header" || (isUniform && widths.has(2))) return [edgeList(), ...matrix];
+  const header = layout.head?.kind === "header" && layout.remark === undefined ? layout.head.row.cells : null;
+  const isShort = header !== null && widths.has(header.length + 1) && layout.ends.includes(0);
+  if (header !== null || (isUniform && widths.has(2)))
+    return [edgeList(), ...(isShort ? afterRowNumbers(layout, count) : []), ...matrix];
   const adjacency = { graph: readAdjacencyList(lists), setting: "format: adjacency-list" };
   const { names } = adjacency.graph;
   const hasRowEach = new Set(lists.map(([node]) => node)).size === lists.length;
@@ -111,6 +141,17 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
     ...(isUniform && !widths.has(1) ? afterRowNumbers(layout, count) : []),
     ...matrix,
   ];
+}
+
+/** Sources above targets, as in PyTorch Geometric's `edge_index`. Unlike in an adjacency list, a row repeats nodes. */
+function inTwoRows(rows: readonly GraphRow[], count: number): NamedGraph | null {
+  if (rows.length !== 2 || count <= 4) return null;
+  const [from = [], to = []] = rows.map(({ cells }) => cells);
+  const hasRepeats = [from, to].some((cells) => new Set(cells).size < cells.length);
+  if (!hasRepeats || from.length !== to.length || new Set([...from, ...to]).size !== count) return null;
+  const graph = new NamedGraph("an edge list in two rows");
+  for (const [index, name] of from.entries()) graph.connect(name, to[index] ?? "");
+  return graph;
 }
 
 /** pandas writes row numbers even without a header. */

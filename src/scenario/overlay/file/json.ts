@@ -18,8 +18,17 @@ export function readJsonGraph(file: string, text: string, count: number): NamedG
       nodes.map((node, index) => [nameOf(node) ?? `${index}`, adjacency[index]]),
       fail,
     );
+  const pairs = pairsInColumns(json);
+  if (pairs !== null) return nodeLink([], pairs, fail);
   if (topology !== undefined) return neighbourMap("Maelstrom JSON", Object.entries(Object(topology)), fail);
   return neighbourMap("a JSON map of neighbours", Object.entries(Object(json)), fail);
+}
+
+/** pandas' `to_json` writes each column as a map from row numbers to cells. */
+function pairsInColumns(json: unknown): unknown[][] | null {
+  const { source, target } = Object(json);
+  if (!isMapping(source) || !isMapping(target) || Object.values(source).some(isMapping)) return null;
+  return Object.entries(source).map(([row, node]) => [node, Reflect.get(target, row)]);
 }
 
 function parsed(file: string, text: string): unknown {

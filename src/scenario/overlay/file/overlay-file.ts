@@ -42,10 +42,11 @@ export function readOverlayFile(source: ScenarioFile, hints: GraphHints): Overla
   return { edges, reading: `${file}: ${facts}; ${describe(4)}`, remarks: graph.remarks };
 }
 
-function formatMismatch({ names, format }: NamedGraph, count: number): string {
+function formatMismatch({ names, format, remarks }: NamedGraph, count: number): string {
   const some = `${names.slice(0, 4).map(show).join(", ")}${names.length > 4 ? ", …" : ""}`;
   const sizes = `the graph has ${counted(names.length, "node")} and the cluster has ${count}`;
-  return `${sizes}; it was read as ${format} of ${some}; if that is right, set cluster.nodes to ${names.length}`;
+  const advice = `if that is right, set cluster.nodes to ${names.length}`;
+  return [sizes, `it was read as ${format} of ${some}`, advice, ...remarks].join("; ");
 }
 
 function counted(count: number, noun: string): string {
