@@ -3,6 +3,7 @@ import { textWidth } from "../report/text-layout.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import type { Io } from "../runner/io.ts";
+import { processorTime } from "../runner/processor-time.ts";
 import { coloured } from "./colours.ts";
 import { Interrupt } from "./interrupt.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
@@ -39,6 +40,7 @@ export function processIo(cwd: string): Io {
     terminalWidth: () => (stderr.isTTY && process.env.TERM !== "dumb" ? (stderr.columns ?? 80) : null),
     textWidth: () => textWidth(stdout.isTTY ? stdout.columns : null),
     now: () => performance.now(),
+    processorTime,
     peakMemory: () => process.resourceUsage().maxRSS * 1024,
     interrupted: controller.signal,
     cores: availableParallelism(),

@@ -1,6 +1,7 @@
-import { isProgram } from "../scenario/protocol/settings.ts";
+import { isCockroach, isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { extrapolate, type RunMoment } from "./extrapolate.ts";
+import type { Io } from "./io.ts";
 import { formatCost, type TimeCost, untriedCost } from "./run-cost.ts";
 import type { OnProgress } from "./simulator.ts";
 
@@ -22,13 +23,28 @@ export function noticeOfCost(scenario: Scenario, now: () => number, tell: (estim
   const untried = untriedCost(scenario);
   if (untried !== null) judge(untried);
   let isJudged = untried !== null;
+  let due = observed;
   const startedAt = now();
   const samples: RunMoment[] = [{ passed: 0, time: 0, membership: 0 }];
   return (time, membership) => {
     if (isJudged) return;
     const passed = now() - startedAt;
     samples.push({ passed, time, membership });
-    isJudged = passed >= observed && time > 0;
-    if (isJudged) judge(extrapolate(scenario, samples));
+    if (passed < due || time === 0) return;
+    const cost = extrapolate(scenario, samples);
+    // An estimate of the join alone is repeated, until the pace after it is known.
+    isJudged = cost.found !== "least" || isCockroach(scenario.protocol) || cost.milliseconds > long;
+    due = passed + observed;
+    judge(cost);
   };
+}
+
+/**
+ * Approximates one thread's processor time in milliseconds. Wall time overstates it on a busy machine, and the whole
+ * process's time when several threads run.
+ */
+export function workClock({ now, processorTime }: Pick<Io, "now" | "processorTime">): () => number {
+  if (processorTime === undefined) return now;
+  const [wall, processor] = [now(), processorTime()];
+  return () => Math.min(now() - wall, processorTime() - processor);
 }

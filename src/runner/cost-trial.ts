@@ -4,6 +4,7 @@ import { run } from "../simulation/run.ts";
 import { driverOf } from "./drivers.ts";
 import { extrapolate, type RunMoment } from "./extrapolate.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
+import { processorTime } from "./processor-time.ts";
 import { type TimeCost, untriedCost } from "./run-cost.ts";
 import type { OnProgress, RunEstimate, SimulationJob } from "./simulator.ts";
 
@@ -41,12 +42,6 @@ export function triedCost(scenario: Scenario, timeoutMs: number): TimeCost {
   const given = { app: () => {}, policy: { name: "trial", start: () => ({}) } };
   const job = { scenario, given, seed: scenario.seeds[0] ?? 1, wire: "counted" } as const;
   return untriedCost(scenario) ?? estimate(job, timeoutMs, processorTime);
-}
-
-/** What else the machine does hardly matters to it. */
-function processorTime(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
 }
 
 /** Runs until the end or `deadline`. */

@@ -2,8 +2,10 @@ import type { ProtocolOptions } from "../gossip/releases/options.ts";
 import { assertDefined } from "../kernel/assert.ts";
 import { second } from "../kernel/time.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
+import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { endEstimate } from "./end-estimate.ts";
+import { quickRun } from "./run-cost.ts";
 import type { RunEstimate } from "./simulator.ts";
 
 /** How far a run had come at some moment. */
@@ -43,8 +45,12 @@ export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): 
   );
   const pace = (last.passed - before.passed) / (last.time - before.time);
   if (!isCockroach(protocol)) {
-    const left = Math.max(0, endOf(last.time, last.membership) - last.time);
-    return { milliseconds: last.passed + left * pace, found: "extrapolated" };
+    const costUntil = (time: number) => last.passed + Math.max(0, time - last.time) * pace;
+    const [joined, end] = [joinedAt(scenario), endOf(last.time, last.membership)];
+    // A mass join can be tens of times as busy as the cluster at rest, so its pace says nothing about what follows.
+    return before.time < joined && joined < end && costUntil(end) >= quickRun
+      ? { milliseconds: costUntil(joined), found: "least" }
+      : { milliseconds: costUntil(end), found: "extrapolated" };
   }
   const usual = (settledCost[protocol.highWaterStamps] * cluster.nodes.length ** 2) / second;
   // The share of pairs that know each other grows with the square of the time.
@@ -65,4 +71,10 @@ export function extrapolate(scenario: Scenario, samples: readonly RunMoment[]): 
     time += span;
   }
   return { milliseconds, found: stop === null || known === 1 ? "extrapolated" : "least" };
+}
+
+/** 0 for a protocol without a known join phase. */
+function joinedAt(scenario: Scenario): number {
+  const { join } = protocolTiming(scenario);
+  return join === 0 ? 0 : scenario.cluster.start.within + join;
 }

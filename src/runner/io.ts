@@ -25,6 +25,8 @@ export interface Io {
   readonly textWidth: () => number;
   /** Monotonic wall time in milliseconds. */
   readonly now: () => number;
+  /** Processor time of all threads in milliseconds, where it is known. */
+  readonly processorTime?: () => number;
   /** Peak memory of this process in bytes. */
   readonly peakMemory: () => number;
   /** Aborted when the program should end, for example by Ctrl-C. */

@@ -3,7 +3,7 @@ import { sum, sumBy } from "../kernel/sum.ts";
 import { formatMetric } from "../report/format.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { noticeOfCost } from "./cost-notice.ts";
+import { noticeOfCost, workClock } from "./cost-notice.ts";
 import { endEstimate } from "./end-estimate.ts";
 import type { Io } from "./io.ts";
 import type { OnProgress } from "./simulator.ts";
@@ -112,7 +112,7 @@ export function createProgress(
   const estimateOnce = (scenario: Scenario): OnProgress | null => {
     if (estimated.has(scenario)) return null;
     estimated.add(scenario);
-    return noticeOfCost(scenario, io.now, (estimate) => {
+    return noticeOfCost(scenario, workClock(io), (estimate) => {
       clear();
       io.err(visibleText(`gossipsim: ${scenario.name}: ${estimate}\n`));
     });

@@ -13,11 +13,11 @@ export interface TimeCost {
 /** The estimated processor time and memory of one run of a scenario. */
 export function formatCost(scenario: Scenario, { milliseconds, found }: TimeCost): string {
   const bytes = memoryOf(scenario);
-  const time =
-    milliseconds < quick
-      ? "a few seconds"
-      : `${found === "untried" ? "at least" : "about"} ${formatDuration(roughly(milliseconds) * millisecond)} of processor time`;
-  return `a run takes ${time} and ${bytes < small ? `less than ${formatBytes(small)}` : `about ${formatBytes(bytes)}`}`;
+  const memory = bytes < small ? `less than ${formatBytes(small)}` : `about ${formatBytes(bytes)}`;
+  const time = `${found === "untried" ? "at least" : "about"} ${formatDuration(roughly(milliseconds) * millisecond)} of processor time`;
+  if (found === "least" && !isCockroach(scenario.protocol))
+    return `a run takes ${time} for the nodes to join, more for the rest, and ${memory}`;
+  return `a run takes ${milliseconds < quickRun ? "a few seconds" : time} and ${memory}`;
 }
 
 /** Null for a cluster that is small enough to be tried. */
@@ -28,8 +28,8 @@ export function untriedCost(scenario: Scenario): TimeCost | null {
 /** With more nodes than this, even building the cluster takes too long for a trial. */
 const maxTried = 1000;
 
-/** Milliseconds. */
-const quick = 10_000;
+/** Milliseconds. A shorter run needs no figure. */
+export const quickRun = 10_000;
 
 const mebibyte = 1024 * 1024;
 const small = 256 * mebibyte;

@@ -85,7 +85,7 @@ export interface RunEstimate {
   readonly milliseconds: number;
   /**
    * `measured`: a trial finished. `extrapolated`: from the first part of a run. `least`: the same, where even the end
-   * of the run is unknown.
+   * of the run is unknown, or only the join was seen.
    */
   readonly found: "measured" | "extrapolated" | "least";
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { noticeOfCost } from "../../src/runner/cost-notice.ts";
+import { noticeOfCost, workClock } from "../../src/runner/cost-notice.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
@@ -87,6 +87,36 @@ describe("the estimate at the start of a run", () => {
     expect(told("1 h")).toEqual([
       expect.stringMatching(/^a run takes about .* of processor time and less than 256 MiB$/),
     ]);
+  });
+
+  it.each([
+    [500, 10, []],
+    [500, 500, [expect.stringContaining("about 3 min 20 s of processor time and")]],
+    [5000, 10, [expect.stringContaining("for the nodes to join, more for the rest")]],
+  ])("tells a join at %i ms per virtual second from the rest at %i", (joining, resting, expected) => {
+    const consul = `${text(300, "400 s")}protocol: { preset: consul-lan }`;
+    const lines: string[] = [];
+    let now = 0;
+    const onProgress = noticeOfCost(
+      parseScenario({ file: "small.yaml", text: consul, read: () => "" }),
+      () => now,
+      (line) => lines.push(line),
+    );
+    for (let seconds = 1; seconds <= 400; seconds++) {
+      now += seconds <= 30 ? joining : resting;
+      onProgress(seconds * 1e9, 1);
+    }
+    expect(lines).toEqual(expected);
+  });
+
+  it.each([
+    ["waiting for a core", 0.1, 100],
+    ["other threads", 4, 1000],
+  ])("does not count %s", (_, cores, expected) => {
+    let now = 500;
+    const clock = workClock({ now: () => now, processorTime: () => cores * now });
+    now += 1000;
+    expect(clock()).toBe(expected);
   });
 
   it("is not told of a shorter run", () => {
