@@ -35,6 +35,7 @@ test.each([
   ["Mimir", "blocks_storage: { backend: s3 }\ncompactor: { data_dir: /data }"],
   ["Cortex", "blocks_storage: { backend: s3 }\ningester: { lifecycler: { num_tokens: 64 } }"],
   ["Consul", "global:\n  name: consul"],
+  ["Consul", "global: { name: consul }"],
   ["Consul", "server = true"],
   ["Loki", "write:\n  replicas: 6"],
   ["Consul", 'datacenter = "north"'],
@@ -72,6 +73,18 @@ test.each([
     {},
     ["8 ingester 128/5"],
   ],
+  [
+    "a component without replicas",
+    "mimir: {}\ningester: { replicas: 3 }\nquerier: { enabled: true }",
+    {},
+    ["3 ingester 512/120", "2 querier"],
+  ],
+  [
+    "a single binary's chart",
+    "tempo: { resources: { limits: { cpu: 1 } } }",
+    {},
+    [expect.stringMatching(/^1 single-binary 128\/5/)],
+  ],
   ["Consul's servers alone", "global: { datacenter: a }\nserver: { replicas: 5 }", {}, ["5 agent"]],
   [
     "Consul with clients",
@@ -80,6 +93,17 @@ test.each([
     ["80 agent"],
   ],
 ])("builds the groups of %s", (_, text, options, groups) => expect(groupsOf(text, options)).toEqual(groups));
+
+test("names the chart's components that partial values leave out", () => {
+  expect(read(`${values}ruler: { enabled: false }`).assumed).toContainEqual(
+    expect.stringMatching(/^no distributor, store_gateway, compactor, alertmanager: /),
+  );
+});
+
+test("says that a single node does not gossip", async () => {
+  const folder = folderWith({ "values.yaml": "global: { datacenter: a }\nserver: { replicas: 1 }" });
+  expect((await gossipsim(folder, ["import", "values.yaml"])).out).toContain("nobody to gossip with");
+});
 
 test("takes targets, zones, roles and overriding flags from manifests", () => {
   const routing = "-memberlist.zone-aware-routing";

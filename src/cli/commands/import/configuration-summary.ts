@@ -8,6 +8,7 @@ import { visibleText } from "../../../report/safe-text.ts";
 export function configurationSummary(read: ReadConfiguration): string {
   const { program, preset, settings, defaults, deployment, unused, unrelated, assumed } = read;
   const at = ({ name, file, line }: ConfigurationPlace) => `${name}, ${file}:${line}`;
+  const total = sumBy(deployment.groups, ({ nodes }) => nodes);
   return textOf([
     `settings of ${program}, over the preset ${preset}:`,
     ...settings.map(({ option, value, from }) => `  ${option}: ${value}  (${at(from)})`),
@@ -15,10 +16,9 @@ export function configurationSummary(read: ReadConfiguration): string {
     ...(unused.length + unrelated === 0 ? [] : ["not used:"]),
     ...unused.map((setting) => `  ${at(setting)}: ${setting.reason}`),
     ...(unrelated === 0 ? [] : [`  ${countOf(unrelated, "setting")} not about gossip`]),
-    `${countOf(
-      sumBy(deployment.groups, ({ nodes }) => nodes),
-      "node",
-    )} in ${deployment.zones.join(", ")}:`,
+    total === 1
+      ? "1 node, which has nobody to gossip with; set the size with --nodes N:"
+      : `${countOf(total, "node")} in ${deployment.zones.join(", ")}:`,
     ...deployment.groups.map(formatGroup),
     "assumed:",
     ...assumed.map((assumption) => `  ${assumption}`),

@@ -14,6 +14,7 @@ const signs = [
   // CockroachDB's localities have data centres too, but not at the start of a line.
   /^\{?[ \t]*"?datacenter"?[ \t]*(?:= *"|:)/m,
   /^storage:\s+trace:|-memberlist\.[a-z]|\b(?:grafana|cortexproject|hashicorp)\/(?:mimir|loki|tempo|cortex|consul)(?![\w/-])/m,
+  /^global: *\{[^{}]*\b(?:datacenter:|name: "?consul\b)/m,
   /^ +name: "?consul"?\s*$|^server *= *(?:true|false)|^write:\s+(?:\{ *)?replicas:/m,
 ];
 

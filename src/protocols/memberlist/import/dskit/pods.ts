@@ -67,9 +67,12 @@ export function podsOfManifests(
 /** One for each component that the values mention. */
 export function podsOfChart(values: readonly ConfigEntry[], product: DskitProduct, findings: Findings): Pods[] {
   const components = childrenOf(values, []);
-  // The charts of single binaries count their pods at the top.
+  // The charts of single binaries count their pods at the top, and describe the container under the product's name.
   const single = lookUp(values, "replicas");
-  if (single !== undefined) components.set("all", [single, ...(components.get(product.name.toLowerCase()) ?? [])]);
+  const container = components.get(product.name.toLowerCase()) ?? [];
+  const hasComponents = [...components.keys()].some((key) => ringsOf(product, snakeCase(key)) !== undefined);
+  if (single !== undefined) components.set("all", [single, ...container]);
+  else if (!hasComponents && under(container, ["resources"]).length > 0) components.set("all", container);
   return [...components].flatMap(([key, own]) => {
     const name = snakeCase(key);
     const rings = ringsOf(product, name);

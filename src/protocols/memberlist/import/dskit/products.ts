@@ -19,6 +19,8 @@ export interface DskitProduct {
   readonly targets: Readonly<Record<string, readonly string[]>>;
   /** What the chart's base configuration changes. */
   readonly chart?: Partial<Pick<DskitProduct, "options" | "rings">>;
+  /** The replicas of the gossiping components that the chart deploys unless told otherwise, apart from ingesters. */
+  readonly replicas?: Readonly<Record<string, number>>;
   /** The components that the chart replicates over three zones unless told otherwise. */
   readonly zonal?: readonly string[];
   /** The components that the chart deploys only with `enabled: true`. */
@@ -60,6 +62,7 @@ const mimir: DskitProduct = {
       compactor: ring(512, 60),
     },
   },
+  replicas: { distributor: 1, querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 },
   zonal: ["ingester", "store_gateway"],
 };
 
@@ -110,6 +113,7 @@ const tempo: DskitProduct = {
     block_builder: [],
   },
   chart: { options: { tcpTimeout: "10 s", packetDialTimeout: "5 s" }, rings: { compactor: ring(512, 5) } },
+  replicas: { distributor: 1, querier: 1, compactor: 1 },
   optional: ["metrics_generator"],
 };
 
@@ -125,6 +129,7 @@ const cortex: DskitProduct = {
     alertmanager: ring(128, 15, "enabled", "store"),
   },
   targets: { all: ["ingester", "distributor", "store_gateway", "compactor", "ruler"], querier: [] },
+  replicas: { distributor: 2, querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 },
 };
 
 const dskit: DskitProduct = {

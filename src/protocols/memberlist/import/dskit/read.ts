@@ -26,12 +26,12 @@ export function readDskit(bare: DskitProduct, reading: Reading): ReadProduct {
   const values = chartValues(documents, (key) => ringsOf(bare, snakeCase(key)) !== undefined);
   const isRendered = workloads.length > 0;
   const pods = isRendered ? podsOfManifests(workloads, bare, findings) : podsOfChart(values, bare, findings);
-  const product = isRendered ? bare : withChart(bare, values, pods.length > 0, findings);
+  const product = isRendered ? bare : withChart(bare, values, pods, findings);
   const shared = [
     ...sharedSettings(documents, findings),
     ...flagsIn(under(values, ["global", "extraArgs"])).flatMap(settingOf),
   ];
-  const processes = sized(pods, reading).map((one): Process => {
+  const processes = sized(pods, product, reading).map((one): Process => {
     const environment = new Map([...environmentIn(values, ["global", "extraEnv"]), ...one.environment]);
     return { ...one, settings: new Settings([...shared, ...one.flags.flatMap(settingOf)], environment, findings) };
   });
@@ -73,12 +73,18 @@ function isSet(settings: readonly ReadSetting[], name: string, off: string): boo
 function withChart(
   product: DskitProduct,
   values: readonly ConfigEntry[],
-  hasPods: boolean,
+  pods: readonly Pods[],
   findings: Findings,
 ): DskitProduct {
-  const isChart = hasPods || values.some(({ path }) => path.includes("structuredConfig"));
+  const isChart = pods.length > 0 || values.some(({ path }) => path.includes("structuredConfig"));
   const hasBase = values.some(({ path }) => /^(?:(?:.*\.)?(?:mimir|loki)\.)?config\./.test(path.join(".")));
   if (!isChart || hasBase) return product;
+  const mentioned = new Set(values.map(({ path: [key = ""] }) => snakeCase(key)));
+  const missing = Object.keys(product.replicas ?? {}).filter((name) => !mentioned.has(name));
+  if (missing.length > 0 && !pods.some(({ name }) => name === "all"))
+    findings.assumed.add(
+      `no ${missing.join(", ")}: the files do not mention them, but the chart deploys them by default, which adds to the bill`,
+    );
   findings.assumed.add(
     "the current official chart, with only the components that the files mention; to be exact, also import `helm show values`, as the first file",
   );
@@ -91,10 +97,16 @@ function withChart(
   };
 }
 
+const groupName = (target: string) => (target === "all" ? "single-binary" : target.replaceAll("_", "-"));
+
 const ingests = ({ rings }: Pods) => rings.includes("ingester") || rings.includes("live_store");
 
 /** Gives every component a size, and puts the ingesters first. `--nodes` is shared among their groups. */
-function sized(pods: readonly Pods[], { nodes: asked, findings }: Reading): (Pods & { readonly nodes: number })[] {
+function sized(
+  pods: readonly Pods[],
+  product: DskitProduct,
+  { nodes: asked, findings }: Reading,
+): (Pods & { readonly nodes: number })[] {
   const running = pods.filter(({ nodes }) => nodes !== 0);
   const ingesters = running.filter(ingests);
   if (ingesters.length === 0)
@@ -113,9 +125,10 @@ function sized(pods: readonly Pods[], { nodes: asked, findings }: Reading): (Pod
     if (one.nodes !== null) return { ...one, nodes: one.nodes };
     // Where other components are counted, the ingesters are left at the charts' default.
     const usual = running.some(({ nodes }) => nodes !== null) ? 3 : defaultNodes;
-    const nodes = ingests(one) ? usual : Math.max(1, one.zones.length);
+    const nodes =
+      ingests(one) && one.name !== "all" ? usual : Math.max(product.replicas?.[one.name] ?? 1, one.zones.length);
     findings.assumed.add(
-      `${nodes} × ${one.name}, since the files give no replica count${ingests(one) ? "; set it with --nodes N" : ""}`,
+      `${nodes} × ${groupName(one.name)}, since the files give no replica count${ingests(one) ? "; set it with --nodes N" : ""}`,
     );
     return { ...one, nodes, source: "assumed" };
   });
@@ -135,7 +148,7 @@ function deploymentOf(
   const zones = zonesOf(processes, findings);
   const groups = processes.map(
     ({ name, nodes, source, rings, settings, zones: [zone = null, another] }): DeployedGroup => ({
-      name: name === "all" ? "single-binary" : name.replaceAll("_", "-"),
+      name: groupName(name),
       nodes,
       zone: another === undefined ? zone : null,
       source,
