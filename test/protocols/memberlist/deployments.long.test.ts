@@ -13,29 +13,42 @@ import { run } from "../../running.ts";
 // The small version of the table in docs/fidelity.md.
 const simulator = { run, parse: parseScenario, read: readMemberlistConfiguration, write: deploymentScenario };
 
-test.each(recordings)(
-  "the imported configuration of $name agrees with its recording",
-  { timeout: 600_000 },
-  (recording) => {
-    // Small clusters vary more, and cost less.
-    const seeds = process.env.TEST_FULL === "1" ? 10 : recording.nodes < 30 ? 3 : 1;
-    const runs = Array.from({ length: seeds }, (_, index) => simulateDeployment(simulator, recording, index + 1));
-    const { falseDeaths = [0], ...figures } = recording.figures;
-    for (const [name, recorded] of Object.entries(figures))
-      expect
-        .soft(
-          Math.abs(
-            errorOf(
-              recorded,
-              runs.map((one) => one[name]),
-            ),
-          ),
-          name,
-        )
-        .toBeLessThan(tolerances[name]);
-    // One lost refutation is a false death at every observer. Ten recordings cannot rule out such runs, so this compares
-    // the median; docs/fidelity.md says how often they occur.
-    const deaths = runs.map((one) => one.falseDeaths).sort((a, b) => a - b);
-    expect(deaths[deaths.length >> 1]).toBeLessThanOrEqual(Math.max(...falseDeaths));
-  },
+const slow = { timeout: 600_000 };
+const results = new Map();
+
+function runOf(recording, seed) {
+  const key = `${recording.name} ${seed}`;
+  if (!results.has(key)) results.set(key, simulateDeployment(simulator, recording, seed));
+  return results.get(key);
+}
+
+function simulated(recording, figure) {
+  // Small clusters vary more, and cost less.
+  const seeds = process.env.TEST_FULL === "1" ? 10 : recording.nodes < 30 ? 3 : 1;
+  return Array.from({ length: seeds }, (_, index) => runOf(recording, index + 1)[figure]);
+}
+
+test.each(recordings)("the imported configuration of $name agrees with its recording", slow, (recording) => {
+  for (const [name, recorded] of Object.entries(recording.figures).filter(([name]) => name !== "falseDeaths"))
+    expect.soft(Math.abs(errorOf(recorded, simulated(recording, name))), name).toBeLessThan(tolerances[name]);
+});
+
+const mostRecorded = ({ figures: { falseDeaths = [0] } }) => Math.max(...falseDeaths);
+const lokiOutage = recordings.find(({ name }) => name === "loki-16");
+
+test.each(recordings.filter((one) => one !== lokiOutage))(
+  "no run of $name has more false deaths than were recorded",
+  slow,
+  (recording) => expect(Math.max(...simulated(recording, "falseDeaths"))).toBeLessThanOrEqual(mostRecorded(recording)),
 );
+
+// The real library also exceeds this bound in a larger sample; docs/fidelity.md has the rates.
+test.fails("not met: no run of loki-16 has more false deaths than were recorded", slow, () => {
+  for (let seed = 1; seed <= 10; seed++)
+    expect(runOf(lokiOutage, seed).falseDeaths).toBeLessThanOrEqual(mostRecorded(lokiOutage));
+});
+
+test("most runs of loki-16 have no false death", slow, () => {
+  const deaths = simulated(lokiOutage, "falseDeaths");
+  expect(deaths.filter(Boolean).length).toBeLessThan(deaths.length / 2);
+});
