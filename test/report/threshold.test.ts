@@ -7,6 +7,7 @@ import { gateRecord } from "../../src/report/check/threshold/gate.ts";
 import { judgeMetric } from "../../src/report/check/threshold/judge.ts";
 import { studentT } from "../../src/report/check/threshold/noise.ts";
 import { nextSeeds, sensitivityOf } from "../../src/report/check/threshold/sensitivity.ts";
+import { formatGate } from "../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
@@ -70,6 +71,35 @@ test("lost membership fails as delivery does, unless it is in a single seed", ()
   expect(verdict(twenty(0.5))).toBe("changed");
   expect(verdict(twenty(1, 0.8))).toBe("tolerated");
   expect(verdict(twenty(0.5), gateOn(bytes))).toBe("tolerated");
+});
+
+describe("a program", () => {
+  const record = (payload: number, headers: number, share: number | null = 1) => {
+    const metrics = {
+      [bytes]: payload + headers,
+      "bytes.total": payload,
+      "protocol.bytes.tcp": payload,
+      "wire.headers": headers,
+      [delivered]: share,
+    };
+    return makeRecord(...[1, 2, 3].map((seed) => makeRun(seed, metrics, `${payload} ${headers}`)));
+  };
+  const gateOf = (current: Baseline) =>
+    compareToBaseline(record(1000, 100), current, { tolerances: [], gate: gateOn(...headlineMetrics) }).gate!;
+
+  test("blames the transport only where that grew most", () => {
+    expect(formatGate(gateOf(record(1200, 110)))).toContain("most in tcp");
+    expect(formatGate(gateOf(record(1010, 300)))).toContain("most in transport overhead");
+  });
+
+  test("gets no credit for sending and delivering nothing", () => {
+    expect(gateOf(record(0, 10, null)).metrics.map(({ result }) => result)).toEqual([
+      "ok",
+      "ok",
+      "unmeasured",
+      "worse",
+    ]);
+  });
 });
 
 test("a lower bound is never an improvement", () => {

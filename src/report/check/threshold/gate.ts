@@ -41,7 +41,8 @@ export function gateRecord(record: Baseline, { metrics }: Pick<Gate, "metrics">)
   return { ...record, runs, means: Object.fromEntries(means) };
 }
 
-const byteParts = /^(?:bytes\.(?:infos|stamps|identity|envelope)$|wire\.|infos\.bytes\.|protocol\.parts\.)/;
+const byteParts =
+  /^(?:bytes\.(?:infos|stamps|identity|envelope)$|wire\.|infos\.bytes\.|protocol\.(?:parts\.|bytes\.(?:tcp|udp)$))/;
 
 function roundedMean(runs: readonly RecordedRun[], name: string): number | null {
   // A run lacks the keys that it never sent.
@@ -60,12 +61,17 @@ export function compareWithThreshold(
   const [before, after] = [gateRecord(baseline, gate), gateRecord(current, gate)];
   const ofSeeds = compareRecords(before, after);
   const ofMeans = compareRecords(meanRun(before), meanRun(after));
-  const isLoss = ofMeans.shortfall?.isLoss === true;
-  const metrics = gate.metrics
-    .map((name) => judgeMetric(name, threshold, before.runs, after.runs))
-    .concat(lostMembership(gate, before, after))
-    // A cluster that loses updates sends less, which is no improvement.
-    .map((judged): JudgedMetric => (isLoss && judged.result === "better" ? { ...judged, result: "ok" } : judged));
+  const judged = [
+    ...gate.metrics.map((name) => judgeMetric(name, threshold, before.runs, after.runs)),
+    ...lostMembership(gate, before, after),
+  ];
+  const isLoss =
+    ofMeans.shortfall?.isLoss ||
+    judged.some(({ metric, result }) => result === "worse" && isDeliveryMetric(metric.name));
+  // A cluster that loses updates sends less, which is no improvement.
+  const metrics = judged.map(
+    (one): JudgedMetric => (isLoss && one.result === "better" ? { ...one, result: "ok" } : one),
+  );
   const result = overallResult(metrics);
   const passed = ofSeeds.verdict === "same" ? "same" : "tolerated";
   const sources = attribute(ofMeans).filter(({ area }) => area === "bytes" || area === "wire");

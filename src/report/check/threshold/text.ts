@@ -34,7 +34,7 @@ function mainSource({ sources }: GateResult): string {
     return "; most in transport overhead";
   if (part === undefined) return "";
   const key = part === "bytes.infos" ? keysOf(payload?.keys[0]?.metric.name ?? "") : null;
-  return `; most in ${part.replace("bytes.", "")}${key === null ? "" : ` (${key})`}`;
+  return `; most in ${part.split(".").at(-1)}${key === null ? "" : ` (${key})`}`;
 }
 
 function formatShift({ metric, before, after }: JudgedMetric): string {
