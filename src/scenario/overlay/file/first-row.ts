@@ -28,7 +28,9 @@ export function judgeFirstRow(rows: readonly GraphRow[], count: number): FirstRo
     // A ring that is listed backwards begins with its own counts: "5 4", then "4 3".
     return doubted("counts", below < count || cells.includes(rest[0].cells[0] ?? ""));
   }
-  const isNumbering = line === 1 && !/[.{]/.test(written) && cells.every((cell, index) => cell === `${index}`);
+  // SNAP's files often have the edge "0 1" below their comments, and attributes or decimals are no column numbers.
+  const mayBePandas = (line === 1 || /[,;]/.test(written)) && !/[.{]/.test(written);
+  const isNumbering = mayBePandas && cells.every((cell, index) => cell === `${index}`);
   const isRepeated = rest.some((row) => row.cells.slice(0, 2).sort().join() === "0,1");
   return isNumbering && !isRepeated ? doubted("header", !hasNoRoom) : null;
 }
