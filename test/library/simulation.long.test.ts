@@ -126,3 +126,12 @@ test("other protocols offer publish, and mistakes leave the simulation usable", 
 test("it can be stopped at once", async () => {
   expect(metricOf(await (await Simulation.start(small)).stop(), "bytes.total")).toBe(0);
 });
+
+test("invariants allow for a wrong clock that the test has set", async () => {
+  const workload = [{ key: "sentinel", from: 1, every: "1 s", ttl: "3 s", size: "16 B" }];
+  const sim = await Simulation.start({ ...small, cluster: { nodes: 4 }, workload, expect: { invariants: "hold" } });
+  await sim.advance("2 s");
+  await sim.fault({ clock: { node: 2, offset: "1 min" } });
+  await sim.advance("2 s");
+  expect((await sim.stop()).measurements.invariants).toBeNull();
+});

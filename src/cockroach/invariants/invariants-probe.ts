@@ -38,7 +38,7 @@ export function invariantsProbe(scenario: Scenario): {
       ]),
     );
   if (invariants === null) return { probes: [], broken: () => null };
-  const ledger = new Ledger(clockError(scenario));
+  const ledger = new Ledger(() => clockError(scenario));
   const { overlay, nodes } = scenario.cluster;
   const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
   const probes = [

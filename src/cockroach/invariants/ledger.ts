@@ -24,7 +24,7 @@ export class NodeRecord {
   readonly state: TracedGossip;
   readonly #load: ProcessorLoad;
   /** How far its clock may be from the true time, either way. */
-  readonly skew: number;
+  readonly skew: () => number;
   isPaused = false;
   /** Since when it has been seen with an id; null before. */
   memberSince: number | null = null;
@@ -54,7 +54,7 @@ export class NodeRecord {
     upSince: number;
     state: TracedGossip;
     load: ProcessorLoad;
-    skew: number;
+    skew: () => number;
   }) {
     this.id = options.id;
     this.life = options.life;
@@ -72,7 +72,7 @@ export class NodeRecord {
 
   /** Its clock shows at most so much more than the true time. */
   get lead(): number {
-    return clockLead + this.skew;
+    return clockLead + this.skew();
   }
 
   /** How long it may take to do what is due: longer while its processor is behind. */
@@ -115,10 +115,10 @@ export class Ledger {
   /** Whether some node has run a policy that holds infos back. */
   hasPacedLinks = false;
   readonly #lives = new Map<number, number>();
-  readonly #skew: number;
+  readonly #skew: () => number;
 
-  /** How far clocks may be from the true time. */
-  constructor(skew = 0) {
+  /** How far clocks may be from the true time. It grows when a test adds a fault during the run. */
+  constructor(skew = () => 0) {
     this.#skew = skew;
   }
 

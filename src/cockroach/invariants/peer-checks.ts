@@ -208,7 +208,7 @@ export class PeerChecks {
       if (ttlStamp > time + node.lead) origins.get(peerId)?.add(nodeId);
     }
     // Which infos have expired depends on its clock.
-    if (node.skew > 0 || node.isLibrary) return;
+    if (node.skew() > 0 || node.isLibrary) return;
     const least = Math.min(...[...origins.values()].map(({ size }) => size));
     must(
       origins.size === 0 ? culled === 0 : origins.get(culled)?.size === least,

@@ -27,7 +27,11 @@ export function checkStored(ledger: Ledger, time: number, node: NodeRecord, info
     const last =
       previous === undefined || (node.isLibrary && previous.life < node.life) ? never : previous.info.originStamp;
     must(originStamp > last, "origin stamps increase", () => `${what}: ${originStamp} after ${last} (S4.3)`);
-    must(node.isLibrary || ttlStamp > time - node.skew, "published alive", () => `${what} expired at ${ttlStamp} (S1)`);
+    must(
+      node.isLibrary || ttlStamp > time - node.skew(),
+      "published alive",
+      () => `${what} expired at ${ttlStamp} (S1)`,
+    );
     return;
   }
   checkRelayed(node, info, what);
@@ -55,7 +59,7 @@ function checkRelayed(node: NodeRecord, info: Info, what: string): void {
     info.value.time === source.value.time;
   must(same, "relayed unchanged", () => what);
   must(
-    node.isLibrary || info.ttlStamp > sentAt - node.skew,
+    node.isLibrary || info.ttlStamp > sentAt - node.skew(),
     "expires only in transit",
     () => `${what} expired at ${seconds(Number(info.ttlStamp))}, was sent at ${seconds(sentAt)} (S6)`,
   );

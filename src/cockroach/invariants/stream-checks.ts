@@ -247,7 +247,7 @@ export class StreamChecks {
       const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
       must(isHeld, "sends what it holds", () => `${info.key} in a ${where()}`);
       must(
-        node.isLibrary || info.ttlStamp > time - node.skew,
+        node.isLibrary || info.ttlStamp > time - node.skew(),
         "sends nothing expired",
         () => `${info.key} in a ${where()} (S6)`,
       );
