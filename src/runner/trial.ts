@@ -1,3 +1,4 @@
+import { UserError } from "../kernel/user-error.ts";
 import { coverageProbe } from "../measure/coverage.ts";
 import { measure } from "../measure/measure.ts";
 import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
@@ -40,7 +41,9 @@ export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probe
     run(driver, { ...options, probes: [...measured.probes, coverage] });
   } catch (error) {
     const { name, message, stack } = error as Error;
-    const failure = { name: `${name}: ${message.replace(/\d+/g, "#")}`, text: stack ?? message };
+    // An error in the user's code has its line in the message; its stack is the simulator's.
+    const text = error instanceof UserError ? message : (stack ?? message);
+    const failure = { name: `${name}: ${message.replace(/\d+/g, "#")}`, text };
     return { failures: [failure], strain: Number.POSITIVE_INFINITY, metrics: null, situations: coverage.situations() };
   }
   const measurements = measured.measurements();

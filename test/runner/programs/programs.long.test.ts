@@ -70,3 +70,12 @@ test("a run's key follows every file that the program loads, and simulate refuse
   expect(keys.map((key) => keys.indexOf(key))).toEqual([0, 0, 2, 3]);
   expect(() => simulate(load(), { allowCode: true })).toThrow("use simulateAll or Simulation");
 });
+
+test("explore reports a program's error by its line, without the simulator's stack", async () => {
+  const folder = folderWith({ "p.yaml": scenario, "node.cjs": 'module.exports = () => {\nthrow new Error("bug"); };' });
+  const line = "explore p.yaml --allow-code --metric bytes.wire --runs 1 --shrink 0 --jobs 1 --no-charts";
+  expect(await command(folder, line)).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/ended in an error.*: node.cjs:2: .*bug\n$/),
+  });
+});

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { Random } from "../../../kernel/random.ts";
 import { UserError } from "../../../kernel/user-error.ts";
+import { visibleText } from "../../../report/safe-text.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Io } from "../../../runner/io.ts";
@@ -33,7 +34,7 @@ export async function exploreFile(
   const folder = folderFor(request, space.scenario.name);
   if (!request.quiet) warnIfTooLarge(space.scenario, io);
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
-    const runs = await search(space, goal, trials, request, io);
+    const { runs, crashed } = await search(space, goal, trials, request, io);
     const asWritten = worstOf(runs.filter(isAsWritten));
     const found = worstOf(runs);
     const worst = isWorse(goal, asWritten, found) ? found : null;
@@ -45,7 +46,12 @@ export async function exploreFile(
             { trials, simulator, maxRuns: request.shrinkRuns, folder: resolve(io.cwd, folder), cwd: io.cwd },
           );
     await writeExploration({ name: space.scenario.name, goal, runs, worst }, shrunk, folder, request, io);
-    return goal.kind === "violation" && worst !== null ? exitCode.violated : exitCode.ok;
+    if (goal.kind === "violation") return worst === null ? exitCode.ok : exitCode.violated;
+    const [first] = crashed;
+    if (first === undefined) return exitCode.ok;
+    const cause = `${[`seed ${first.seed}`, ...first.settings].join(", ")}: ${first.failures[0]?.text}`;
+    io.err(visibleText(`gossipsim: ${crashed.length} of the runs ended in an error; the first, with ${cause}\n`));
+    return exitCode.violated;
   });
 }
 
@@ -68,10 +74,11 @@ async function search(
   trials: Trials,
   { runs: total, timeoutMs, seed }: ExploreRequest,
   io: Io,
-): Promise<ExploredRun[]> {
+): Promise<{ runs: ExploredRun[]; crashed: ExploredRun[] }> {
   const until = timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + timeoutMs;
   const search = new Search(space.fields.length, new Random(`explore ${seed}`));
   const runs: ExploredRun[] = [];
+  const crashed: ExploredRun[] = [];
   while (runs.length < total && io.now() < until) {
     const candidates = search.next(Math.min(roundSize, total - runs.length));
     const jobs = candidates.map((candidate) => jobOf(space, candidate));
@@ -89,10 +96,11 @@ async function search(
         failures: trial.failures,
         situations: search.situations,
       });
+      if (trial.metrics === null) crashed.push(...runs.slice(-1));
     }
     if (goal.kind === "violation" && runs.some(({ failures }) => failures.length > 0)) break;
   }
-  return runs;
+  return { runs, crashed };
 }
 
 /** Values that do not go together leave the scenario as it is written. */
