@@ -84,7 +84,7 @@ describe("expectations", () => {
     ],
     [
       "steady.bytesPerSecond: { max: 5 KiB }",
-      '12:33: expect.steady.bytesPerSecond.max: expected a rate with its unit such as "3 KiB/s", found the unknown unit "KiB"; known: bit/s, kbit/s, Mbit/s, Gbit/s, B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s, GiB/s',
+      '12:33: expect.steady.bytesPerSecond.max: expected a rate with its unit such as "3 KiB/s", found the unknown unit "KiB"; known: bit/s, kbit/s, Mbit/s, Gbit/s, B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s, GiB/s, MB/month, GB/month, TB/month, GiB/month',
     ],
     [
       "redundancy: { max: 0.5 }",
