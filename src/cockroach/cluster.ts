@@ -162,6 +162,7 @@ export class CockroachCluster implements AppWorld {
     const { id, place, isMember } = machine;
     const software = this.#softwareOf(id);
     machine.endpoint.reusesConnections = !this.#isLibrary;
+    machine.endpoint.watchesProgress = this.#isLibrary;
     const round = new JoinRound(this.#joinAddresses(machine));
     const node: CockroachNode = this.#createNode(host, {
       nodeId: isMember ? id : 0,

@@ -57,6 +57,8 @@ export class Endpoint implements AttachedHost {
   isPaused = false;
   /** Whether the gRPC connections that it dials outlive their streams, as CockroachDB's do. */
   reusesConnections = true;
+  /** Whether its keepalive is satisfied by the bytes of a large message that has not fully arrived. */
+  watchesProgress = false;
   readonly #connect: (from: Endpoint, to: Endpoint) => HostedConnection;
   /** One for each live connection: mostly so few that an index would be slower. */
   #sockets = noSockets;

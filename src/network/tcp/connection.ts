@@ -255,8 +255,8 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
  * tick after which nothing has come in it sends a ping, and at the next one it gives up. So silence is noticed after 1
  * to 1.5 times that time.
  */
-function silenceNoticedAt({ establishedAt, lastReceived }: HalfConnection, silence: Duration): Time {
+function silenceNoticedAt({ establishedAt, lastHeard }: HalfConnection, silence: Duration): Time {
   const interval = silence / 2;
-  const ticks = Math.ceil((lastReceived - establishedAt) / interval) + 2;
+  const ticks = Math.ceil((lastHeard - establishedAt) / interval) + 2;
   return establishedAt + Math.round(ticks * interval);
 }

@@ -84,6 +84,8 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   #duplicates: Random | null;
   /** How many packets the receiver's queue is taking in. */
   #waiting = 0;
+  /** When the last packet of several segments will have arrived. Kept only with `Endpoint.watchesProgress`. */
+  #flowsUntil: Time | null = null;
   /** Null while packets get through. */
   #backlog: Backlog | null = null;
   #silenceAlarm: Alarm | null = null;
@@ -138,6 +140,25 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   /** When the sender last received anything from the other side. */
   get lastReceived(): Time {
     return this.#times[this.#at + lastReceivedAt]!;
+  }
+
+  /**
+   * The other side's last sign of life. A large packet arrives here in one event, but a real one trickles in, and its
+   * receiver keeps answering meanwhile.
+   */
+  get lastHeard(): Time {
+    const { reverse, lastReceived } = this;
+    const flowsUntil = Math.max(this.#flowsUntil ?? 0, reverse.#flowsUntil ?? 0);
+    if (flowsUntil <= lastReceived) return lastReceived;
+    const answers = reverse.isAlive && !this.to.isPaused && this.passes() && reverse.passes();
+    return answers ? Math.min(flowsUntil, this.now()) : lastReceived;
+  }
+
+  /** Schedules a packet's arrival at the next point on its way. */
+  #post(time: Time, packet: Packet, hostId: number): void {
+    if (packet.bytes > fullSegment && this.from.watchesProgress && !this.#recovery?.isSentAgain(packet))
+      this.#flowsUntil = Math.max(this.#flowsUntil ?? 0, time);
+    this.#network.scheduler.post(time, packet, hostId);
   }
 
   get isUp(): boolean {
@@ -220,7 +241,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
       if (departure > now && packet instanceof MessagePacket) packet.sender.departs(departure, packet.compressedBytes);
     }
     this.#reach("departed", packet, departure);
-    scheduler.post(
+    this.#post(
       this.#random === null ? departure + this.#latency : this.#drawArrival(departure, this.#random),
       packet,
       this.senderId,
@@ -275,12 +296,12 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     while (packet.hop < path.length) {
       const arrival = path.arrival(packet.hop, departure, this.#random);
       if (arrival > scheduler.now) {
-        scheduler.post(arrival, packet, this.senderId);
+        this.#post(arrival, packet, this.senderId);
         return;
       }
       departure = this.#pass(packet, path);
     }
-    scheduler.post(path.arrival(path.length, departure, this.#random), packet, this.senderId);
+    this.#post(path.arrival(path.length, departure, this.#random), packet, this.senderId);
     // There may be room for the next message, which is to arrive after this one.
     if (path.length > 0 && packet instanceof MessagePacket) packet.sender.check();
   }
@@ -374,7 +395,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
     if (end === now && this.#waiting === 0) return now;
     this.#waiting++;
     packet.isWaiting = true;
-    scheduler.post(end, packet, this.#toId);
+    this.#post(end, packet, this.#toId);
     return end;
   }
 

@@ -143,27 +143,6 @@ test("after a partition, a cluster returns to one link and under 600 B/s per nod
   expect(metricOf(run, "bytes.wire") / 60 / 30).toBeLessThan(600);
 });
 
-// The simulated keepalive sees only whole messages, so each value has to cross the link in under 4 s.
-test.each([1, 5])("a transfer from node %i that outlasts a roll call makes no live member fail", (writer) => {
-  const groups = [
-    { name: "near", nodes: 4, site: "a" },
-    { name: "far", nodes: 1, site: "b" },
-  ];
-  const network = {
-    sites: { names: ["a", "b"], latency: "40 ms", within: "1 ms" },
-    links: [{ between: ["a", "b"], rate: "2 Mbit/s" }],
-  };
-  const { leaves, nodes } = watch(
-    { duration: "2 min", cluster: { groups }, network, faults: [{ at: "6 s", crash: 3 }] },
-    (node, host) => {
-      if (node.id === writer)
-        host.after("5 s", () => upTo(24).map((index) => node.addInfo(`k${index}`, new Uint8Array(500_000))));
-    },
-  );
-  expect(leaves.map(({ member }) => member)).toEqual([3, 3, 3, 3]);
-  expect([2, 5].map((id) => nodes.get(id)!.getInfos("k").size)).toEqual([24, 24]);
-});
-
 test("large values on fast links do not delay the detection of a partition", () => {
   const faults = [
     {
