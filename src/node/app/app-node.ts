@@ -168,6 +168,7 @@ export class AppNode implements GossipNode {
     if (this.#phase !== "running") return false;
     this.#phase = "cleaning up";
     for (const cleanUp of this.#cleanUps) this.listeners.guard(cleanUp, true);
+    if (this.#replica.holdsWrites) this.#platform.warn("the node stops before it was ready, so its writes are lost");
     this.#presence.leave();
     this.#halt();
     this.#ready.reject(new Error("the node has stopped before it was ready"));

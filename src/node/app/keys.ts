@@ -7,6 +7,7 @@ export const suspectPrefix = "gossip-suspect:";
 export const resendPrefix = "gossip-resend:";
 export const checkpointPrefix = "gossip-checkpoint:";
 export const provenancePrefix = "gossip-origin:";
+export const lifespanPrefix = "gossip-lifespan:";
 export const rollCallKey = "gossip-roll-call";
 /** Says that answers to a roll call may be held up by a slow transfer, and lists the peers at its other end. */
 export const busyKey = "gossip-busy";

@@ -33,7 +33,7 @@ export class RealNode extends AppNode {
     let node: RealNode | null = null;
     let lastFailure: string | null = null;
     const log: Log = (level, event, details) => {
-      if (event === "hung-up") lastFailure = `${details?.address}: ${details?.reason}`;
+      if (event === "hung-up") lastFailure = `${details?.address}: ${withHint(String(details?.reason))}`;
       if (details?.reason === loopback) node?.platform.metLoopback();
       node?.listeners.guard(() => settings.log(level, event, details));
     };
@@ -91,6 +91,15 @@ export class RealNode extends AppNode {
   run<Options>(app: App<Options>, options: Options = {} as Options): void {
     runApp(this, this.platform, { app, options, random: this.platform.random });
   }
+}
+
+/** Points from a failed dial to the option that usually causes it. */
+function withHint(reason: string): string {
+  if (reason.includes("is not that of this cluster")) return `${reason} (the nodes have different cluster names)`;
+  if (reason.includes("altnames")) return `${reason.trim()} (tlsServerName sets the name to expect)`;
+  if (/connection lost|wrong version number/.test(reason))
+    return `${reason.trim()} (do both nodes use TLS, or neither?)`;
+  return reason;
 }
 
 /** A refused peer dials again every second, so each kind of limit is reported once a minute. */

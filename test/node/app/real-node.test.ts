@@ -94,7 +94,9 @@ test("a node of another cluster is refused, and ready says why", { tags: "slow" 
   const a = await start({ cluster: "one" });
   const b = await start({ cluster: "two", join: [a.address], log: (_, event) => events.push(event) });
   await until(() => events.includes("hung-up"));
-  await expect(b.ready({ timeout: 10 })).rejects.toThrow(/not ready after 10 ms: 127.*is not that of this cluster/);
+  await expect(b.ready({ timeout: 10 })).rejects.toThrow(
+    /not ready after 10 ms: 127.*is not that of this cluster.*different cluster names/,
+  );
 });
 
 test("nodes that only know each other form a cluster", { tags: "slow" }, async () => {

@@ -9,6 +9,7 @@ import type { Member, NodeEvents } from "../interface.ts";
 import { memberKey, memberPrefix } from "../keys.ts";
 import { encodeMemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
+import { Lifespans } from "../store/lifespans.ts";
 import { Orphans } from "../store/orphans.ts";
 import { Tombstones } from "../store/tombstones.ts";
 import { FailureDetector } from "./failure-detector.ts";
@@ -41,6 +42,7 @@ export class NodePresence implements ExtensionHooks {
   readonly #seeds: Seeds;
   readonly #idGuard: IdGuard;
   readonly #orphans: Orphans;
+  readonly #lifespans: Lifespans;
   readonly #tombstones: Tombstones;
   readonly #enterSoon: () => void;
 
@@ -57,7 +59,8 @@ export class NodePresence implements ExtensionHooks {
     this.#seeds = new Seeds(parts);
     this.#idGuard = new IdGuard(parts, events.collided);
     this.#orphans = new Orphans(parts, () => this.reintroduce());
-    this.#tombstones = new Tombstones(parts);
+    this.#lifespans = new Lifespans(parts);
+    this.#tombstones = new Tombstones(parts, this.#lifespans);
     this.#enterSoon = timers.debounced(() => this.#tryToEnter());
     parts.extension.hooks = this;
     // Infos with stamps from before the start count as those of an earlier process.
@@ -87,6 +90,7 @@ export class NodePresence implements ExtensionHooks {
     if (key === sentinelKey) this.#sentinel.arrived(info);
     this.#detector.arrived(info);
     this.#orphans.arrived(info);
+    this.#lifespans.arrived(info);
     this.#tombstones.arrived(info);
     if (replica.isHolding) this.#enterSoon();
     if (!key.startsWith(memberPrefix)) return;
@@ -106,6 +110,7 @@ export class NodePresence implements ExtensionHooks {
     this.#search.share();
     if (replica.isHolding) return;
     this.#orphans.flush();
+    this.#lifespans.flush();
     extension.phase = "leaving";
     replica.write(memberKey(platform.id), new Uint8Array(), platform.timing.failureTimeout);
   }
@@ -184,6 +189,7 @@ export class NodePresence implements ExtensionHooks {
   }
 
   #left(member: Member, reason: "left" | "failed"): void {
+    this.#lifespans.ended(member.id);
     this.#search.left(member, reason);
     if (reason === "left") this.#sentinel.memberLeft(member.id);
     this.#events.leave(member, reason);

@@ -1,7 +1,7 @@
 import { lifeOf } from "../../../gossip/extension/life.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { later, type Stamp, unset } from "../../../gossip/stamp.ts";
-import { minute } from "../../../kernel/time.ts";
+import { type Duration, minute } from "../../../kernel/time.ts";
 import { idAfter, memberKey, memberPrefix, resendPrefix } from "../keys.ts";
 import { parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
@@ -10,6 +10,11 @@ import { isShared } from "./retention.ts";
 
 /** With more origins than this beside the members, their infos are adopted, so that their ids can be forgotten. */
 const maxFormerOrigins = 2000;
+
+/** Staggers work that any node can do, so that usually only one does it. */
+export function randomWait({ platform, roster }: NodeParts): Duration {
+  return Math.round(platform.timing.tick * (0.1 + (platform.random() * Math.min(roster.size, 20)) / 2));
+}
 
 /**
  * Rescues infos that a restart hides. A stamp covers everything older from its origin, so a node that hears a new
@@ -33,8 +38,8 @@ export class Orphans {
   readonly #restampSoon: () => void;
 
   constructor(parts: NodeParts, ownWereHidden: () => void) {
-    const { platform, roster, timers } = parts;
-    const wait = () => Math.round(platform.timing.tick * (0.1 + (platform.random() * Math.min(roster.size, 20)) / 2));
+    const { timers } = parts;
+    const wait = () => randomWait(parts);
     this.#parts = parts;
     this.#ownWereHidden = ownWereHidden;
     this.#judgeSoon = timers.debounced(() => this.#judge(), wait);

@@ -39,6 +39,11 @@ export class Replica {
     return this.#phase === "holding";
   }
 
+  /** Whether writes of the application are waiting for `release`. */
+  get holdsWrites(): boolean {
+    return this.isHolding && [...this.#own.keys()].some((key) => !isProtocolKey(key));
+  }
+
   /** What the core holds under the key, expired or not. */
   stored(key: string): Info | undefined {
     return this.#platform.gossip.store.peek(key, Number.NEGATIVE_INFINITY);
@@ -104,8 +109,10 @@ export class Replica {
     // Not 1, which would tie with a retraction of the original.
     const time = later(info.value.time, 2);
     const { gossip, timing } = this.#platform;
-    const outlivesTombstones = timeBetween(this.#platform.wallTime(), info.ttlStamp) > longestTombstone;
-    if (outlivesTombstones && !info.isEmpty && !isProtocolKey(info.key) && gossip.store.size < limits.keys)
+    const outlivesTombstones = timeBetween(info.value.time, info.ttlStamp) > longestTombstone;
+    // Peers refuse a store that is much larger than a provenance for every key.
+    const hasRoom = gossip.store.size < 2 * limits.keys;
+    if (outlivesTombstones && !info.isEmpty && !isProtocolKey(info.key) && hasRoom)
       this.write(provenanceKey(info.key), encodeProvenance({ ...this.originalOf(info), time }), timing.failureTimeout);
     this.#put(info.key, { value: { bytes: info.value.bytes, time }, ttlStamp: info.ttlStamp });
   }

@@ -5,6 +5,7 @@ import { hasData, valueData } from "../../../gossip/wire/checksum.ts";
 import {
   checkpointPrefix,
   isProtocolKey,
+  lifespanPrefix,
   memberPrefix,
   provenancePrefix,
   resendPrefix,
@@ -24,7 +25,7 @@ export function isRetained(info: InfoRecord): boolean {
   return text === sentinelKey || isShared(info);
 }
 
-const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPrefix, provenancePrefix];
+const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPrefix, provenancePrefix, lifespanPrefix];
 
 /** Whether an info belongs to the whole cluster, so that any node may publish it again. CockroachDB's never do. */
 export function isShared({ key, value, ttlStamp }: InfoRecord): boolean {

@@ -3,10 +3,11 @@ import { sentinelKey } from "../../../gossip/keys.ts";
 import { later, never, type Stamp, unset } from "../../../gossip/stamp.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import { type Duration, hour, minute } from "../../../kernel/time.ts";
-import { checkpointPrefix, idAfter, memberPrefix, provenancePrefix, rollCallKey } from "../keys.ts";
+import { checkpointPrefix, idAfter, lifespanPrefix, memberPrefix, provenancePrefix, rollCallKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
 import { earliest, latest, stampOfUnixTime, timeBetween } from "../time.ts";
-import { type Checkpoint, encodeCheckpoint, keyHash, parseCheckpoint } from "./checkpoint.ts";
+import { anyOrigin, type Checkpoint, encodeCheckpoint, keyHash, type Lifespan, parseCheckpoint } from "./checkpoint.ts";
+import type { Lifespans } from "./lifespans.ts";
 import { type Provenance, parseProvenance } from "./provenance.ts";
 import { isRetained, isShared } from "./retention.ts";
 
@@ -25,6 +26,7 @@ const formerOrigins = 5000;
  */
 export class Tombstones {
   readonly #parts: NodeParts;
+  readonly #lifespans: Lifespans;
   readonly #checkpoints = new Map<string, Checkpoint>();
   /** When each key's version dies, as `Platform.elapsed`, so that a step of the wall clock discards nothing. */
   readonly #deaths = new Map<string, number>();
@@ -32,10 +34,13 @@ export class Tombstones {
   readonly #patience: number;
   readonly #reviewSoon: () => void;
   #arrivedWeight = 0;
+  /** When a partition heals, a lifespan can arrive before the values in it, which first have to be adopted. */
+  #unsettledUntil = 0;
 
-  constructor(parts: NodeParts) {
+  constructor(parts: NodeParts, lifespans: Lifespans) {
     const { platform, timers } = parts;
     this.#parts = parts;
+    this.#lifespans = lifespans;
     this.#patience = 2 + platform.random();
     this.#reviewSoon = timers.debounced(() => this.#review());
     timers.every(reviewInterval, () => this.#review());
@@ -52,6 +57,8 @@ export class Tombstones {
       if (!this.#isInUse(info)) this.#arrivedWeight += weightOf(info);
       if (this.#arrivedWeight > budget / 2) this.#reviewSoon();
     }
+    if (key.startsWith(checkpointPrefix) || key.startsWith(lifespanPrefix))
+      this.#unsettledUntil = platform.elapsed() + 2 * platform.timing.failureTimeout;
     if (key.startsWith(checkpointPrefix)) this.#adopt(info);
     else if (this.#checkpoints.size > 0) this.#removeIfStale(info);
   }
@@ -74,7 +81,7 @@ export class Tombstones {
     const { replica } = this.#parts;
     const original = replica.originalOf(info);
     for (const checkpoint of this.#checkpoints.values())
-      if (original.originStamp >= checkpoint.from && rulesOut(checkpoint, original)) replica.retract(info);
+      if (rulesOut(checkpoint, original) && hasSeen(checkpoint, original)) replica.retract(info);
   }
 
   #evict(): void {
@@ -94,8 +101,9 @@ export class Tombstones {
     const ageOf = ({ key }: Info) => platform.elapsed() - (this.#deaths.get(key) ?? 0);
     const dead = this.#dead().filter((info) => ageOf(info) >= 0);
     const patience = roster.rank() === 0 ? 1 : this.#patience;
+    const grace = platform.elapsed() < this.#unsettledUntil ? retention / 2 : 0;
     if (sumBy(dead, weightOf) > patience * budget) this.#discard(dead, 0);
-    else if (dead.some((info) => ageOf(info) > 2 * patience * retention))
+    else if (dead.some((info) => ageOf(info) > 2 * patience * retention + grace))
       this.#discard(
         dead.filter((info) => ageOf(info) > retention),
         retention / 2,
@@ -107,9 +115,11 @@ export class Tombstones {
     const { platform, replica, roster } = this.#parts;
     const keys = new Set(platform.gossip.store.held().map(({ key }) => key));
     for (const { key } of dead) keys.delete(key);
+    const lifespans = this.#lifespans.mergedWith([...this.#checkpoints.values()].flatMap((each) => each.lifespans));
     const checkpoint = {
       from: stampOfUnixTime(roster.foundedAt),
-      covered: this.#coverage(dead, later(platform.wallTime(), -margin)),
+      covered: this.#coverage(dead, lifespans, later(platform.wallTime(), -margin)),
+      lifespans,
       keys: new Set([...keys].map(keyHash)),
     };
     const own = `${checkpointPrefix}${platform.id}:${roster.self.startedAt}`;
@@ -121,12 +131,13 @@ export class Tombstones {
     }
   }
 
-  #coverage(dead: readonly Info[], until: Stamp): Map<number, Stamp> {
+  #coverage(dead: readonly Info[], lifespans: readonly Lifespan[], until: Stamp): Map<number, Stamp> {
     const stamps = new Map(this.#parts.platform.gossip.store.highWater.entries());
     const covered = new Map<number, Stamp>();
     const raise = (origin: number, stamp: Stamp) => covered.set(origin, latest(covered.get(origin), stamp));
     for (const earlier of this.#checkpoints.values()) for (const entry of earlier.covered) raise(...entry);
     for (const [origin, stamp] of stamps) raise(origin, earliest(stamp, until));
+    for (const { origin, to } of lifespans) raise(origin, earliest(to, until));
     for (const { nodeId, originStamp } of dead) raise(nodeId, originStamp);
     const former = [...covered].filter(([origin]) => !stamps.has(origin)).sort(([, a], [, b]) => (a < b ? 1 : -1));
     for (const [origin] of former.slice(formerOrigins)) covered.delete(origin);
@@ -157,6 +168,12 @@ function isDiscardable({ key, record }: Info): boolean {
 
 function rulesOut({ covered, keys }: Checkpoint, { key, nodeId, originStamp }: Info | Provenance): boolean {
   return originStamp <= (covered.get(nodeId) ?? unset) && !keys.has(keyHash(key));
+}
+
+function hasSeen(checkpoint: Checkpoint, { nodeId, originStamp: stamp }: Provenance): boolean {
+  const includes = ({ origin, from, to }: Lifespan) =>
+    (origin === nodeId || origin === anyOrigin) && from <= stamp && stamp <= to;
+  return stamp >= checkpoint.from && checkpoint.lifespans.some(includes);
 }
 
 function weightOf({ key, entryLength }: Info): number {

@@ -1,0 +1,97 @@
+import { lifeOf } from "../../../gossip/extension/life.ts";
+import type { Info } from "../../../gossip/info.ts";
+import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { lifespanPrefix, memberPrefix } from "../keys.ts";
+import { parseMemberRecord } from "../member-record.ts";
+import type { NodeParts } from "../parts.ts";
+import { stampOfUnixTime } from "../time.ts";
+import { anyOrigin, type Lifespan } from "./checkpoint.ts";
+import { randomWait } from "./orphans.ts";
+
+const maxLifespans = 5000;
+
+interface Process {
+  readonly origin: number;
+  readonly startedAt: number;
+  /** Null for a legacy member, whose stamps do not name their process. */
+  readonly life: number | null;
+  to: Stamp;
+}
+
+/**
+ * Records how much of each process this side of the cluster has seen. An origin's highest stamp does not tell: an
+ * earlier process may have written more behind a partition, and a checkpoint must not rule that out.
+ *
+ * When a process ends, its last stamp becomes the time of the marker `gossip-lifespan:ID:START`, so that nodes that
+ * join later know it too.
+ */
+export class Lifespans {
+  readonly #parts: NodeParts;
+  /** By origin. */
+  readonly #latest = new Map<number, Process>();
+  readonly #ended = new Set<Process>();
+  readonly #flushSoon: () => void;
+
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+    this.#flushSoon = parts.timers.debounced(
+      () => this.flush(),
+      () => randomWait(parts),
+    );
+  }
+
+  arrived({ key, nodeId: origin, originStamp, value }: Info): void {
+    const record = key.startsWith(memberPrefix) ? parseMemberRecord(value.bytes) : null;
+    let process = this.#latest.get(origin);
+    if (record !== null && record.startedAt !== process?.startedAt) {
+      this.ended(origin);
+      const life = record.foundedAt === null ? null : lifeOf(originStamp);
+      process = { origin, startedAt: record.startedAt, life, to: originStamp };
+      this.#latest.set(origin, process);
+    }
+    if (process === undefined) return;
+    extend(process, originStamp);
+    extend(process, this.#parts.platform.gossip.store.highWater.get(origin));
+  }
+
+  ended(origin: number): void {
+    const process = this.#latest.get(origin);
+    if (process === undefined) return;
+    this.#ended.add(process);
+    this.#flushSoon();
+  }
+
+  /** Publishes the markers that no other node has published yet. */
+  flush(): void {
+    const { platform, replica } = this.#parts;
+    for (const { origin, startedAt, to } of this.#ended)
+      replica.writeMarker(`${lifespanPrefix}${origin}:${startedAt}`, to);
+    this.#ended.clear();
+    for (const origin of this.#latest.keys())
+      if (platform.gossip.store.highWater.get(origin) === unset) this.#latest.delete(origin);
+  }
+
+  /** All that this node knows, merged with those of earlier checkpoints. The oldest become one, of `anyOrigin`. */
+  mergedWith(earlier: readonly Lifespan[]): Lifespan[] {
+    const { store } = this.#parts.platform.gossip;
+    for (const process of this.#latest.values()) extend(process, store.highWater.get(process.origin));
+    const known = [...this.#latest.values(), ...this.#ended, ...store.held().flatMap(parseMarker)];
+    const spans = known.map(({ origin, startedAt, to }) => ({ origin, from: stampOfUnixTime(startedAt), to }));
+    const merged = new Map<string, Lifespan>();
+    for (const span of [...spans, ...earlier].sort((a, b) => (a.to < b.to ? 1 : -1))) {
+      const kept = merged.size < maxLifespans ? span : { origin: anyOrigin, from: stampOfUnixTime(0), to: span.to };
+      const name = `${kept.origin}:${kept.from}`;
+      if (!merged.has(name)) merged.set(name, kept);
+    }
+    return [...merged.values()];
+  }
+}
+
+function extend(process: Process, stamp: Stamp): void {
+  if (stamp > process.to && (process.life === null || process.life === lifeOf(stamp))) process.to = stamp;
+}
+
+function parseMarker({ key, value }: Info): Omit<Process, "life">[] {
+  const match = key.startsWith(lifespanPrefix) ? /:([1-9]\d{0,9}):(\d{1,13})$/.exec(key) : null;
+  return match === null ? [] : [{ origin: Number(match[1]), startedAt: Number(match[2]), to: value.time }];
+}

@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import type { App } from "../../../src/node/app/interface.ts";
+import { watch } from "./watch.ts";
+
+const ids = [1, 2, 3, 4, 5];
+const cutOff = (side: number[], from: number, to: number) => ({
+  partition: [side, ids.filter((id) => !side.includes(id))],
+  at: `${from} min`,
+  for: `${to - from} min`,
+});
+
+/** What the nodes hold after five hours. Only the first process of each runs the application. */
+function valuesAfter(faults: object[], app: App) {
+  const started = new Set<number>();
+  const scenario = {
+    duration: "5 h",
+    cluster: { nodes: 5, join: { first: 3 } },
+    workload: [{ appKeys: ["*"], failureTimeout: "5 min" }],
+    protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
+    faults,
+  };
+  const { nodes } = watch(scenario, (node, host) => {
+    if (!started.has(node.id)) app(node, host);
+    started.add(node.id);
+  });
+  return [1, 2, 3, 5].map((id) => Object.fromEntries(nodes.get(id)!.getInfos("")));
+}
+
+const rollingRestart = [1, 2, 3].map((id) => ({ crash: id, at: `${30 + 10 * id} min`, restart: "1 s" }));
+
+test.each([
+  ["keeps running", []],
+  ["restarts too", rollingRestart],
+])("a writer that restarts on the other side, which %s, loses nothing and brings nothing back", (_, more) => {
+  const faults = [cutOff([4, 5], 2, 20), cutOff([5], 19, 270), { crash: 4, at: "15 min", restart: "10 min" }, ...more];
+  const values = valuesAfter(faults, (node, host) => {
+    if (node.id === 2) host.after("10 min", () => node.removeInfo("removed"));
+    if (node.id !== 4) return;
+    host.after("1 min", () => node.addInfo("removed", 1));
+    host.after("14 min", () => node.addInfo("kept", 1));
+  });
+  expect(values).toEqual(Array(4).fill({ kept: 1 }));
+});
+
+test("a dead writer's last value stays removed after all who saw it have restarted", () => {
+  const faults = [cutOff([5], 2, 270), { crash: 4, at: "61 s" }, ...rollingRestart];
+  const values = valuesAfter(faults, (node, host) => {
+    if (node.id === 4) host.after("50 s", () => node.addInfo("removed", 1));
+    if (node.id === 2) host.after("10 min", () => node.removeInfo("removed"));
+  });
+  expect(values).toEqual(Array(4).fill({}));
+});
+
+test("a removed value does not return when it is adopted in its last hour", () => {
+  const faults = [cutOff([3, 5], 2, 280), { crash: 5, at: "255 min", restart: "1 s" }];
+  const values = valuesAfter(faults, (node, host) => {
+    if (node.id === 5) node.addInfo("removed", 1, { ttl: "310 min" });
+    if (node.id === 2) host.after("10 min", () => node.removeInfo("removed"));
+  });
+  expect(values).toEqual(Array(4).fill({}));
+});
