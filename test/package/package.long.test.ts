@@ -36,6 +36,8 @@ describe("the tarball", () => {
     expect(built).toEqual(expect.arrayContaining(["dist/bundle/gossipsim.js", "dist/bundle/LICENSES.txt"]));
     expect(built.filter((file) => !/^dist\/(?:bundle\/.*\.js|types\/.*\.d\.ts)$/.test(file))).toEqual([
       "dist/bundle/LICENSES.txt",
+      "dist/web/engine.js",
+      "dist/web/playground.html",
       "dist/web/report.html",
     ]);
     const folders = ["docs", "examples", "fonts", "proto", "scenarios", "schema", "templates"].flatMap((name) =>

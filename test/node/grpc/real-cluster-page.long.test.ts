@@ -32,9 +32,9 @@ test("the five commands of the guide work from running nodes to an answer", asyn
   }
   const folder = folderWith();
   const answer = await runAll(commands.replace("10.0.0.7:26257", address).replace("--for 60s", "--for 12s"), folder);
-  expect(answer).toContain("protocol.preset: cockroach-23.1 → cockroach-25.4");
+  expect(answer).toContain("cockroach-23.1 / cockroach-25.4");
   expect(answer).toContain("protocol.batchDelay: 0 s → 10 ms");
-  expect(answer).toMatch(/^ {2}dissemination\.t50\.p50 .* \+10(?:\.0)? ms .* worse$/m);
+  expect(answer).toMatch(/^ {2}dissemination: reports\/prod, 30\.\d ms \(upgraded\/prod: \+3\d\.\d %\)$/m);
 });
 
 test("its other suggested changes are valid", async () => {

@@ -47,6 +47,7 @@ async function reportOf(text: string, name: string): Promise<{ page: string; rep
 
 /** Clicks the first place of the picture over which the page says that. */
 async function clickWhere(page: Page, hint: RegExp): Promise<void> {
+  await page.locator(".stage canvas").evaluate((canvas) => canvas.scrollIntoView({ block: "end" }));
   const picture = await page.locator(".stage canvas").boundingBox();
   if (picture === null) throw new Error("no picture");
   // The search runs in the page, since a round trip for each place takes half a minute.
