@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/churn.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: churn
 settings: "d6e91efa"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4" }
 seeds: [1]
 metrics:
   membership.time: [3144456874]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [14487675]
   coldStart.wire: [16700700]
   coldStart.bytesPerNode: [362191.875]
-  steady.bytesPerSecond: [4521760.333333333]
-  steady.wirePerSecond: [5137165.8]
-  steady.bytesPerSecondPerNode: [113044.00833333333]
+  steady.bytesPerSecond: [4639343.7]
+  steady.wirePerSecond: [5270461.14]
+  steady.bytesPerSecondPerNode: [117227.63662185194]
   steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [7032.566666666667]
+  steady.crossSiteWirePerSecond: [0]
+  steady.messagesPerSecond: [7219.62]
+  steady.needs: [0]
   infos.sent: [658939]
   infos.received: [658178]
   infos.refused: [0]
@@ -169,7 +174,7 @@ metrics:
   recovery.membership: [89186755]
   recovery.connections: [null]
   recovery.dissemination: [149808832]
-  recovery.bytes: [0.9030659352128354]
+  recovery.bytes: [0.9265491641229422]
   overlay.edges: [90]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "9c816de7"
+digest: "5423cc31"

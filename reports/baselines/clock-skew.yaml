@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: clock-skew
 settings: "1ada39f4"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5" }
 seeds: [1]
 metrics:
   membership.time: [1081755251]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [84623.31818181818]
   steady.bytesPerSecondPerNode: [6434.368686868687]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [279.3636363636364]
+  steady.needs: [0]
   infos.sent: [15055]
   infos.received: [15044]
   infos.refused: [0]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "d53ad010"
+digest: "13486795"

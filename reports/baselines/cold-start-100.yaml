@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: cold-start-100
 settings: "1f58e406"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1099906725]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [14600390]
   coldStart.wire: [15313537]
   coldStart.bytesPerNode: [146003.9]
-  steady.bytesPerSecond: [7515646]
-  steady.wirePerSecond: [7894073]
-  steady.bytesPerSecondPerNode: [75156.46]
-  steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [3808]
+  steady.bytesPerSecond: [null]
+  steady.wirePerSecond: [null]
+  steady.bytesPerSecondPerNode: [null]
+  steady.crossSiteBytesPerSecond: [null]
+  steady.crossSiteWirePerSecond: [null]
+  steady.messagesPerSecond: [null]
+  steady.needs: [15000000000]
   infos.sent: [79959]
   infos.received: [75471]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "797706e6"
+digest: "139e1d13"

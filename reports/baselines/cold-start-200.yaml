@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: cold-start-200
 settings: "37777ed4"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "ff478725", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1375829031]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [1481930156]
   coldStart.wire: [1566023310]
   coldStart.bytesPerNode: [7409650.78]
-  steady.bytesPerSecond: [913225962]
-  steady.wirePerSecond: [965412341]
-  steady.bytesPerSecondPerNode: [4566129.81]
-  steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [349585]
+  steady.bytesPerSecond: [null]
+  steady.wirePerSecond: [null]
+  steady.bytesPerSecondPerNode: [null]
+  steady.crossSiteBytesPerSecond: [null]
+  steady.crossSiteWirePerSecond: [null]
+  steady.messagesPerSecond: [null]
+  steady.needs: [15000000000]
   infos.sent: [3564045]
   infos.received: [3483288]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "a7f0a4ec"
+digest: "4bb9e38e"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/hundreds.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: hundreds
 settings: "60061c07"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1775313299]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [4282662594]
   coldStart.wire: [4517426748]
   coldStart.bytesPerNode: [14275541.98]
-  steady.bytesPerSecond: [2930239124.1025643]
-  steady.wirePerSecond: [3108142529.7435894]
-  steady.bytesPerSecondPerNode: [9767463.747008547]
+  steady.bytesPerSecond: [2604290592.972973]
+  steady.wirePerSecond: [2763977591.3513513]
+  steady.bytesPerSecondPerNode: [8680968.643243242]
   steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [640871.282051282]
+  steady.crossSiteWirePerSecond: [0]
+  steady.messagesPerSecond: [573816.7567567568]
+  steady.needs: [15000000000]
   infos.sent: [14405927]
   infos.received: [14190620]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "6f2ed28a"
+digest: "b6d1bc2f"

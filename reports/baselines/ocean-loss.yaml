@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: ocean-loss
 settings: "27565350"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12" }
 seeds: [1]
 metrics:
   membership.time: [2231445409]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [3816682]
   coldStart.wire: [4368802]
   coldStart.bytesPerNode: [95417.05]
-  steady.bytesPerSecond: [883595.2321428572]
-  steady.wirePerSecond: [1038539.4821428572]
-  steady.bytesPerSecondPerNode: [22089.88080357143]
-  steady.crossSiteBytesPerSecond: [403546.16071428574]
-  steady.messagesPerSecond: [1340.4464285714287]
+  steady.bytesPerSecond: [895709.24]
+  steady.wirePerSecond: [1052463.86]
+  steady.bytesPerSecondPerNode: [22392.731]
+  steady.crossSiteBytesPerSecond: [408827.18]
+  steady.crossSiteWirePerSecond: [484526.64]
+  steady.messagesPerSecond: [1358.14]
+  steady.needs: [0]
   infos.sent: [95468]
   infos.received: [94613]
   infos.refused: [0]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "3746a68e27b8f91d", events: 405515, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvcTuwKHCR0Hx1J8ff6axmMbOntXsvpdrPJu7QWf_oL4OljDM51ELgkn2QaW_PWBwdx3mX6W7OSbmxLthbL3PPHhiaCLhr9didii38_y7FXokhbuvRwigsyZYkgZxXAzYwDO7fgVWhjlAy0AOEzDxFl3Ts8CHQiNAbS_pSgHo0TgjlHMBgZAQr_t9qom5RYe86z23wv6wWqaL_Ly0c31JmRbx3kT1MiwrpDaqyjUYbrgDiVTrFOaq" }
-digest: "14932a4f"
+digest: "a4afae15"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/partition.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: partition
 settings: "7c275e17"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e" }
 seeds: [1]
 metrics:
   membership.time: [1360060425]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [6467616.923076923]
   steady.bytesPerSecondPerNode: [142271.72211538462]
   steady.crossSiteBytesPerSecond: [1808622.5384615385]
+  steady.crossSiteWirePerSecond: [2053084.9615384615]
   steady.messagesPerSecond: [8886.615384615385]
+  steady.needs: [0]
   infos.sent: [279624]
   infos.received: [275922]
   infos.refused: [0]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [41]
 runs:
   - { seed: 1, fingerprint: "0ceabd534901c17e", events: 1268835, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34PqgnpUuCcK8zuGQC6cs0lbRSyPbyJXH9eSMb9Nq0_ATW5unLjSaSoWlJQ-BPS4MOjKJdrfoTt1id1h5kxvEDHbWdjPQ7ex7ZGp0VHDz9-tQWm49IXID1-eSpqXZbw4mZhInm9qqGJmOzuT1r" }
-digest: "a998b384"
+digest: "ee815b8a"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/protocols.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: protocols
 settings: "363b2402"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "bc9a75ed", protocol: "c12bf2eb", workload: "98005d17" }
 seeds: [1, 2, 3]
 metrics:
   membership.time: [1325617110, 1661620915, 1352276947]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [546862.3611111111, 1370324.8714285714, 347100.375]
   steady.bytesPerSecondPerNode: [15270.797222222223, 38829.780952380956, 9541.769907407408]
   steady.crossSiteBytesPerSecond: [299844.4861111111, 830515.2285714286, 204807.23611111112]
+  steady.crossSiteWirePerSecond: [357797.5138888889, 975806.7285714286, 248000.59722222222]
   steady.messagesPerSecond: [913.8333333333334, 2335.614285714286, 563.6944444444445]
+  steady.needs: [0, 0, 0]
   infos.sent: [87427, 207008, 61277]
   infos.received: [86603, 206255, 60806]
   infos.refused: [0, 0, 0]
@@ -169,7 +174,7 @@ metrics:
   recovery.membership: [0, 0, 0]
   recovery.connections: [0, 0, 0]
   recovery.dissemination: [1365817110, 1313273819, 1366981330]
-  recovery.bytes: [1.02969392833197, 0.9096561837653517, 1.0952431563971623]
+  recovery.bytes: [1.0115182904282967, 0.8976745624853516, 1.0742159705092809]
   overlay.edges: [37, 66, 30]
   overlay.diameter: [7, 6, 8]
   overlay.degree.max: [6, 7, 5]
@@ -195,4 +200,4 @@ runs:
   - { seed: 1, fingerprint: "17a9aa8d9d3dbc01", events: 438104, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-36GXKUOBgLC-krNSRWZbyTJGEn8xv3SLAWywnon6nqr6i6qWcT_kSS0GEp86cIAOmfd6OK8qwJ1qLynnS9OKpQ-Cryid48GL2ke_2ZXVTq9CLB1O00HMjKrBcaqfNkAZMmNWFKFFAjqasd5TqDUtZbSrwPiQTs1CeG05GvqyLKcPqhuELgoBNxMKnMx7qtPO6suZ_WY469V57GTEVp6tIUrSmWIZv3uzL-dnrS4IZLikhncqpj6gXsQiLz3OV6mT_r7QvUOsCDpdmKmsp7Pj8B3tr0629WYYeuMonq8Rcjjxhx0lHrGfHGX9f7loPKqhPBTtulC1aydZGlj1iQ3X2H2hZ6hPNKEgSTKN3dFx99araqLpBLPZhVFRJ0Ooj7zKCi3EgL2JrZhFBB_coWkzH3980rtoiF6UwNjrwoN4JEJD6TxdkWO4l8QE4v3N2OZ2b4bVwiqrWV47uAr76AnszxDBtrGv8gtw6hqNqa" }
   - { seed: 2, fingerprint: "0bf062eefd96de93", events: 1047684, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gd9JBqa4lBRZ5clcLEDZILIvFKgbVNPlTryyVAggxa4zIeipGvgPQSj0TXD0VTKu1os-A3MvK3fPm4RXgKo-giIVULOB0oq91MASWNREu6YsaTxKS97sgu3FK3CDwq2iWxoM80yYYu_prsEL9maaPZa4c2X3ECLlYoaV_Il47WoPvJnPr68Y_RtV5t8M2LZYPU7763iRvIZp2Xf7Or4msheEY1Ij34c05L8x3AP7GeGT7DNAJIcaWuj87Wv5NE7mOB8Yu-XjAvpoGnE60WE7vOn8LOO9VWgFwj0RZ6l-5UWnfSsVexjP7HwLUSc5Y_1TxaFbcw04rjnnXvNqFGJiN8847owjN3HG5b_LbstSGA05caCLTp-BAGQWx9G4ynBElURcqX_43Q3wCuQvLAbwPMr1lajx5-gN_q570vIEaUiCeso58RV3A6tEw7yKtSK2uLG" }
   - { seed: 3, fingerprint: "be9fb4e1f0ee78a9", events: 299235, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f4HWiPhtu3TrIP4nEHUt6_0Hq8ezM_uLczVFv96RSZrFHXzneY2JJQcShYYdl6cPAcu4xnDYBRmbEYpa4zgpMQ2zgUj2SxdMOym1MBEe4bn1ikn-qGEEJ9NipTzkhRwVGkeIc49n7Pi1n5cWP3bJesGuUs07QCyzzzpTmbm5YISPtWBjK7b8moCmA6IA_SfgTePZWKaVZyHOPgHncpoVZ5BgDDFIGQdXzyNccPly9y9CgZSVY5WN_TZwwKOe8njYDmH5pU8ghbDkZNtQ-BJvvBjuxDy2C5PTkvAvqICJ6CYPoxhmuBy-6qCWzfEHiM4tzYNijqTVMV9ujW2HVRQ0cGObLIGWoWdKO75cpB21zgG9qT_aL-Sgap3hQLJNMrD1KUEIJ96iUFHNGpaffjmq9N6P6pMGRvohT7" }
-digest: "f7a3501b"
+digest: "e9774066"

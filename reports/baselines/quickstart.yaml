@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/quickstart.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: quickstart
 settings: "b8411428"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1034400352]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [34097.625]
   steady.bytesPerSecondPerNode: [2203.8125]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [98.25]
+  steady.needs: [0]
   infos.sent: [1634]
   infos.received: [1634]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "986dea21"
+digest: "2307cd0e"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-27.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-in-phase-27
 settings: "e1bb4eed"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a0874c1f", protocol: "c12bf2eb", workload: "cd03ae16" }
 seeds: [1]
 metrics:
   membership.time: [196936862]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [754217.0588235294]
   steady.bytesPerSecondPerNode: [23173.984749455336]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [1254.8382352941176]
+  steady.needs: [0]
   infos.sent: [113727]
   infos.received: [113703]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [2453]
 runs:
   - { seed: 1, fingerprint: "8cc6830dca6fa554", events: 376079, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-Gwn1Tt1yNvuMcg1MzrBYVDQwjRq5_EbBjBR4cWwznI8HvfC8OA3gvCMFKSG391g3llqaIHA3v4NW1xTZNzv-R615y374D3PtPPfC6vtPEJ-dN8McudzDx_yfkJCaSOE3PNN4g9ud83EQJb6_Sv2HBf4vjpeEiG6JtYWgS9ScnByWK1yd-sr7kPwzUdXmWYmp14D3eKouiHG_HWXpEqv47RS2YLezbaVWzyG1lfgAwWMe7EnrzSTd9UUQl7ZrVMvHFIO4sauNGbtmMqerg3ExWH-IGp0ewW5cQxjnh0yMPK3V8DYWN4N6AZRGGUQXt9u0ytaLkazDwOHiTIRU4-C26ECzdcSgtgQFgHtf5uchJ7GMyAwMzOXbA-Kmk04INLf1VuYS7s2V6Det74RJ78H4N6K9D3IN9ukJbh25NDlhaNWuMg07n_9iLg81R1Ou-QREkGLZ2tke2Gwg0nGr1n1Zb--jlXz5iwDdjysQ5tI3UNMo" }
-digest: "95fe347b"
+digest: "8f336df5"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-in-phase-9
 settings: "9059ef3e"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6d0441c8", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
   membership.time: [22032893]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [22037.470588235294]
   steady.bytesPerSecondPerNode: [1566.6568627450981]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [63.98529411764706]
+  steady.needs: [0]
   infos.sent: [4656]
   infos.received: [4656]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7597971fb2907d83", events: 23466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e0dKcDW2aLWH16jlzXrVZrZimUP50LFvPv1ubPVfQNp69AWW-ORYBdJgsbwluP8LOFVewP2EuzgszWYdc1Wom8LoZbJlOB4E64wGhTrjGSmj8si32TvsTEdjt0abHIpozcQv53JwEO4c8nFfSMqdfIAE6B3q-MXq9WNi2DrMZI1M-F4I7cHNnNL79eBuO2wzCJTthjahfDHf9RSNcRxXmMn4Hm0bLT_rqFF-NVKWuk3bNYa4WKXfEnDlAFszKn_8XKudxxWk3dsWemopo7NGvecnYibQd0uv4VKAzRHus-FeBaNpvJVMTOu22e6A_LioMfdlrBqPWGBroou6YSU7aR0rvw4eoHPoo_KWyeQEdXYDn3Cm0aJZT45a87Nrt4hgtQWFFHWd1Cy-C-kUBRKRx5fc5" }
-digest: "933aac33"
+digest: "681b885a"

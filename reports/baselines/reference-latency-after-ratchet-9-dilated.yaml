@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-after-ratchet-9-dilated
 settings: "cdd45d37"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [120440069]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [21427.823529411766]
   steady.bytesPerSecondPerNode: [1508.9836601307188]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [60.19117647058823]
+  steady.needs: [0]
   infos.sent: [4865]
   infos.received: [4819]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "9949a9baa4bd78ac", events: 23325, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutYJWt0fHZrqchK3fip9iZv2zwO7p2PLjYmwMnfHytgmMXH2ZuaWDqQg5wdd_kjmLBsO_U0YXmDxocKUIJEscqJ8bwEse4bliKiWWO8k5mNEGQUmrxg1BSeo5yVGxJSdoSppqo5-lpoq9a-ZJZOletmU_jxhtmTOtYlvZnZ69K__CYsyPUxwVzrD61CRCsDQqqU_4fzyVdCerev7wPyor_JtlHhe3K-v97-NILgSDx9vhlSmzkiNDelSehxmPpYkwvkAAHK_KBld-kd919HzTiaFuDVD4lXvsgQgIBC7NVc6ma" }
-digest: "b57229fd"
+digest: "cdb37bde"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-after-ratchet-9
 settings: "47bad4a4"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [124489807]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [20553.058823529413]
   steady.bytesPerSecondPerNode: [1451.826797385621]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [56.5735294117647]
+  steady.needs: [0]
   infos.sent: [4877]
   infos.received: [4831]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fce8dddcbfc2c508", events: 22466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgunsd0bb_Vcx-ikLpXwCgVT8hpKD1p8UL3Bv2RTeFNYR8Tx10apYTLfa4I1al4XPJ2MWQFjEggwLN2jAkJ0IzYDi2Z17i_3hZfaOkSZbI7BuLOozWOMPOypYAtmoaCszaGz9aH7mVa8S_RQb2Xfk0RbCNglZEvIUm_VssBhG6v4tqChQ9LcDY45Hkd9jA8paPbs4Soe7FC4RZs2VuJvzEGSfmKnckfxOa59gWAECQ5agcKubXOrfdu8wHj0JKl99_ishbQpAQkM2FPt9LNJ_guqX3BNuEt-ALSm3APJAVyc3N" }
-digest: "7f2c62fc"
+digest: "1bfd1c03"

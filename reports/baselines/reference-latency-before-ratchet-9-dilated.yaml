@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-before-ratchet-9-dilated
 settings: "a856f22c"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [120492646]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [59099.367647058825]
   steady.bytesPerSecondPerNode: [5248.665032679739]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [110.6029411764706]
+  steady.needs: [0]
   infos.sent: [29510]
   infos.received: [29091]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "682fa5c27b2c5f59", events: 34984, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDODToQpgAf2cfyeXtR-ebvjeLGs-aL3Qh1Vt6vDtfigl-JZjQN2UJtK9BIhvB-rVoQy1wlP_ahyeWAE7AiwDn96w6rqZV0VImYhAxMEmku-GW3WWD9KYlWMQGndnMzrWpJv_-kpDealmGAkGzcCTHtRLIooVZK5ox2yF0Cs0dZuN4k-av_Roapj5EjcrwP1_bIULr6rBUGlII8MTEjUr4VYNZHaCLjCx3rarJzAFMjuwpbxrt6sxEed3jPux5U3JRo1Gdj2xC8rW5qvE_F7WnFCWLFIFIlJqhogodKUeM9lRT61R267ACIrN1LQnWmv0JNbCX6" }
-digest: "b1f73db6"
+digest: "a60d4766"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-before-ratchet-9
 settings: "96b5e477"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [124746666]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [59636.632352941175]
   steady.bytesPerSecondPerNode: [5267.305555555556]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [115.52941176470588]
+  steady.needs: [0]
   infos.sent: [28685]
   infos.received: [28357]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "62b694bca08a15ff", events: 36013, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0_-5l6ZVzPYUctmehwxV_Q952q5GVEUH1wKWrIAgFv1b_-7Kat3EzH8jomJiqepwYPdxwc8S3vcTIUXB29dDogP4fBAXNLd1lan3Hmu463g7Z1ROYBT_JS5zzVVHOXrMBrFDywRdP-AvnGygfqno3BYS-ZiwCUDcP7glatPPjoOaL0-JXOVaWNVuHEgc7aa51Jm0Rcvktkou_nM_bR4lOwq9Tgnk-loNbxNNAwNRRgq8bw_o8EXvOlpCzoxkrsKNbVKXXFNihRFPCLKGk-cYoquWi0WXEQKnjRRAzc4lhUR51iAOSGlSav_qfwia6l3y2R8Sp" }
-digest: "958568dd"
+digest: "4fb249cd"

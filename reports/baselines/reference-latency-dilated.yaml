@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-dilated
 settings: "f8b9cd5d"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [160573078]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [20896.882352941175]
   steady.bytesPerSecondPerNode: [1473.6993464052289]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [58.05882352941177]
+  steady.needs: [0]
   infos.sent: [4655]
   infos.received: [4632]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "b452d93b"
+digest: "b762ec45"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
   membership.time: [311288820]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [1247524.2205882352]
   steady.bytesPerSecondPerNode: [38492.867647058825]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [2181.794117647059]
+  steady.needs: [0]
   infos.sent: [155155]
   infos.received: [154503]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "cea48189"
+digest: "28507d81"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
   membership.time: [82783835]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [2157.0882352941176]
   steady.bytesPerSecondPerNode: [339]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7.367647058823529]
+  steady.needs: [0]
   infos.sent: [524]
   infos.received: [523]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "1a64f503"
+digest: "1aa3e4e2"

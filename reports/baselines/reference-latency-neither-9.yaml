@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/neither-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-neither-9
 settings: "6cb13b33"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "3c8037d4", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [124489807]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [21014.823529411766]
   steady.bytesPerSecondPerNode: [1482.797385620915]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [58.55882352941177]
+  steady.needs: [0]
   infos.sent: [4877]
   infos.received: [4831]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "195b56b201bc26e4", events: 22941, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgKoKXVcq9mQWSuwPAP40Yvn7KSRhKgujtI0okC8RDIFWbOm_PAhKMwpbAVX4fIXWY73aewhiYH9rpfsFmQqjKmouyshaT27o4ZwSSuHXpW6rDeIzCmKvGJg_H9bS5nUdgkh3yhoHJ-74MtR2c-OekGrFWc34_L4XHD4OKoUHnF13pSydzp_RVfrwwYiJSeee8hruyD_bDnkKbzzw3I7SG_CuxiP9Ho0ImLzQ-X4W10SqZr1AyQSzRoSr3sNF1W5C6k1xkDKRtlRDIxGz78IukayMEcLEC5qLft8BKdLHpCya1" }
-digest: "52ec096e"
+digest: "3aae5851"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [160558948]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [20926.70588235294]
   steady.bytesPerSecondPerNode: [1476.388888888889]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [58.13235294117647]
+  steady.needs: [0]
   infos.sent: [4604]
   infos.received: [4586]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "ad7b585e"
+digest: "7d1d47c8"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-no-markers-9
 settings: "b93b1749"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [165709686]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [20514.352941176472]
   steady.bytesPerSecondPerNode: [1450.049019607843]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [56.4264705882353]
+  steady.needs: [0]
   infos.sent: [4603]
   infos.received: [4585]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f729220517b8a2ac", events: 21980, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0hJ8xEuI4bKCNepGZN40O3BAcvDvG4Swt__qY2MEAh4PGMs2M_HvfY-vq6ReS8CIps_iuszoKu4lIDOi26XG2ahM_jvzPZkVEvhsAENuSouPVga1lm3HDmLMXIWQCPhymScA69N0MFKKBSjpgtLZGeEi2PY2guCR4YQCszwJjijAbeL7NnLT9YxwOT_lw0MJKXjKmTJwY2HskYavqVgCOwAVj5eIemaOhXjRq3bdJaiQPP7kKrnNHVfViIXeGpSX7f14FCUyNM_A1MTq35LGSzpDgJX2kOe_miHg6Sk2fzFIS" }
-digest: "58670723"
+digest: "f6292fd7"

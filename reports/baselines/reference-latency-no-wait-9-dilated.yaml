@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-no-wait-9-dilated
 settings: "5954450f"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [120466124]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [20620.647058823528]
   steady.bytesPerSecondPerNode: [1454.4150326797385]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [56.89705882352941]
+  steady.needs: [0]
   infos.sent: [4907]
   infos.received: [4865]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fac876fa4f62a274", events: 22539, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutiuq0AN8XchqST7LvT4QYRoH0xtJW7mjF4jEZl_Fak3CWpClr1i3aWc0H_ZysxAGNr7bPhV2Hdi6sWxHDoi1yGQoGF76FKUEYRdTIUdUr4meMHFl9wa-faJ0LuUFas9VxKFKzCYRLxYCarR5UDHyn-nEzw0tT8JmRl7lu_wZjuISIYepz5nRJMOimAkhm5idxwlxJ2JJoAD8WYSjz7vEOovfNtTlLrJafRUwZwYBL2zXhsBcCkZW3Aob3shQVSzSPFSuqzjViDtqnxMdGvK0RC8f4yBO3ysjPcS2eIYgj16bH" }
-digest: "e481efdf"
+digest: "1bb2bbdc"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
   membership.time: [1341408649]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [874397.1617647059]
   steady.bytesPerSecondPerNode: [26753.748910675382]
   steady.crossSiteBytesPerSecond: [310200.8823529412]
+  steady.crossSiteWirePerSecond: [376893.17647058825]
   steady.messagesPerSecond: [1563.764705882353]
+  steady.needs: [0]
   infos.sent: [92071]
   infos.received: [91794]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "b671a15c"
+digest: "174212ae"

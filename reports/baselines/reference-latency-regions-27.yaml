@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-regions-27
 settings: "2e62e298"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
   membership.time: [1428762417]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [992955.3181818182]
   steady.bytesPerSecondPerNode: [30518.00448933782]
   steady.crossSiteBytesPerSecond: [431127.3181818182]
+  steady.crossSiteWirePerSecond: [521382.4090909091]
   steady.messagesPerSecond: [1761.3636363636363]
+  steady.needs: [0]
   infos.sent: [110999]
   infos.received: [110767]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "38c0583a"
+digest: "65f12773"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [1015346626]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [22397.176470588234]
   steady.bytesPerSecondPerNode: [1563.8562091503268]
   steady.crossSiteBytesPerSecond: [8399.470588235294]
+  steady.crossSiteWirePerSecond: [13671.85294117647]
   steady.messagesPerSecond: [64.05882352941177]
+  steady.needs: [0]
   infos.sent: [4666]
   infos.received: [4655]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "3081853c"
+digest: "53f46d7b"

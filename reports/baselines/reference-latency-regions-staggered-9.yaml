@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [2814753876]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [23277.5]
   steady.bytesPerSecondPerNode: [1616.3720538720538]
   steady.crossSiteBytesPerSecond: [12731.09090909091]
+  steady.crossSiteWirePerSecond: [20230.333333333332]
   steady.messagesPerSecond: [67.46969696969697]
+  steady.needs: [0]
   infos.sent: [4662]
   infos.received: [4655]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "aee93b7e"
+digest: "fc7fefb9"

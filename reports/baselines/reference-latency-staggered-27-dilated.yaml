@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27-dilated.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-staggered-27-dilated
 settings: "5e8c959f"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "1471f81c", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
   membership.time: [2130343647]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [900121.4242424242]
   steady.bytesPerSecondPerNode: [27573.955667789]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [1628.121212121212]
+  steady.needs: [0]
   infos.sent: [88336]
   infos.received: [88268]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [1810]
 runs:
   - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
-digest: "06cd5b50"
+digest: "7d1a0c8c"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-staggered-3
 settings: "89994109"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
   membership.time: [1775939726]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [2181.6666666666665]
   steady.bytesPerSecondPerNode: [337.6363636363636]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7.409090909090909]
+  steady.needs: [0]
   infos.sent: [519]
   infos.received: [518]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "70f5064e"
+digest: "2040b344"

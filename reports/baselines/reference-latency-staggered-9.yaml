@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency-staggered-9
 settings: "35543ac2"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [2054531112]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [22940.121212121212]
   steady.bytesPerSecondPerNode: [1586.0101010101012]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [65.98484848484848]
+  steady.needs: [0]
   infos.sent: [4673]
   infos.received: [4671]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f8b852332d2cfa73", events: 24696, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOz4BCbCutPXuZVBtLuOh5Ofqng1lSkLFj3suIcS-byRyAWZrKZbxccWH0mJ2wYF8doYr-aRKPm7h-2STxFLGFBJFW7DgKPBr9xLi-PYjSo9LqX2alKNKp28xVzZelYYOM4XLD3_ryccR4Yyp8Z-MFmJc-uY58pmgFdkIPri8aG5xBtgmxX12zchrsHwhDnqxt2qdFF3u_kDz_VSIrevDLPoJOdv54QBN4tPMcQFijE3xzCQkA-j2Zg3MKVCJRJUDg5rdwD8DGWQDpt0zbNV8V2w4QSDxh9QwT0ocMcyuX96F0zNruoBRYLd5rolDGdkNzIF" }
-digest: "6c34c571"
+digest: "dccb7de2"

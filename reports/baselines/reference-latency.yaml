@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/base.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-latency
 settings: "4728b316"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
   membership.time: [165684857]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [21458.352941176472]
   steady.bytesPerSecondPerNode: [1510.8660130718954]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [60.39705882352941]
+  steady.needs: [0]
   infos.sent: [4655]
   infos.received: [4632]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "73f01f87b5f55d53", events: 22958, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0DZA2Uvas-SYNoyexbV_9J4JpvoMrAwcydiW7M2XY8SmZGK8dzQzd98F9PnMmcfrHPB9sCTystVCRsQQTuv7_H9pdJyATs_HZS30Ss405-zb0mJM2mr_uru7185CpmhRPKWCUqU-FM-VPl8604fN3NGCqpjBPDho01GlWfEDPgTmvMEHPXPw9TEhKEsybz7A65wUDBnIh-jJlloAA87cT_CGFmCzyqM8r2h8MdQSDR1UfK2tohWxT8lckU_38JZHk_7uDGZ7F4U8GgNa57PAhnydycl1G9uINhTQLMfvdnf9WH-B" }
-digest: "c9b23afb"
+digest: "b500a297"

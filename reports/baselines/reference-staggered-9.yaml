@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/staggered-9.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: reference-staggered-9
 settings: "0b35d3ea"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
   membership.time: [1894645835]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [23790.29411764706]
   steady.bytesPerSecondPerNode: [1647.5522875816994]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [69.25]
+  steady.needs: [0]
   infos.sent: [4662]
   infos.received: [4660]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "a91c8901817656e5", events: 25387, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWOLYwcxMh3115FVlUf9QrcpG_gVpHaAhRwDGhoA5xylRtw9aQ806oTahsgpfRprGthUBHLeYbftMOELMcQ6QOFb9W29XJ3jd49h-SX-BAAvvrwUodjvw8uf1SiYBB1kxwqs_Qvsx1_V9flZZSBg9cROGWvE1NI2oYsgHBjKqnYYlBkuq4yVK3vHomOZes_awb4R20C4RfugfcigX77MTx5lG206zVqVLvDDNbtSH9Dyq67nCYB0hhc5811SieFMAIX0hWwvK3iX01rvK0XwLcgrPDnrwHU9DQCAxAhxu7yaExkSdUAIHK18DJlkrWbh_GImmg8JXdbuAHui4eTphrCnK0REPQ-OVph2KSeMW3MFpbBbpm8NitWPVbcBa_cNh5iTGHwIFdsseqK_ZRBkI" }
-digest: "b9b7c020"
+digest: "ad84212d"

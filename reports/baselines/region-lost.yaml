@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/region-lost.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: region-lost
 settings: "f2e1e68e"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e" }
 seeds: [1]
 metrics:
   membership.time: [1747043034]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [1152394.6538461538]
   steady.bytesPerSecondPerNode: [35606.46723646724]
   steady.crossSiteBytesPerSecond: [592352.4615384615]
+  steady.crossSiteWirePerSecond: [709667.9615384615]
   steady.messagesPerSecond: [2005.8461538461538]
+  steady.needs: [0]
   infos.sent: [114317]
   infos.received: [110092]
   infos.refused: [0]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "6f479a0e0dbaff7a", events: 503328, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcailzG36Auw0SdZ8Xnic1-nscKTFrdPc7fypzriiFqMWHarhDq312qG9kjPGGBiszjA3X2dEW7t_Q4cxjqFGHbNIRe82IS4v6XmrNSGgTSccnGXfrY8JZHAU1J8PUlzpE0AVWK0QjJGjYJhgmd463h5TQZ_Ke-kO2pIH0bYRsWQ1HK00fj3Il_0t7N7iAlsZ6zoJ4yi3JK6t4-rdddfojb_jiUJqhoC0fZEh7GU01jQt08c_eVoOurWHryq7m7d1E_WqhGRLYeAlMIePLle0ICC6-TPV93tbkefN_4fXOobKqv1j_29RRzehUZ6ZYD0jnhoT7M66Mz_a8rf7XMa1p1HbeQxsYaT2gPnwtu0EFOo5" }
-digest: "bf0f5cdd"
+digest: "5bee35ba"

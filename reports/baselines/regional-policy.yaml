@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/regional-policy.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: regional-policy
 settings: "33d2c96e"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
 seeds: [1]
 metrics:
   membership.time: [1362094237]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [1544064]
   coldStart.wire: [1764587]
   coldStart.bytesPerNode: [51468.8]
-  steady.bytesPerSecond: [101451.35714285714]
-  steady.wirePerSecond: [178208.7857142857]
-  steady.bytesPerSecondPerNode: [3381.711904761905]
-  steady.crossSiteBytesPerSecond: [7441.571428571428]
-  steady.messagesPerSecond: [425.85714285714283]
+  steady.bytesPerSecond: [101990.16666666667]
+  steady.wirePerSecond: [179140.66666666666]
+  steady.bytesPerSecondPerNode: [3399.6722222222224]
+  steady.crossSiteBytesPerSecond: [7429.333333333333]
+  steady.crossSiteWirePerSecond: [29946.666666666668]
+  steady.messagesPerSecond: [429.0833333333333]
+  steady.needs: [0]
   infos.sent: [6823]
   infos.received: [6819]
   infos.refused: [0]
@@ -169,7 +174,7 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
-  recovery.bytes: [1.0311093057107072]
+  recovery.bytes: [null]
   overlay.edges: [29]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -193,4 +198,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "8e6fd717a44311f2", events: 105182, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwfwtGAUfqQolJqzhHAya4Idw4LhRgkZUs2aoK_IPd9rUVqZj1M7gcD-5CHCCPu3DR6UODTr-GiUusarR6pM7lMlmr3yjhFHbg5tyxKIYj8nDeFg572qCbHIXNz3Eogkm7y28xsOPiiZZHoMiI_D1HSIqEwQ0DY6gMtcUrq7rZzYzRSeNsbuNYpRbe83ltfpO52f1_NILtRjId2qiSfNRWfLfSzGWxWTP0e7ZMqGT7YHtkVOazLS_RDJdRmUFmQkie40oLpJWLbslMimNttRuF00sXc9" }
-digest: "3926ad7c"
+digest: "04224ed4"

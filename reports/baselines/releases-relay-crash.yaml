@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/relay-crash.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: releases-relay-crash
 settings: "b477ebf2"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a" }
 seeds: [1]
 metrics:
   membership.time: [154994588]
@@ -108,9 +111,11 @@ metrics:
   coldStart.bytesPerNode: [14087.166666666666]
   steady.bytesPerSecond: [26234.157303370786]
   steady.wirePerSecond: [49975.84269662921]
-  steady.bytesPerSecondPerNode: [2186.179775280899]
+  steady.bytesPerSecondPerNode: [2384.923391215526]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [186.12359550561797]
+  steady.needs: [0]
   infos.sent: [6714]
   infos.received: [6714]
   infos.refused: [0]
@@ -169,7 +174,7 @@ metrics:
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
-  recovery.bytes: [0.8746201508158877]
+  recovery.bytes: [0.8703175941297137]
   overlay.edges: [10]
   overlay.diameter: [6]
   overlay.degree.max: [4]
@@ -199,4 +204,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "cf7d0f97"
+digest: "ea0448d2"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/slow-callbacks.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: releases-slow-callbacks
 settings: "e406fbcd"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "062635a3", stop: "0e7c22ea", network: "843d0e26", host: "613b9df8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "67e3aa29", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
   membership.time: [2097709774]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [6482080]
   coldStart.wire: [7728366]
   coldStart.bytesPerNode: [135043.33333333334]
-  steady.bytesPerSecond: [989005.0833333334]
-  steady.wirePerSecond: [1507878.9166666667]
-  steady.bytesPerSecondPerNode: [20604.272569444445]
+  steady.bytesPerSecond: [980980.9333333333]
+  steady.wirePerSecond: [1499536.3333333333]
+  steady.bytesPerSecondPerNode: [20437.102777777778]
   steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [4658.083333333333]
+  steady.crossSiteWirePerSecond: [0]
+  steady.messagesPerSecond: [4651.433333333333]
+  steady.needs: [0]
   infos.sent: [175565]
   infos.received: [175523]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [32063]
 runs:
   - { seed: 1, fingerprint: "6298d09df6070b3b", events: 755040, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJrRqzeYR3quWZkRcpiYB60crYQ1kF4YBdXKu95yA_gvg82K5Yvn7msEkEz75KL_Sid61mvhhjUZOHwZHL57f74_0MSqwbZeBqyNR0w2mmwkqeeI4fduF_-M2Nmg9LAMfrLRHBouiFRf6iBH8a30e-4XmSN24L5NE4j-6I-5Z0KwJHKXZTgkwoHzBRGWgkZTEVzD9K0fVfI-KNw0j5XQVgbYt83ue7PJShWs60uR4Emtk_fwc4lk_Hv7pdsFEX0E1CvtxpEJ9Re3jmdFu3AUJzD79csl_vaKg7jOHcFdHbY4PN8ZFReK6HwssZw1m7ktLmZgfA1XwoA_N4_gQ1VDndCN" }
-digest: "d9c9761d"
+digest: "f6842c46"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/replay.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: replay
 settings: "e381758b"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1" }
 seeds: [1]
 metrics:
   membership.time: [1233675557]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [1675921.2758620689]
   steady.bytesPerSecondPerNode: [131114.13218390805]
   steady.crossSiteBytesPerSecond: [1000628.4137931034]
+  steady.crossSiteWirePerSecond: [1065925.7931034483]
   steady.messagesPerSecond: [171.8793103448276]
+  steady.needs: [0]
   infos.sent: [10788]
   infos.received: [10735]
   infos.refused: [0]
@@ -207,4 +212,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "07f3a41cca768dd3", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRuzzVfEN8AnFHxTt_oJeGoWtTs2NL-zDYsF1fcQ6" }
-digest: "36deec67"
+digest: "cdf03da1"

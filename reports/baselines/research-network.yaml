@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/research-network.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: research-network
 settings: "39052e94"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1221369552]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [2685559.875]
   steady.bytesPerSecondPerNode: [41360.12284482759]
   steady.crossSiteBytesPerSecond: [2231285.625]
+  steady.crossSiteWirePerSecond: [2498564.625]
   steady.messagesPerSecond: [2657.375]
+  steady.needs: [0]
   infos.sent: [55819]
   infos.received: [54413]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "016ed4d566e83020", events: 171022, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDReoxbwsMy2A66ehY5dNSkxdjKi809eAJvk1qOaL1RmvEtXOBeGcROkvd2KpPIlw-wy5KcIB7N_egYHjLL-fBroJCSCSFmeSrkgacGpCGDGAkRs9m5XwSrXGttd2HHEajf59ay2SDWJm1-qpY_KDFhuDoZNfg9TG_pV46zWE3AXo29U7iVP0FMa_mGvE0lSh4TWuipjoUfz4p5umPargcfPyLg_Ik-mPo3q49YdJgshV-qHms0_w7nJ9Ibhz1Q04PHUfuHFSy7vL3y34Nvl5SPqT3EdRgu7o_nYthCBDx9_fAte5y47Q4_3YzomC1wEXCbJQVCZxIhnBDsfki0sLVNc2gWVTt" }
-digest: "29cdec26"
+digest: "01e99a9d"

@@ -1,13 +1,16 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: rolling-restart
 settings: "ba4116b8"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa" }
 seeds: [1]
 metrics:
   membership.time: [1043980242]
   membership.share: [1]
-  membership.lost: [18]
+  membership.lost: [0]
   settled.time: [109012483206]
   dissemination.published: [2281]
   dissemination.complete: [2274]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [244994.7]
   steady.bytesPerSecondPerNode: [10534.066666666668]
   steady.crossSiteBytesPerSecond: [140996.4]
+  steady.crossSiteWirePerSecond: [182386.5]
   steady.messagesPerSecond: [545.9]
+  steady.needs: [0]
   infos.sent: [53497]
   infos.received: [53327]
   infos.refused: [0]
@@ -155,11 +160,11 @@ metrics:
   detection.connections.p90: [1135566]
   detection.connections.p99: [1372377]
   detection.connections.max: [1372377]
-  detection.liveness.mean: [2267614956]
-  detection.liveness.p50: [2267614956]
-  detection.liveness.p90: [2267614956]
-  detection.liveness.p99: [2267614956]
-  detection.liveness.max: [2267614956]
+  detection.liveness.mean: [">2959311942"]
+  detection.liveness.p50: [">3000000000"]
+  detection.liveness.p90: [">3000000000"]
+  detection.liveness.p99: [">3000000000"]
+  detection.liveness.max: [">3000000000"]
   detection.returned.mean: [94060271.44444445]
   detection.returned.p50: [17236340]
   detection.returned.p90: [25223849]
@@ -205,4 +210,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "a99522f53ab11b88", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsQePrFCx77XjhDgEBSRU8dEFiC_DSfVkZe2VRyU83btI7nyFupTXS-aspSpy57KsSQSzx2z1MW9NlfsbFb5ctt4-1LS" }
-digest: "ab1c05b7"
+digest: "6dcd513a"

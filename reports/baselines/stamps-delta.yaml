@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: stamps-delta
 settings: "733bce59"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1380142915]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [582708.5]
   steady.bytesPerSecondPerNode: [5163.6238095238095]
   steady.crossSiteBytesPerSecond: [193313]
+  steady.crossSiteWirePerSecond: [366669.64285714284]
   steady.messagesPerSecond: [2432.25]
+  steady.needs: [0]
   infos.sent: [111514]
   infos.received: [108746]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "81cddeb87c2574aa", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dnZ9g8tFWK88_SJNUX4qu1A7smP3MrIk-nx4pHgYjFv0_1MEtYscDs2_JAFY3U6PyfprpNkbGZoHVSM46d" }
-digest: "3cc6b4cb"
+digest: "fab099dc"

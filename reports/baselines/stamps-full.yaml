@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: stamps-full
 settings: "d261dacc"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [1380065073]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [2634414.3214285714]
   steady.bytesPerSecondPerNode: [39288.68869047619]
   steady.crossSiteBytesPerSecond: [1313281.107142857]
+  steady.crossSiteWirePerSecond: [1471399.25]
   steady.messagesPerSecond: [2511.785714285714]
+  steady.needs: [0]
   infos.sent: [111422]
   infos.received: [108649]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "ae769ca0b7fa0151", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_RdfcLrWVJc17bkySzyEXVowouXuC5Tfo6zr6DecVPIxNCWvEy9mPl1Urxgph_1H7Q_Hmb_9vpwTdUNjW6QahJU7ZZ4UQX_78-dsx9oCTNMgyp" }
-digest: "2ed38746"
+digest: "b5c0b5d3"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/store-churn.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: store-churn
 settings: "3550c8d1"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "7b2af176", protocol: "c12bf2eb", workload: "6e91ba98" }
 seeds: [1]
 metrics:
   membership.time: [1166539892]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [3560467.277777778]
   steady.bytesPerSecondPerNode: [63977.29222222222]
   steady.crossSiteBytesPerSecond: [0]
+  steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [3437.5555555555557]
+  steady.needs: [0]
   infos.sent: [70610]
   infos.received: [70595]
   infos.refused: [0]
@@ -193,4 +198,4 @@ metrics:
   infos.sent.store: [37290]
 runs:
   - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
-digest: "8e4a94e7"
+digest: "33324478"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/hops-and-peers.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: study-hops
 settings: "7d989c0c"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c" }
 seeds: [1, 2, 3]
 metrics:
   membership.time: [1264641408, 1324689149, 1295143614]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [180706, 170403, 181397]
   coldStart.wire: [260749, 251308, 264711]
   coldStart.bytesPerNode: [9035.3, 8520.15, 9069.85]
-  steady.bytesPerSecond: [138410.2, 98054.2, 170974.6]
-  steady.wirePerSecond: [179049.4, 127720.2, 218614.6]
-  steady.bytesPerSecondPerNode: [6920.51, 4902.71, 8548.73]
+  steady.bytesPerSecond: [169621, 120229, 209536]
+  steady.wirePerSecond: [219416, 156596.5, 267868.5]
+  steady.bytesPerSecondPerNode: [8481.05, 6011.45, 10476.8]
   steady.crossSiteBytesPerSecond: [0, 0, 0]
-  steady.messagesPerSecond: [358.8, 251.4, 445.2]
+  steady.crossSiteWirePerSecond: [0, 0, 0]
+  steady.messagesPerSecond: [439, 307.75, 544.75]
+  steady.needs: [0, 0, 0]
   infos.sent: [2694, 2099, 3192]
   infos.received: [2646, 2040, 3156]
   infos.refused: [0, 0, 0]
@@ -191,4 +196,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "ab53170c"
+digest: "4d0b6cff"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/joining.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: study-joining
 settings: "3e249155"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
   membership.time: [1050154655, 1109166859, 1073034132, 1103608471, 1087233842]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [1068877, 1639002, 1105126, 1322289, 1484845]
   coldStart.wire: [1268495, 1927216, 1304169, 1566698, 1749185]
   coldStart.bytesPerNode: [42755.08, 65560.08, 44205.04, 52891.56, 59393.8]
-  steady.bytesPerSecond: [573716, 10723, 147055, 57231, 66846]
-  steady.wirePerSecond: [702696, 18518, 192028, 79191, 89185]
-  steady.bytesPerSecondPerNode: [22948.64, 428.92, 5882.2, 2289.24, 2673.84]
-  steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
-  steady.messagesPerSecond: [940, 25, 243, 108, 95]
+  steady.bytesPerSecond: [null, null, null, null, null]
+  steady.wirePerSecond: [null, null, null, null, null]
+  steady.bytesPerSecondPerNode: [null, null, null, null, null]
+  steady.crossSiteBytesPerSecond: [null, null, null, null, null]
+  steady.crossSiteWirePerSecond: [null, null, null, null, null]
+  steady.messagesPerSecond: [null, null, null, null, null]
+  steady.needs: [15000000000, 15000000000, 15000000000, 15000000000, 15000000000]
   infos.sent: [5465, 7632, 5780, 6502, 7270]
   infos.received: [5385, 7216, 5607, 6408, 7081]
   infos.refused: [0, 0, 0, 0, 0]
@@ -207,4 +212,4 @@ runs:
   - { seed: 3, fingerprint: "6ad73e0902104c23", events: 10322, marks: "8tihjJv-Z22K7hgZljLHWiuDsmgMcZ5kbA8GSVYdaxawt-o9KnXyA476LNbFZ70oJNxIbdcVKsHA9tCGK4BC0dNoDst9bYJXaL7NiIJkVPQH3SOzHbZP_kkWv-8IkeLjlKESCOgtZxeLA6CRuOjPiHmGZS1JD-PkjAF7vfbuummgjM_k47KKx_4Xo-73Q0D2MAmHZ1MNu8eumFj2gAnB7q4hob7ZJKfoGoGjePuOFHrQbpYkeGUyHVoki1mSaDX_VV5xrvHw3OZzxy6w2LfFsUA8pc4bPs91rkMvEX91sHHsn0x8iPI2SFZ_oVBUtjQXdkKA1TnqoWD_ZhQgjrCUYV7xTcZm3-H-GYIe93JPUn7arid7PEd5q38MgmJVLXvTs2XYPuB41J4z" }
   - { seed: 4, fingerprint: "350dfdfa0b3ac33b", events: 11997, marks: "Jw9rwOoyR8tx6cR1MOoMcyZfe7U6PUJ3bf01-laAu7LmHosyxYefT7pifpmNrMoiAZ-ho7pvC5F2mV34DlaYX6EeujwlvuoYkS1Jj9p2e_EGs40rYgcbgUVVBZ17Ah9umBkHBf419qeh-5zqEnGL7E95VKV8cyT9T2GK5hKyXIcjYur1YbEPWIbvobvhDpy70wGshzCzFEfqyzCcydQFnMzNEx0N5f22E8quLcmqh85RaiXMyqz-Dj3BY_RjtLp4uZ56YTusMnOSWbrhqB7s0Nie_9BV2uzAeWZQr7YujnEdAvuVrdWqMYK0CkWF1CG3WyShV4rm7IoFS5j24hqK1agtJe_XYy0FIg_PzH-V6Kzo1NJXWPLooTr3DJC7hyErmajwxWG6O2zG1We63f" }
   - { seed: 5, fingerprint: "591c12584a354568", events: 12804, marks: "lyD42db7KeQCVxNnuppWkMZE_EMeeBZLrOeu05uAt8bCCDkiWtCdf4mJIFPJWgNiZ5TkoDw_0C9GsFy_QtDgXOdOLV6y85D8mHhqXXvnfKiBuVmh-6q_ui4ImgUgIoSpBU5jYJsxzYKvwqMwjzjQcBDG9kT9SaSN_ctCXvQYn_DTURZvJL_lS3T73ur1M0p3G-sqV9e9ps0iw8erziv-4PvIwk9YVnu0L6QzJWLLUN-OMXzoCT3kKSkn6gwDc92yP7caE_GmitmZVdA7ydoa3Fi9b0DfiXuPuqLg0piRns7LAGxAQbdeoAVf8gOtjk_ikF5F72TEaR9xyj4MlOqqmjf1-g3BKxmskQKtJZ9-U1DXmQUWbeOCCpL1RrY_6ztotJR2pAafTe_qQhBB9cYJB" }
-digest: "f3bddbd5"
+digest: "30ac3587"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
   membership.time: [3658900258]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [57974673.875]
   steady.bytesPerSecondPerNode: [276205.7006410256]
   steady.crossSiteBytesPerSecond: [45968516.125]
+  steady.crossSiteWirePerSecond: [49507579.375]
   steady.messagesPerSecond: [18364.75]
+  steady.needs: [0]
   infos.sent: [681701]
   infos.received: [640237]
   infos.refused: [0]
@@ -203,4 +208,4 @@ metrics:
   infos.sent.system-db: [198]
 runs:
   - { seed: 1, fingerprint: "90b929b32ebb2b8f", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOP0G2fiP2a9IooDGaNTBimvH7MEkA1giAhl2sNqLQQOnaNxsKjqvCWLxJTcLHVzmS" }
-digest: "5937771b"
+digest: "026019ba"

@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: thirteen-regions
 settings: "5ff8358e"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
   membership.time: [3754174380]
@@ -110,7 +113,9 @@ metrics:
   steady.wirePerSecond: [5603584.390243903]
   steady.bytesPerSecondPerNode: [23134.13133208255]
   steady.crossSiteBytesPerSecond: [3966986.3414634145]
+  steady.crossSiteWirePerSecond: [4940947.073170732]
   steady.messagesPerSecond: [8285]
+  steady.needs: [20000000000]
   infos.sent: [453131]
   infos.received: [426741]
   infos.refused: [0]
@@ -197,4 +202,4 @@ metrics:
   infos.sent.store: [94422]
 runs:
   - { seed: 1, fingerprint: "737d2690591e3b20", events: 790174, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjUd3YzEye9kbyQBsgNQz6b-HygDeJ9RCuV7K2kYg4uWw-1km5B_Fpd9GZBmLcGdX6k6W_y4l45r2E1LJFtz_B8NX-9XdW4QRPH0L0oh-ARZIY72U__FLImpcnDzEQv15A5o49EaIzwMRWo0RI9tI79DO3h5UDsMm_JfiNGpuOeU8xrinCZU_Y4fHLQe2vTM5854hWxVg2-6Cl8r0Sr9GrsHIRddZ-bUCWmrNcoeVqOFR57SXOoB7qfqhUKipiO7RUVLcgby81HFY2oZEBbfa-Y6duDqIpZdf-tnmvIb0cTjbPsh9-4pDmQ_Gy0GDQaS" }
-digest: "db7d4857"
+digest: "91bd3d3d"

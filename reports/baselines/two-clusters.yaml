@@ -1,8 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/two-clusters.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: two-clusters
 settings: "45b901d8"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d" }
 seeds: [1]
 metrics:
   membership.time: [null]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [null]
   coldStart.wire: [null]
   coldStart.bytesPerNode: [null]
-  steady.bytesPerSecond: [62938.5]
-  steady.wirePerSecond: [92945.5]
-  steady.bytesPerSecondPerNode: [3146.925]
+  steady.bytesPerSecond: [64265.25]
+  steady.wirePerSecond: [95059.66666666667]
+  steady.bytesPerSecondPerNode: [3213.2625]
   steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [263.8333333333333]
+  steady.crossSiteWirePerSecond: [0]
+  steady.messagesPerSecond: [270.7083333333333]
+  steady.needs: [0]
   infos.sent: [8548]
   infos.received: [8546]
   infos.refused: [0]
@@ -207,4 +212,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "c2f3ae40"
+digest: "cb32b48b"

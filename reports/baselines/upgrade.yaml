@@ -1,13 +1,16 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/upgrade.yaml --update
-format: gossipsim-baseline/3
+format: gossipsim-baseline/4
 scenario: upgrade
 settings: "2206da44"
+inputs:
+  gossipsim: "0.3.0"
+  settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda" }
 seeds: [1]
 metrics:
   membership.time: [1036916926]
   membership.share: [1]
-  membership.lost: [9]
+  membership.lost: [0]
   settled.time: [675006612470]
   dissemination.published: [6874]
   dissemination.complete: [6864]
@@ -106,11 +109,13 @@ metrics:
   coldStart.bytes: [127528]
   coldStart.wire: [154095]
   coldStart.bytesPerNode: [14169.777777777777]
-  steady.bytesPerSecond: [11477.542682926829]
-  steady.wirePerSecond: [20802.76219512195]
-  steady.bytesPerSecondPerNode: [1275.2825203252032]
+  steady.bytesPerSecond: [11445.733333333334]
+  steady.wirePerSecond: [20756.133333333335]
+  steady.bytesPerSecondPerNode: [1271.7481481481482]
   steady.crossSiteBytesPerSecond: [0]
-  steady.messagesPerSecond: [46.707317073170735]
+  steady.crossSiteWirePerSecond: [0]
+  steady.messagesPerSecond: [46.6]
+  steady.needs: [0]
   infos.sent: [67975]
   infos.received: [67975]
   infos.refused: [0]
@@ -169,7 +174,7 @@ metrics:
   recovery.membership: [3712502]
   recovery.connections: [607059784]
   recovery.dissemination: [15934365]
-  recovery.bytes: [0.5005601660752885]
+  recovery.bytes: [0.4987276614533709]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -201,4 +206,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "50d03307"
+digest: "93421123"
