@@ -93,7 +93,8 @@ export class Simulation<Node = GossipNode> {
    * Advances until the condition holds, and returns how long that took, in nanoseconds. Checks once per `interval`
    * (10 ms), and rejects after `timeout` (1 min).
    *
-   * @example const took = await sim.until(async () => (await sim.node(1).members()).length === 20, { timeout: "30 s" });
+   * @example const took = await sim.until(async () => (await sim.node(1).members()).length === 20, { timeout: "30 s"
+   * });
    */
   async until(
     condition: () => unknown,

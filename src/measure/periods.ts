@@ -68,7 +68,9 @@ export function misfit(sources: readonly TrafficSource[], length: Duration): Tra
     .sort((a, b) => b.period - a.period)[0];
 }
 
-/** The window of whole bins, up to `room`, that fits all sources best: whole periods before length. Null if none fits. */
+/**
+ * The window of whole bins, up to `room`, that fits all sources best: whole periods before length. Null if none fits.
+ */
 export function bestFit(sources: readonly TrafficSource[], room: Duration, bin: Duration): Duration | null {
   let best: { readonly length: Duration; readonly error: number } | null = null;
   for (let length = Math.floor(room / bin) * bin; length > (best === null ? 0 : 0.8 * room); length -= bin) {

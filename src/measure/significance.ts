@@ -37,9 +37,9 @@ function effectSize(differences: readonly number[]): number {
 }
 
 /**
- * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other the
- * higher in a quarter of the seeds. Three seeds make that rare for one pair; anything but a sum of bytes needs another seed
- * for each fourfold of pairs.
+ * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other
+ * the higher in a quarter of the seeds. Three seeds make that rare for one pair; anything but a sum of bytes needs
+ * another seed for each fourfold of pairs.
  */
 function minSeeds({ metric, tests }: Hypothesis): number {
   const isSum = /^(?:bytes|wire|steady)\./.test(metric);
@@ -68,7 +68,9 @@ export function studentTails(t: number, freedom: number): number {
   return 1 - (isOdd ? (2 / Math.PI) * (arcTangent(t / Math.sqrt(freedom)) + within) : within);
 }
 
-/** Halves the angle until it equals its tangent, since the last digit of the built-in function depends on the engine. */
+/**
+ * Halves the angle until it equals its tangent, since the last digit of the built-in function depends on the engine.
+ */
 function arcTangent(tangent: number): number {
   return tangent > 1e-8 ? 2 * arcTangent(tangent / (1 + Math.sqrt(1 + tangent * tangent))) : tangent;
 }

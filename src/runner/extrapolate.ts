@@ -20,8 +20,8 @@ export interface RunMoment {
 
 /**
  * Milliseconds of processor time for a virtual second of a settled cluster and each pair of its nodes, by how it sends
- * high-water stamps, when nodes publish what CockroachDB's do. `npm run bench -- estimates` measures them anew; estimates
- * need them to be right within a factor of two.
+ * high-water stamps, when nodes publish what CockroachDB's do. `npm run bench -- estimates` measures them anew;
+ * estimates need them to be right within a factor of two.
  */
 export const settledCost: Readonly<Record<ProtocolOptions["highWaterStamps"], number>> = { full: 0.035, delta: 0.009 };
 

@@ -97,7 +97,9 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
   };
 }
 
-/** The simulator's own work takes time, so with a user's code in the run an endless loop at one moment is that code's. */
+/**
+ * The simulator's own work takes time, so with a user's code in the run an endless loop at one moment is that code's.
+ */
 function blameLoopsOnUsers({ scenario, scheduler }: World): void {
   const { protocol, customPolicy } = scenario;
   const names = [isCockroach(protocol) ? undefined : protocol, applicationOf(scenario), customPolicy].flatMap(

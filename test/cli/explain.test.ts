@@ -27,7 +27,9 @@ describe("explain", () => {
 
   test("shows how it reached one node, as text, as JSON and as a chart", { tags: "slow" }, async () => {
     const { out } = await explain("--key", "load:2", "--node", "3");
-    expect(out).toMatch(/^four: seed 1; cockroach-2\.1, .*\nload:2 at node 3\n {2}published +at 2\.\d{6} s by node 2\n {2}arrived +at /);
+    expect(out).toMatch(
+      /^four: seed 1; cockroach-2\.1, .*\nload:2 at node 3\n {2}published +at 2\.\d{6} s by node 2\n {2}arrived +at /,
+    );
     const folder = folderWith({ "four.yaml": scenario });
     const args = ["explain", "four.yaml", "--key", "load:2", "--node", "3", "--json", "--picture", "way.svg"];
     const json = await gossipsim(folder, args);

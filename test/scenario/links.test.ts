@@ -146,7 +146,10 @@ describe("faults of links", () => {
       "{ at: 1 s, linkDown: { from: eu } }",
       '11:26: faults.0.linkDown: missing key "to": expected a node id, the name of a group or site, or all',
     ],
-    ["{ at: 1 s, linkDown: { nodes: 1, loss: 1 % } }", '11:38: faults.0.linkDown: unknown key "loss"; known: nodes, only'],
+    [
+      "{ at: 1 s, linkDown: { nodes: 1, loss: 1 % } }",
+      '11:38: faults.0.linkDown: unknown key "loss"; known: nodes, only',
+    ],
     [
       "{ at: 1 s, degrade: { nodes: 1 } }",
       '11:25: faults.0.degrade: expected what becomes worse, one of "latency", "loss", "duplicate", "rate"',

@@ -59,7 +59,10 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
         const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic);
         compared.set(spans, spread);
         const traffic = { before: steadyRate(before) ?? null, after: steadyRate(after) ?? null };
-        const observedTraffic = { before: before.traffic?.bytesPerSecond ?? null, after: after.traffic?.bytesPerSecond ?? null };
+        const observedTraffic = {
+          before: before.traffic?.bytesPerSecond ?? null,
+          after: after.traffic?.bytesPerSecond ?? null,
+        };
         const nodes = "nodes" in effect ? effect.nodes : [];
         const includesLater = faults.some(
           (other) => other.source !== source && other.from > fault.from && other.from < (after.traffic?.to ?? 0),

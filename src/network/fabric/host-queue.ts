@@ -9,7 +9,9 @@ export class HostQueue {
   readonly isUnlimited: boolean;
   readonly bitsPerSecond: number;
   #emptyAt: Time = 0;
-  /** The latest stretch of work without a pause, and the longest and the sum of those before it. They affect no packet. */
+  /**
+   * The latest stretch of work without a pause, and the longest and the sum of those before it. They affect no packet.
+   */
   #busyFrom: Time = 0;
   #busyUntil: Time = 0;
   #longestBusy: Duration = 0;

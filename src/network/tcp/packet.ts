@@ -98,7 +98,9 @@ export abstract class Packet extends Event {
     this.state = isSet ? this.state | waitingBit : this.state & ~waitingBit;
   }
 
-  /** Writes besides the main one, such as a header. Without Nagle's algorithm each is a segment, and is acknowledged. */
+  /**
+   * Writes besides the main one, such as a header. Without Nagle's algorithm each is a segment, and is acknowledged.
+   */
   get smallWrites(): number {
     return (this.state >> smallWritesShift) & maxSmallWrites;
   }

@@ -48,7 +48,10 @@ export interface StartOptions {
     readonly cert: string | Uint8Array;
     readonly key: string | Uint8Array;
   };
-  /** Mutual TLS, from a folder that `cockroach cert` has written; read again every second. Only the users node and root may gossip. */
+  /**
+   * Mutual TLS, from a folder that `cockroach cert` has written; read again every second. Only the users node and root
+   * may gossip.
+   */
   readonly certsDir?: string;
   /** The name that every peer's certificate must have, in place of the host that is dialled. */
   readonly tlsServerName?: string;

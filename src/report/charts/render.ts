@@ -114,8 +114,8 @@ async function loadRenderer(): Promise<Renderer> {
       });
     const usual = serviceFor(pictureSize);
     /**
-     * The service cannot get vectors out of this canvas, so its Chart.js draws them directly. It needs no more of a canvas
-     * than its context.
+     * The service cannot get vectors out of this canvas, so its Chart.js draws them directly. It needs no more of a
+     * canvas than its context.
      */
     const draw = (canvas: unknown, config: ChartConfiguration) =>
       new (assertDefined(chartClass))(canvas as ChartItem, config);

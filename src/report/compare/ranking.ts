@@ -103,7 +103,8 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
       return { ...entry, isBehind: isWorse(metric, gaps), hasLost, gaps };
     });
   const rivals = others.filter(({ isBehind, hasLost }) => !isBehind && !hasLost);
-  // A side without values, or one that is clearly cheaper but lost something in a few seeds, is neither the winner nor a draw.
+  // A side without values, or one that is clearly cheaper but lost something in a few seeds, is neither the winner nor
+  // a draw.
   if (rivals.some(({ gaps }) => gaps.length === 0 || isSignificant(gaps, { metric, tests }))) return null;
   return {
     leader,

@@ -68,7 +68,8 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const expired = run.nodesAtEnd?.sentinelExpired ?? null;
   if (expired !== null && scenario.cluster.overlay === undefined)
     return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; too few of its publishers are left (\`rangeReplicas\` in \`workload\`)`;
-  if (scenario.faults.some((fault) => fault.kind === "churn" && fault.until >= endTime)) return "the churn went on until the end";
+  if (scenario.faults.some((fault) => fault.kind === "churn" && fault.until >= endTime))
+    return "the churn went on until the end";
   if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
     return "no node publishes the sentinel, so all go on looking for peers; a `workload` with `use` publishes it";
   const disturbed = faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);

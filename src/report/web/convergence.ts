@@ -25,7 +25,8 @@ export function startConvergence(
   );
   const isDotted = (label: string) =>
     panels[0]?.curves.some((curve) => curve.label === label && (curve.look.dash?.[0] ?? 9) < 4);
-  const entries = legendOf({ panels }).map(({ label, look: { colour } }) => {
+  const legend = legendOf({ panels });
+  const entries = legend.map(({ label, look: { colour } }) => {
     const entry = make(
       "button",
       { type: "button", "aria-pressed": "true" },
@@ -56,7 +57,7 @@ export function startConvergence(
     for (const chart of charts) chart.destroy();
     charts = panels.map((panel, index) => {
       // A curve without a label belongs to the series of its colour.
-      const colours = [...hidden].map((label) => series.get(label));
+      const colours = legend.filter(({ label }) => hidden.has(label)).map(({ look }) => look.colour);
       const curves = panel.curves.filter(
         ({ label, look }) => !(label ? hidden.has(label) : colours.includes(look.colour)),
       );

@@ -1,4 +1,6 @@
-/** Structured cloning turns a `Buffer` into a plain `Uint8Array`. It keeps identity, so a list can say which to restore. */
+/**
+ * Structured cloning turns a `Buffer` into a plain `Uint8Array`. It keeps identity, so a list can say which to restore.
+ */
 export interface Parcel<Value> {
   readonly value: Value;
   readonly buffers: readonly Uint8Array[];

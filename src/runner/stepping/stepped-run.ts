@@ -9,7 +9,7 @@ import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
 import type { SimulationJob, SimulationResult } from "../simulator.ts";
 import { callNode } from "./node-calls.ts";
-import type { CallRequest, StoppedRun, StepOutcome, Stepper, StepRequest, StepResult } from "./requests.ts";
+import type { CallRequest, StepOutcome, Stepper, StepRequest, StepResult, StoppedRun } from "./requests.ts";
 
 /** A request that takes virtual time. */
 interface Waiting {

@@ -1,4 +1,6 @@
-/** A value in flow YAML as a label: `{ kind: tree, children: 3 }` is "tree, children 3", and `{ file: a.gml }` "a.gml". */
+/**
+ * A value in flow YAML as a label: `{ kind: tree, children: 3 }` is "tree, children 3", and `{ file: a.gml }` "a.gml".
+ */
 export function formatLevel(yaml: string): string {
   const [, fields] = /^\{ (?:kind|file): ([^{}[\]"']+) \}$/.exec(yaml) ?? [];
   return fields?.replaceAll(": ", " ") ?? yaml;

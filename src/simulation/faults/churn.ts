@@ -5,8 +5,8 @@ import type { Fault } from "../../scenario/faults/settings.ts";
 import { draw } from "../draw.ts";
 
 /**
- * Outages that come as a Poisson process. Each calls `takeDown` with the downtime. The caller chooses the node, if one is
- * left. `at` arranges for an action at a time.
+ * Outages that come as a Poisson process. Each calls `takeDown` with the downtime. The caller chooses the node, if one
+ * is left. `at` arranges for an action at a time.
  */
 export function scheduleChurn(
   fault: Fault & { kind: "churn" },

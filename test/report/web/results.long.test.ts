@@ -66,7 +66,16 @@ describe.skipIf(isMissing)("at 390 px", () => {
     await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
     const page = await onPhone(join(folder, "reports", written, "report.html"));
     expect(await page.locator(".verdict").textContent()).toMatch(verdict);
-    expect(await page.locator("#convergence button").allTextContents()).toEqual(["line", "ring", "star"].map((shape) => (command === "compare" ? `overlay=${shape}` : shape)));
+    expect(await page.locator("#convergence button").allTextContents()).toEqual(
+      ["line", "ring", "star"].map((shape) => (command === "compare" ? `overlay=${shape}` : shape)),
+    );
     expect(await page.locator("#convergence canvas").count()).toBe(3);
+
+    const errors: Error[] = [];
+    page.on("pageerror", (error) => errors.push(error));
+    const entry = page.locator("#convergence button").first();
+    await entry.click();
+    expect(await entry.getAttribute("aria-pressed")).toBe("false");
+    expect(errors).toEqual([]);
   });
 });

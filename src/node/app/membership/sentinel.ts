@@ -19,8 +19,8 @@ const pruneEvery = 40;
  * sentinel is overdue or its holder has left, the member with the lowest id takes over before it expires. The others
  * follow in the order of their ids, after they have had time to reconnect.
  *
- * Repairs leave spare links. So now and then a sentinel has one more byte, and a link that brings a second copy of it is
- * dropped. What remains is the tree of the fastest paths, as in Plumtree (Leitão, Pereira and Rodrigues, 2007).
+ * Repairs leave spare links. So now and then a sentinel has one more byte, and a link that brings a second copy of it
+ * is dropped. What remains is the tree of the fastest paths, as in Plumtree (Leitão, Pereira and Rodrigues, 2007).
  */
 export class Sentinel {
   readonly #parts: NodeParts;

@@ -42,22 +42,22 @@ export class Lifespans {
 
   arrived({ key, nodeId: origin, originStamp, value }: Info): void {
     const record = key.startsWith(memberPrefix) ? parseMemberRecord(value.bytes) : null;
-    let process = this.#latest.get(origin);
-    if (record !== null && record.startedAt !== process?.startedAt) {
+    let incarnation = this.#latest.get(origin);
+    if (record !== null && record.startedAt !== incarnation?.startedAt) {
       this.ended(origin);
       const life = record.foundedAt === null ? null : lifeOf(originStamp);
-      process = { origin, startedAt: record.startedAt, life, to: originStamp };
-      this.#latest.set(origin, process);
+      incarnation = { origin, startedAt: record.startedAt, life, to: originStamp };
+      this.#latest.set(origin, incarnation);
     }
-    if (process === undefined) return;
-    extend(process, originStamp);
-    extend(process, this.#parts.platform.gossip.store.highWater.get(origin));
+    if (incarnation === undefined) return;
+    extend(incarnation, originStamp);
+    extend(incarnation, this.#parts.platform.gossip.store.highWater.get(origin));
   }
 
   ended(origin: number): void {
-    const process = this.#latest.get(origin);
-    if (process === undefined) return;
-    this.#ended.add(process);
+    const incarnation = this.#latest.get(origin);
+    if (incarnation === undefined) return;
+    this.#ended.add(incarnation);
     this.#flushSoon();
   }
 
@@ -74,7 +74,7 @@ export class Lifespans {
   /** All that this node knows, merged with those of earlier checkpoints. The oldest become one, of `anyOrigin`. */
   mergedWith(earlier: readonly Lifespan[]): Lifespan[] {
     const { store } = this.#parts.platform.gossip;
-    for (const process of this.#latest.values()) extend(process, store.highWater.get(process.origin));
+    for (const incarnation of this.#latest.values()) extend(incarnation, store.highWater.get(incarnation.origin));
     const known = [...this.#latest.values(), ...this.#ended, ...store.held().flatMap(parseMarker)];
     const spans = known.map(({ origin, startedAt, to }) => ({ origin, from: stampOfUnixTime(startedAt), to }));
     const merged = new Map<string, Lifespan>();
@@ -87,8 +87,9 @@ export class Lifespans {
   }
 }
 
-function extend(process: Process, stamp: Stamp): void {
-  if (stamp > process.to && (process.life === null || process.life === lifeOf(stamp))) process.to = stamp;
+function extend(incarnation: Process, stamp: Stamp): void {
+  if (stamp > incarnation.to && (incarnation.life === null || incarnation.life === lifeOf(stamp)))
+    incarnation.to = stamp;
 }
 
 function parseMarker({ key, value }: Info): Omit<Process, "life">[] {

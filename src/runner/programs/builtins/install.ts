@@ -19,7 +19,9 @@ import { virtualizeRandomness } from "./randomness.ts";
 import { virtualizeThreadPool } from "./thread-pool.ts";
 import { virtualizeTimers } from "./timers.ts";
 
-/** Patches this thread's globals and built-in modules for good. Throws `UserError` if this Node.js does not allow it. */
+/**
+ * Patches this thread's globals and built-in modules for good. Throws `UserError` if this Node.js does not allow it.
+ */
 export function virtualizeBuiltins(): void {
   Reflect.set(process, "noDeprecation", true);
   try {

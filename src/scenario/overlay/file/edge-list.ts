@@ -85,7 +85,8 @@ const otherColumn =
 
 function endsBelow({ cells }: GraphRow, body: readonly GraphRow[], count: number): number[] {
   const fits = (columns: readonly number[]) => nodesInColumns(body, columns).size === count;
-  // R's write.table has no cell above its row numbers, which it quotes. A path with unnamed weights looks much the same.
+  // R's write.table has no cell above its row numbers, which it quotes. A path with unnamed weights looks much the
+  // same.
   const isShort = cells.length > 1 && body.every((row) => row.cells.length === cells.length + 1) && isRowNumbered(body);
   const hasRowNumbers = isShort && (body.every(({ written }) => written.startsWith('"')) || !fits([0, 1]));
   const words = [...(hasRowNumbers ? [""] : []), ...cells.map(headingWords)];

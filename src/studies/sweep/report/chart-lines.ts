@@ -162,8 +162,8 @@ function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[])
 }
 
 /**
- * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a factor of two. A share that
- * is nearly whole is not measured from 0 either: what matters of it is what is missing.
+ * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a factor of two. A
+ * share that is nearly whole is not measured from 0 either: what matters of it is what is missing.
  */
 function valueAxis(
   points: readonly PointStatistics[],

@@ -6,8 +6,8 @@ import { dskitProgram } from "../programs.ts";
 import type { Setting } from "../settings.ts";
 
 /**
- * From the spellings of the products, their charts and their flags to `memberlist.SETTING` and `RING.ring.SETTING`. Only
- * the end of a name counts, so it does not matter how deep a file nests its configuration.
+ * From the spellings of the products, their charts and their flags to `memberlist.SETTING` and `RING.ring.SETTING`.
+ * Only the end of a name counts, so it does not matter how deep a file nests its configuration.
  */
 const spellings: readonly (readonly [RegExp, string])[] = [
   [/\bmemberlist\.pullpush_interval$/, "memberlist.pull_push_interval"],
