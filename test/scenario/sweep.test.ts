@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { printScenario } from "../../src/scenario/print.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readStudy, type Study } from "../../src/scenario/sweep/study.ts";
+import { formatLevel } from "../../src/studies/sweep/report/level-words.ts";
 import { base, refusal } from "./support.ts";
 
 function study(sweep: string, { file = "scenarios/x.yaml", files = {} as Record<string, string> } = {}): Study {
@@ -23,8 +24,10 @@ describe("levels", () => {
     expect(inRange(range)).toEqual(levels);
   });
 
-  test("that are shapes are labelled in words", () => {
-    expect(inRange("[ring, { kind: tree, children: 3 }]", "cluster.overlay")).toEqual(["ring", "tree, children 3"]);
+  test("that are shapes keep their YAML as the stored label, and are shown in words", () => {
+    const labels = inRange("[ring, { kind: tree, children: 3 }]", "cluster.overlay");
+    expect(labels).toEqual(["ring", "{ kind: tree, children: 3 }"]);
+    expect(labels.map(formatLevel)).toEqual(["ring", "tree, children 3"]);
   });
 
   test("are written in the unit of the last value", () => {

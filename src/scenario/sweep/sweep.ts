@@ -10,7 +10,6 @@ import { isPath, isWhole, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import type { Problems } from "../problems.ts";
 import { type FieldPath, plainValue, show, type Written, type WrittenMapping } from "../written.ts";
-import { formatLevel } from "./level-words.ts";
 import type { DeclaredRange, DeclaredSweep } from "./schema.ts";
 import {
   commonUnit,
@@ -239,9 +238,7 @@ export function levelText({ written }: Pick<LevelValue, "written">, path: string
 }
 
 function labelOf({ written }: LevelValue): string {
-  return written.kind === "scalar" && written.value !== null
-    ? String(written.value)
-    : formatLevel(yamlOf(plainValue(written)));
+  return written.kind === "scalar" && written.value !== null ? String(written.value) : yamlOf(plainValue(written));
 }
 
 function yamlOf(value: unknown): string {

@@ -2,6 +2,7 @@ import type { ChartAxis } from "../../../report/charts/picture.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
 import { shortened } from "./chart-words.ts";
+import { formatLevel } from "./level-words.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 
 /** The position of a level on a chart's axis: its number, or even steps for names. */
@@ -26,10 +27,12 @@ export function isLogarithmic(axis: Axis): boolean {
 export function levelAxis(axis: Axis, columns: number): ChartAxis {
   const places = levelPositions(axis);
   const room = axis.scale === "names" ? Math.max(14, Math.floor(130 / columns / places.length) - 1) : 16;
-  const ticks = axis.levels.map(({ label }, level) => ({
-    value: levelPosition(axis, level),
-    label: wrapped(label, room),
-  }));
+  const ticks = axis.levels
+    .map(({ label }) => formatLevel(label))
+    .map((label, level) => ({
+      value: levelPosition(axis, level),
+      label: wrapped(label, room),
+    }));
   const [min, max] = [Math.min(...places), Math.max(...places)];
   const logarithmic = isLogarithmic(axis);
   const shared = { title: axisTitle(axis), quantity: axis.unit, logarithmic, ticks };

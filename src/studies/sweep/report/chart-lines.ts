@@ -11,6 +11,7 @@ import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
 import type { Growth } from "./growth.ts";
+import { formatLevel } from "./level-words.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import type { MetricStatistics, PointStatistics } from "./statistics.ts";
@@ -157,7 +158,7 @@ function groupsBy(points: readonly PointStatistics[], axes: readonly Numbered[])
 /** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
 function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
   return axes
-    .map(({ axis, index }) => `${axisTitle(axis)} ${axis.levels[point?.levels[index] ?? 0]?.label}`)
+    .map(({ axis, index }) => `${axisTitle(axis)} ${formatLevel(axis.levels[point?.levels[index] ?? 0]?.label ?? "")}`)
     .join(" · ");
 }
 
@@ -253,7 +254,8 @@ function curveOf(
   const law = growths.find(({ points }) => points[0] === places[0]?.point.point)?.law;
   const exponent = law ? `exponent ${formatExponent(law.exponent)}` : "";
   const isSmall = panels.length > 0;
-  const label = lines === null ? "" : (lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
+  const label =
+    lines === null ? "" : formatLevel(lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {
     label: label && exponent ? `${shortened(label, 40)} (${exponent})` : shortened(label, 40) || exponent,
     points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN })),

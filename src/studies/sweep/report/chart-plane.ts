@@ -9,6 +9,7 @@ import { formatBound } from "./chart-bounds.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { isEnvironment } from "./choices.ts";
+import { formatLevel } from "./level-words.ts";
 import type { Front } from "./pareto.ts";
 import { meanOfAll, meetsExpect, type PointStatistics } from "./statistics.ts";
 import { formatSomeLevels } from "./words.ts";
@@ -124,7 +125,7 @@ function spotOf({ sweep, best }: SweepAnalysis, statistics: PointStatistics, { t
   const [x, y] = [metrics.get(time), metrics.get(bytes)];
   if (!x?.over || !y?.over || meanOfAll(x) === null || meanOfAll(y) === null) return [];
   const labels = sweep.axes.flatMap((axis, index) =>
-    axis.levels.length > 1 ? (axis.levels[levels[index] ?? 0]?.label ?? "") : [],
+    axis.levels.length > 1 ? formatLevel(axis.levels[levels[index] ?? 0]?.label ?? "") : [],
   );
   const isBest = best?.groups.some((group) => group.meets && group.point === point) ?? false;
   const meets = meetsExpect(statistics);

@@ -5,6 +5,7 @@ import { type MetricName, metricByName } from "../../../scenario/metrics/catalog
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
+import { formatLevel } from "./level-words.ts";
 import { formatExponent, type PowerLaw } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
@@ -31,7 +32,7 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
   const others = variedAxes(sweep.axes).filter((axis) => axis !== size.axis);
   const by = others.map((axis) => axisTitle(assertDefined(sweep.axes[axis]))).join(" · ");
   const names = lines.map(([first = 0]) =>
-    others.map((axis) => levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label).join(" · "),
+    others.map((axis) => formatLevel(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
   const { levels, paths, name: axisName } = assertDefined(sweep.axes[size.axis]);
   return shownMetrics(sweep).map((metric) => {

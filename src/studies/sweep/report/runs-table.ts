@@ -1,7 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { oldColumns } from "../../../report/migrations/old-sweeps.ts";
 import { type Cell, type Column, nameWithUnit, type Table } from "../../../report/tables/table.ts";
-import { formatLevel } from "../../../scenario/sweep/level-words.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { commonUnit, quantityIn } from "../../../scenario/sweep/sweep-levels.ts";
 import { levelAt } from "./grid.ts";
@@ -93,5 +92,5 @@ function fieldColumns(
 }
 
 function isLabelled({ paths, levels }: Axis): boolean {
-  return paths.length > 1 || levels.some(({ label, values: [value = ""] }) => label !== formatLevel(value));
+  return paths.length > 1 || levels.some(({ label, values: [value = ""] }) => label !== value);
 }

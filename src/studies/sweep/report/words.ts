@@ -4,6 +4,7 @@ import { absentMetric, countOf, formatMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import { isGrid, levelAt, variedAxes } from "./grid.ts";
+import { formatLevel } from "./level-words.ts";
 import { isCensoredAt, type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
 import type { RunCounts, SweepResult } from "./sweep.ts";
 
@@ -21,7 +22,7 @@ export function formatPoint({ axes }: Pick<SweepResult, "axes">, levels: PointLe
 /** `195 · v2.1, delta`: the same without the names of the axes, for a legend that has them. */
 export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLevels): string {
   return variedAxes(axes)
-    .map((axis) => levelAt(axes, levels, axis).label)
+    .map((axis) => formatLevel(levelAt(axes, levels, axis).label))
     .join(" · ");
 }
 
