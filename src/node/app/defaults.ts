@@ -5,7 +5,7 @@ import type { Timing } from "./platform.ts";
 export const libraryPreset: Release = "cockroach-25.4";
 
 /** The options in which a library node, real or simulated, differs from its preset. */
-export function libraryOptions(release: Release, { tick }: Timing) {
+export function nodeProtocolDefaults(release: Release, { tick }: Timing) {
   const { stallInterval, bootstrapInterval, batchDelay } = releases[release];
   return {
     stallInterval: Math.min(stallInterval, tick),

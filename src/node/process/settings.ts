@@ -6,7 +6,7 @@ import { type Release, releaseNames, releases } from "../../gossip/releases/vers
 import type { Tier } from "../../gossip/wire/descriptors.ts";
 import { parseLocality } from "../../gossip/wire/locality.ts";
 import { optionsOf } from "../app/app-node.ts";
-import { libraryOptions, libraryPreset } from "../app/defaults.ts";
+import { libraryPreset, nodeProtocolDefaults } from "../app/defaults.ts";
 import { quoted } from "../app/keys.ts";
 import { mustBeFunction } from "../app/listeners.ts";
 import { defaultFailureTimeout, leastFailureTimeout, type Timing, timingOf } from "../app/platform.ts";
@@ -70,7 +70,7 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
     id: idOf(options.id),
     clusterId: clusterIdFrom(options.cluster),
     release,
-    protocol: { ...releases[release], ...libraryOptions(release, timing), ...tuning },
+    protocol: { ...releases[release], ...nodeProtocolDefaults(release, timing), ...tuning },
     timing,
     policy: realPolicyOf(options.policy ?? "shipped", tuning, options.policyOptions),
     locality: localityOf(options.locality ?? ""),

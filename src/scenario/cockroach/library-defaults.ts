@@ -1,6 +1,6 @@
 import { sentinelKey } from "../../gossip/keys.ts";
 import { connectionTimers, releases } from "../../gossip/releases/versions.ts";
-import { libraryOptions, libraryPreset } from "../../node/app/defaults.ts";
+import { libraryPreset, nodeProtocolDefaults } from "../../node/app/defaults.ts";
 import { type Timing, timingOf } from "../../node/app/platform.ts";
 import type { Context } from "../context.ts";
 import type { Scenario } from "../scenario.ts";
@@ -83,7 +83,7 @@ type Unwritten = <Defaults extends object>(defaults: Defaults, ...paths: FieldPa
 
 function protocolOf(given: ProtocolSettings, timing: Timing, unwritten: Unwritten): ProtocolSettings {
   const { preset } = { ...given, ...unwritten({ preset: libraryPreset }) };
-  const settings = { ...given, preset, ...unwritten({ ...releases[preset], ...libraryOptions(preset, timing) }) };
+  const settings = { ...given, preset, ...unwritten({ ...releases[preset], ...nodeProtocolDefaults(preset, timing) }) };
   // Changed stamps alone say nothing to a peer that replaces what it knew.
   return settings.resend === "replace" ? { ...settings, highWaterStamps: "full" } : settings;
 }
