@@ -10,12 +10,18 @@ import { folderWith, gossipsim } from "../../cli/support.ts";
 const read = (text, options = {}) =>
   readMemberlistConfiguration([{ name: "f", text }], { product: null, nodes: null, nearestName, ...options });
 
+// Leaves out the pods that only the chart adds: import-charts.test.ts has those.
 const groupsOf = (text, options = {}) =>
-  read(text, options).deployment.groups.map(({ nodes, name, zone, heartbeats }) =>
-    [nodes, name, ...(zone ? [zone] : []), ...heartbeats.map(({ tokens, period }) => `${tokens}/${period / 1e9}`)].join(
-      " ",
-    ),
-  );
+  read(text, options)
+    .deployment.groups.filter(({ source }) => source !== "the chart's default")
+    .map(({ nodes, name, zone, heartbeats }) =>
+      [
+        nodes,
+        name,
+        ...(zone ? [zone] : []),
+        ...heartbeats.map(({ tokens, period }) => `${tokens}/${period / 1e9}`),
+      ].join(" "),
+    );
 
 const workload = (replicas, args, rest = {}) =>
   `---\n${JSON.stringify({ kind: "StatefulSet", spec: { replicas, template: { spec: { containers: [{ image: "grafana/mimir:3", args, ...rest }] } } } })}\n`;
@@ -27,6 +33,11 @@ const values = `mimir:
 ingester: { replicas: 3, zoneAwareReplication: { zones: [{ name: east }, { name: "west: 1" }] } }
 querier: { replicas: 1 }
 nginx: { replicas: 9 }
+distributor: &off { enabled: false }
+store_gateway: *off
+compactor: *off
+ruler: *off
+alertmanager: *off
 `;
 
 test.each([
@@ -73,18 +84,6 @@ test.each([
     {},
     ["8 ingester 128/5"],
   ],
-  [
-    "a component without replicas",
-    "mimir: {}\ningester: { replicas: 3 }\nquerier: { enabled: true }",
-    {},
-    ["3 ingester 512/120", "2 querier"],
-  ],
-  [
-    "a single binary's chart",
-    "tempo: { resources: { limits: { cpu: 1 } } }",
-    {},
-    [expect.stringMatching(/^1 single-binary 128\/5/)],
-  ],
   ["Consul's servers alone", "global: { datacenter: a }\nserver: { replicas: 5 }", {}, ["5 agent"]],
   [
     "Consul with clients",
@@ -93,12 +92,6 @@ test.each([
     ["80 agent"],
   ],
 ])("builds the groups of %s", (_, text, options, groups) => expect(groupsOf(text, options)).toEqual(groups));
-
-test("names the chart's components that partial values leave out", () => {
-  expect(read(`${values}ruler: { enabled: false }`).assumed).toContainEqual(
-    expect.stringMatching(/^no distributor, store_gateway, compactor, alertmanager: /),
-  );
-});
 
 test("says that a single node does not gossip", async () => {
   const folder = folderWith({ "values.yaml": "global: { datacenter: a }\nserver: { replicas: 1 }" });

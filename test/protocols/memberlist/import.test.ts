@@ -134,3 +134,24 @@ describe("import of a configuration", () => {
     ]);
   });
 });
+
+test.each([
+  ["v.yaml", "a: 1\nb: [1\nc: 2", [], "v.yaml:3: not YAML"],
+  ["v.hcl", "ports {\n  dns = 1", [], "v.hcl:2: expected the name of a setting"],
+  ["v.json", '{"encrypt": "a" "server": true}', [], "v.json:1: not JSON"],
+  ["v.yaml", "a: 1", [], "v.yaml: cannot tell what this configures"],
+  ["cluster.yaml", mimir, ["--force"], "cluster.yaml is a file to import"],
+])("names what is wrong with %s, and leaves it alone", async (name, text, flags, message) => {
+  const { folder, code, err } = await imported({ [name]: text }, ...flags);
+  expect([code, err, readFileSync(join(folder, name), "utf8")]).toEqual([2, expect.stringContaining(message), text]);
+});
+
+test("gives each reason for not using a setting once", async () => {
+  const text = "memberlist:\n  bind_port: 1\n";
+  const { out } = await imported({ a: text, b: `${text}  advertise_port: 2` }, "--show");
+  expect(out.split("not used:\n")[1].split("\n").slice(0, 3)).toEqual([
+    expect.stringMatching(/^ {2}addresses are not simulated.*:$/),
+    "    memberlist.bind_port, b:2 and in earlier files",
+    "    memberlist.advertise_port, b:3",
+  ]);
+});

@@ -5,7 +5,7 @@ import { parseScenario } from "../../../library/scenarios.ts";
 import { steadyDuration } from "../../../measure/steady.ts";
 import type { Deployment, ReadConfiguration } from "../../../protocols/configuration.ts";
 import { countOf } from "../../../report/format.ts";
-import { textOf } from "./configuration-summary.ts";
+import { textOf, unusedLines } from "./configuration-summary.ts";
 
 export const networkAssumption = "0.5 ms between zones and 0.1 ms within, without loss; processing takes no time";
 
@@ -64,8 +64,9 @@ function protocolLines({ preset, settings, defaults, unused }: ReadConfiguration
     `  preset: ${preset}`,
     ...settings.map(({ option, value, from }) => `  ${option}: ${value}   # ${from.name}`),
     ...defaults.map(({ option, value, reason }) => `  ${option}: ${value}   # ${reason}`),
-    ...unused.slice(0, maxUnused).map(({ name, reason }) => `  # not used: ${name}: ${reason}`),
-    ...(unused.length > maxUnused ? [`  # not used: ${unused.length - maxUnused} more`] : []),
+    ...(unused.length > 0 ? ["  # not used:"] : []),
+    ...unusedLines(unused.slice(0, maxUnused)).map((line) => `  #   ${line}`),
+    ...(unused.length > maxUnused ? [`  #   and ${unused.length - maxUnused} more`] : []),
   ];
 }
 

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { basename, dirname, relative, resolve } from "node:path";
 import { clusterJson } from "../../../cockroach/cluster-report/json.ts";
 import { clusterInFull, clusterSummary } from "../../../cockroach/cluster-report/terminal.ts";
@@ -27,11 +26,13 @@ import {
   findConfiguration,
   type ImportRequest,
   importConfiguration,
+  outputPath,
+  refuseUnknownConfiguration,
 } from "./import-configuration.ts";
 
 /** Makes a scenario from the gossip data or the configuration of a real cluster, or prints the data. */
 export async function importCluster(request: ImportRequest, io: Io): Promise<number> {
-  const { what, out, force } = request;
+  const { what, out } = request;
   const configuration = await findConfiguration(request, io);
   if (configuration !== null) return importConfiguration(configuration, request, io);
   const cluster = await readCluster(request.files, io);
@@ -43,8 +44,7 @@ export async function importCluster(request: ImportRequest, io: Io): Promise<num
     io.out(what === "json" ? clusterJson(cluster) : clusterInFull(cluster));
     return exitCode.ok;
   }
-  const path = resolve(io.cwd, out);
-  if (!force && existsSync(path)) throw new UserError(`${out} exists already; --force overwrites it`);
+  const path = outputPath(request, io);
   const rtt = asUserError(null, () => (request.rtt === null ? null : measuredSites(request.rtt, path, io)));
   const source = request.files.map((file) => basename(file)).join(", ");
   const text = asUserError(null, () => scenarioText(cluster, { name: scenarioName(out), source, rtt }));
@@ -81,6 +81,7 @@ async function readInto(observer: ClusterObserver, file: string, io: Io): Promis
     for (const problem of problems) observer.skip(problem);
     return;
   }
+  if (problems.length === 0) await refuseUnknownConfiguration(file, io);
   const expected = `expected the answer of /_status/gossip/local, a debug zip, the output of "cockroach debug gossip-values", a log, or packets that are not encrypted`;
   const others = configurationReaders.map(({ reads }) => `; or ${reads}`).join("");
   throw new UserError(problems[0] ?? `${file}: found no gossip of a CockroachDB cluster; ${expected}${others}`);

@@ -48,42 +48,73 @@ export interface FoundConfiguration {
 
 /** Null unless all files are texts, and one of them is the configuration of a program that a protocol knows. */
 export async function findConfiguration({ files, product }: ImportRequest, io: Io): Promise<FoundConfiguration | null> {
-  const texts: ConfigurationText[] = [];
-  for (const file of files.flatMap((path) => configurationFilesIn(path, io))) {
-    for await (const part of readBundle(file, io)) {
-      if (!("text" in part && part.isNamed && part.text.length <= maxLength)) return null;
-      texts.push(part);
-    }
-  }
+  const texts = await textsOf(
+    files.flatMap((path) => configurationFilesIn(path, io)),
+    io,
+  );
   const reader = configurationReaders.find((one) => texts.some(({ text }) => product !== null || one.recognises(text)));
   return reader === undefined ? null : { reader, texts };
 }
 
 /** Makes a scenario from the settings of a real program, or prints what it would take from them. */
 export async function importConfiguration(
-  { reader, texts }: FoundConfiguration,
-  { what, out, rtt, force, files, product, nodes }: ImportRequest,
+  configuration: FoundConfiguration,
+  request: ImportRequest,
   io: Io,
 ): Promise<number> {
+  const { what, out, rtt, files, product, nodes } = request;
   if (rtt !== null) throw new UserError("--rtt: not with a configuration; set network.sites in the scenario");
-  const found = await reader.read(texts, { product, nodes, nearestName }).catch((error: unknown) => {
-    throw error instanceof ConfigurationError ? new UserError(visibleLine(error.message)) : error;
-  });
+  const found = await readConfiguration(configuration, product, nodes);
   const read = { ...found, assumed: [...found.assumed, networkAssumption] };
   if (what !== "scenario") {
     io.out(what === "json" ? `${JSON.stringify(read, null, 2)}\n` : configurationSummary(read));
     return exitCode.ok;
   }
-  const path = resolve(io.cwd, out);
-  if (!force && existsSync(path)) throw new UserError(`${out} exists already; --force overwrites it`);
   writeReportFile(
-    path,
+    outputPath(request, io),
     out,
     deploymentScenario(read, scenarioName(out), files.map((file) => basename(file)).join(", ")),
   );
   io.out(configurationSummary(read));
   io.out(`\nwrote ${out}; run it with: ${shellCommand(["npx", "gossipsim", "run", out])}\n`);
   return exitCode.ok;
+}
+
+function readConfiguration({ reader, texts }: FoundConfiguration, product: string | null, nodes: number | null) {
+  return reader.read(texts, { product, nodes, nearestName }).catch((error: unknown) => {
+    throw error instanceof ConfigurationError ? new UserError(visibleLine(error.message)) : error;
+  });
+}
+
+/** Says why YAML or HCL that nothing recognized is of no use: its syntax error, or else that it shows no product. */
+export async function refuseUnknownConfiguration(path: string, io: Io): Promise<void> {
+  const files = configurationFilesIn(path, io).filter((name) => /\.(?:ya?ml|hcl)$/i.test(name));
+  const texts = await textsOf(files, io);
+  if (texts.length === 0) return;
+  for (const reader of configurationReaders) await readConfiguration({ reader, texts }, null, null);
+  const expected = configurationReaders.map(({ reads }) => reads).join("; or ");
+  throw new UserError(`${path}: cannot tell what this configures; expected ${expected}`);
+}
+
+/** Where the scenario goes. Not even `--force` replaces a file that it is made from. */
+export function outputPath({ out, force, files }: ImportRequest, { cwd }: Io): string {
+  const path = resolve(cwd, out);
+  if (files.some((file) => resolve(cwd, file) === path))
+    throw new UserError(`${out} is a file to import; write the scenario to another with --out`);
+  if (!force && existsSync(path)) throw new UserError(`${out} exists already; --force overwrites it`);
+  return path;
+}
+
+/** Empty unless all files are texts. */
+async function textsOf(files: readonly string[], io: Io): Promise<ConfigurationText[]> {
+  const texts: ConfigurationText[] = [];
+  for (const file of files) {
+    for await (const part of readBundle(file, io)) {
+      if (!("text" in part && part.isNamed && part.text.length <= maxLength)) return [];
+      texts.push(part);
+    }
+  }
+  return texts;
 }
 
 /** Like Consul, reads a folder's files in the order of their names. Manifests may lie deeper; a chart is its values. */

@@ -2,11 +2,12 @@ import { sumBy } from "../../../kernel/sum.ts";
 import { ConfigurationError, type DeployedGroup } from "../../configuration.ts";
 import { type ConfigEntry, formatPlace, lookUp, refuse, snakeCase } from "./entry.ts";
 import { hclEntries } from "./hcl.ts";
+import { chartValues } from "./helm.ts";
 import { consulProgram } from "./programs.ts";
 import { assumedZones, defaultNodes, defaultSeeds, type Reading, type ReadProduct } from "./reading.ts";
 import { readConfiguredOptions, type Setting, Settings } from "./settings.ts";
 import { isUnknown, wholeNumberOf } from "./values.ts";
-import { chartValues, type KubernetesWorkload, workloadsIn } from "./workloads.ts";
+import { type KubernetesWorkload, workloadsIn } from "./workloads.ts";
 
 /** As long as `ip-10-0-12-123`. */
 const nameBytes = 14;
@@ -68,7 +69,8 @@ function agentsOf(
   values: readonly ConfigEntry[],
   { nodes, findings }: Reading,
 ): Pick<DeployedGroup, "nodes" | "source"> {
-  const ofChart = lookUp(values, "server.enabled")?.value === "false" ? undefined : lookUp(values, "server.replicas");
+  const hasServers = lookUp(values, "server.enabled")?.value !== "false";
+  const ofChart = hasServers ? lookUp(values, "server.replicas") : undefined;
   const counts = [ofChart, ...workloads.map(({ replicas }) => replicas)].flatMap((one) =>
     one && !isUnknown(one) ? one : [],
   );
@@ -83,6 +85,13 @@ function agentsOf(
   if (servers > 0 && !hasClients) {
     findings.assumed.add("no client agents, since the files enable none; --nodes N counts all agents");
     return { nodes: servers, source: counts.map(formatPlace).join("; ") };
+  }
+  const isChart = values.some(({ path }) => path[0] === "global");
+  if (isChart && !hasClients && !ofChart && hasServers) {
+    findings.assumed.add(
+      "one server and no client agents, as the chart deploys by default; --nodes N counts all agents",
+    );
+    return { nodes: 1, source: "the chart's default" };
   }
   const assumed = Math.max(servers, defaultNodes);
   findings.assumed.add(

@@ -1,5 +1,5 @@
 import { ConfigurationError, type ConfigurationText } from "../../configuration.ts";
-import { type ConfigEntry, childrenOf, entryAt, isIndex, lookUp } from "./entry.ts";
+import { type ConfigEntry, childrenOf, entryAt, formatPlace, isIndex, lookUp } from "./entry.ts";
 import type { Findings } from "./findings.ts";
 import { hclEntries } from "./hcl.ts";
 import { isConfiguration } from "./recognise.ts";
@@ -23,7 +23,11 @@ export function documentsOf(files: readonly ConfigurationText[], findings: Findi
   const plain = documents.filter((one) => kindOf(one) === undefined).flat();
   return documents.map((document) => {
     const kind = kindOf(document);
-    const entries = kind === "Secret" ? document.map(decoded) : document;
+    const entries =
+      kind === "Secret" ? document.flatMap((entry) => decoded(entry, findings)) : withParameters(document);
+    const reference = document.find(({ name, value }) => value !== null && /\.(?:valuesFrom|valueFiles)\b/.test(name));
+    if (reference)
+      findings.assumed.add(`values in other files count only if you import them too (${formatPlace(reference)})`);
     // Helm merges values files, and a later file's string replaces an earlier one's as a whole.
     return unpacked(entries, kind === undefined ? plain : entries, findings, 0);
   });
@@ -41,19 +45,35 @@ function parse({ name, text: written }: ConfigurationText): YamlEntry[][] {
   return isHcl || isCommentedJson ? [hclEntries({ name, text })] : yamlDocuments({ name, text });
 }
 
-/** `kubectl get` wraps objects in a list. */
+/** `kubectl get` wraps objects in a list, and Helmfile and Kustomize list their releases. */
 function objectsIn(document: YamlEntry[]): YamlEntry[][] {
+  const releases = ["releases", "helmCharts"].flatMap((key) => [...childrenOf(document, [key]).values()]);
+  if (releases.length > 0) return releases;
   if (!kindOf(document)?.endsWith("List")) return [document];
   const objects = [...childrenOf(document, ["items"]).values()];
   return objects.map((object) => object.map((entry) => ({ ...entry, ...entryAt(entry, entry.path, entry.value) })));
 }
 
-function decoded(entry: YamlEntry): YamlEntry {
+/** Argo CD's `parameters` are Helm's `--set`: they override the values beside them. */
+function withParameters(document: readonly YamlEntry[]): YamlEntry[] {
+  const key = document.some(({ path }) => path.includes("valuesObject")) ? "valuesObject" : "values";
+  const parameters = document
+    .filter(({ name }) => name.endsWith("helm.parameters.name"))
+    .map((entry) => {
+      const given = lookUp(document, [...entry.path.slice(0, -1), "value"].join("."));
+      const steps = (entry.value ?? "").split(/\\?[.[\]]+/).filter(Boolean);
+      return entryAt(entry, [...entry.path.slice(0, -3), key, ...steps], given?.value ?? null);
+    });
+  return [...document, ...parameters];
+}
+
+function decoded(entry: YamlEntry, findings: Findings): YamlEntry | [] {
   if (entry.path[0] !== "data" || !fileName.test(entry.name)) return entry;
   try {
     return { ...entry, value: atob(entry.value ?? ""), isBlock: false };
   } catch {
-    throw new ConfigurationError(entry, `${entry.name}: expected base64, as in every Secret's data`);
+    findings.skip(entry, "not base64; if it is encrypted and configures gossip, decrypt it first");
+    return [];
   }
 }
 
@@ -64,6 +84,7 @@ function unpacked(
   depth: number,
 ): ConfigEntry[] {
   return entries.flatMap((entry) => {
+    if (entry.replacedAt) findings.skip(entry, `the same key in line ${entry.replacedAt} replaces this whole block`);
     if (depth === maxNesting || !isEmbeddedFile(entry)) return withValuesFilledIn(entry, scope);
     const last = lookUp(scope, entry.path.join(".")) ?? entry;
     if (last.file !== entry.file) {
@@ -84,6 +105,7 @@ function withValuesFilledIn(entry: ConfigEntry, scope: readonly ConfigEntry[]): 
 
 function isEmbeddedFile({ path, name, value }: ConfigEntry): boolean {
   if (value === null || isIndex(path.at(-1)) || path.includes("annotations")) return false;
+  if (/\b(?:helm\.values|spec\.valuesContent)$/.test(name) && !value.includes("{{")) return true;
   if (fileName.test(name) || /(?:config|values|valuesContent)$/i.test(name)) return isConfiguration(value);
   return /^\{?[ \t]*"?(?:memberlist|gossip_lan)"? *[:={]/m.test(value);
 }
@@ -115,9 +137,10 @@ function embeddedIn(outer: YamlEntry, values: ChartValues, findings: Findings): 
       if (name !== undefined && aboutGossip.test(source))
         findings.skip({ ...placeOf(line), name }, "its template condition could not be evaluated");
     }
-    return entries.map(({ line, path, value, isBlock }) => ({
+    return entries.map(({ line, path, value, isBlock, replacedAt }) => ({
       ...entryAt(placeOf(line), [...outer.path, ...path], value),
       isBlock: Boolean(isBlock && outer.isBlock),
+      ...(replacedAt && { replacedAt: placeOf(replacedAt).line }),
     }));
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;

@@ -17,6 +17,7 @@ const marks: readonly (readonly [ProductName, ...RegExp[]])[] = [
     /\b(?:blocks_storage|store_gateway|limits\.ingestion\w+)\b|^config\.ingester/,
     /\b(?:lifecycler|auth_enabled|sharding_enabled)\b/,
   ],
+  ["cortex", /^config\.blocks_storage\b/],
   ["mimir", /\b(?:blocks_storage|store_gateway|ingest_storage)\b/],
 ];
 
@@ -52,7 +53,11 @@ export function chooseProduct(
 function productsIn(entries: readonly ConfigEntry[]): Map<ProductName | "dskit", ConfigEntry> {
   const found = new Map<ProductName | "dskit", ConfigEntry>();
   for (const entry of entries) {
-    const product = sectionOf(entry) ?? imageOf(entry) ?? (isOfConsul(entry) ? "consul" : undefined);
+    const product =
+      sectionOf(entry) ??
+      imageOf(entry) ??
+      productNamed(chartNameOf(entry) ?? "") ??
+      (isOfConsul(entry) ? "consul" : undefined);
     if (product !== undefined && !found.has(product)) found.set(product, entry);
   }
   if (found.size > Number(found.has("consul"))) return found;
@@ -66,17 +71,36 @@ function isOfConsul({ name, value }: ConfigEntry): boolean {
   return consulKey.test(name) || /^(?:global\.name=consul|server=(?:true|false))$/.test(`${name}=${value}`);
 }
 
-/** A chart's own section, a subchart, or a file in a ConfigMap. */
-function sectionOf({ path }: ConfigEntry): ProductName | undefined {
-  const key = path.find((step) => !/^(?:data|stringData|spec|sources?|helm|values\w*|\d+)$/.test(step)) ?? "";
-  const name = key.replace(/-distributed$|\.ya?ml$/, "");
-  return productNames.find((product) => product === name);
+/** The product of a key, chart, image or file with this name. */
+export function productNamed(name: string): ProductName | undefined {
+  const stem = name.replace(/[-_](?:distributed|enterprise)$|\.ya?ml$/, "");
+  return productNames.find((product) => product === stem);
 }
 
+const wrapperKey = /^(?:data|stringData|spec|sources?|helm|values(?:Object|Content|Inline|\.ya?ml)?|\d+)$/;
+
+/** How many steps of a path belong to the ConfigMap or release around the settings. */
+export function wrapperDepth(path: readonly string[]): number {
+  return path.findIndex((step) => !wrapperKey.test(step));
+}
+
+/** A chart's own section, a subchart, or a file in a ConfigMap. */
+export function sectionOf({ path }: ConfigEntry): ProductName | undefined {
+  return productNamed(path[wrapperDepth(path)] ?? "") ?? productNamed(path[path.indexOf("structuredConfig") - 1] ?? "");
+}
+
+/** Without its repository and version. */
+const shortName = (reference: string | null) => reference?.split("/").at(-1)?.split(/[:@]/)[0] ?? "";
+
 export function imageOf({ name, value }: ConfigEntry): ProductName | undefined {
-  if (!/\b(?:image|image\.repository|chart)$/.test(name)) return undefined;
-  const [, image] = /(?:^|\/)(\w+)(?:-distributed|-enterprise)?(?:[:@][^/]*)?$/.exec(value ?? "") ?? [];
-  return productNames.find((product) => product === image);
+  return /\bimage(?:\.repository)?$/.test(name) ? productNamed(shortName(value)) : undefined;
+}
+
+/** The product's chart that a release installs, or that an umbrella chart has values for. */
+export function chartNameOf({ name, path: [key = ""], value }: ConfigEntry): string | undefined {
+  const subchart = key.endsWith("distributed") ? key.replace("_", "-") : "";
+  const chart = /\bchart$|^helmCharts\.name$/.test(name) ? shortName(value) : subchart;
+  return productNamed(chart) && chart;
 }
 
 function partFor(product: ProductName, document: ConfigurationDocument): ConfigurationDocument {

@@ -12,6 +12,7 @@ export interface ConfiguredProgram {
 }
 
 const addresses = "addresses are not simulated; `cluster.nodes` and `cluster.join` say who joins whom";
+const nodeNames = "names differ by node; set their length as `protocol.nameSize`";
 
 export const dskitProgram: ConfiguredProgram = {
   name: "dskit (Mimir, Loki, Tempo)",
@@ -38,7 +39,7 @@ export const dskitProgram: ConfiguredProgram = {
     [/\.ring\.(?:heartbeat_period|num_tokens|store|enabled)$/, "no imported node gossips this ring"],
     [/\.ring\./, "only a ring's store, tokens and heartbeat period affect the model"],
     [/join_members|seed_nodes|bind_|advertise_|app_protocol|\.service\./, addresses],
-    [/node_name/, "names differ by node; set their length as `protocol.nameSize`"],
+    [/node_name/, nodeNames],
     [/leave_timeout/, "give it as the `drain` of a `stop` fault"],
     [/abort_if/, "a simulated node keeps running after a failed join"],
     [/dead_node_reclaim_time/, "a simulated node keeps its address"],
@@ -74,7 +75,7 @@ export const consulProgram: ConfiguredProgram = {
     [/_join|^join|serf_/, addresses],
     [/retry_max/, "set `protocol.joinAttempts` to one more"],
     [/leave/, "a node leaves on a `stop` fault with a `drain`, and forgets its peers"],
-    [/node_name/, "names differ by node; set their length as `protocol.nameSize`"],
+    [/node_name/, nodeNames],
     [/^(?!gossip_lan)/, "the model has no such setting"],
   ],
 };

@@ -3,8 +3,8 @@ import { productNames } from "../../configuration.ts";
 export type ProductName = (typeof productNames)[number];
 
 const keys = [
-  ...productNames.map((name) => `${name}(?:-distributed|\\.ya?ml)?`),
-  "memberlist|memberlistConfig|extraMemberlistConfig|structuredConfig|deploymentMode|singleBinary",
+  ...productNames.map((name) => `${name}(?:[-_]distributed|\\.ya?ml)?`),
+  "memberlist|memberlistConfig|extraMemberlistConfig|structuredConfig|deploymentMode|singleBinary|metricsGenerator",
   "ingester|distributor|store_gateway|blocks_storage|schema_config|metrics_generator|limits_config|auth_enabled|multitenancy_enabled",
   "gossip_[lw]an|gossipEncryption|retry_join|retry_interval|reconnect_timeout|bootstrap_expect|bootstrapExpect|encrypt|data_dir",
 ].join("|");
@@ -14,6 +14,8 @@ const signs = [
   // CockroachDB's localities have data centres too, but not at the start of a line.
   /^\{?[ \t]*"?datacenter"?[ \t]*(?:= *"|:)/m,
   /^storage:\s+trace:|-memberlist\.[a-z]|\b(?:grafana|cortexproject|hashicorp)\/(?:mimir|loki|tempo|cortex|consul)(?![\w/-])/m,
+  new RegExp(`\\bchart: *["']?(?:[\\w.:/-]{1,200}/)?(?:${productNames.join("|")})(?:-distributed)?(?![\\w/-])`),
+  /^traces:\s+(?:\{ *)?otlp:/m,
   /^global: *\{[^{}]*\b(?:datacenter:|name: "?consul\b)/m,
   /^ +name: "?consul"?\s*$|^server *= *(?:true|false)|^write:\s+(?:\{ *)?replicas:/m,
 ];

@@ -87,25 +87,3 @@ export function flagsIn(entries: readonly ConfigEntry[]): ConfigEntry[] {
 function unquoted(word: string): string {
   return word.replace(/^(["'])(.*)\1$/s, "$2");
 }
-
-/**
- * The values of a chart, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application.
- * The shallowest component with a key of charts shows where they begin.
- */
-export function chartValues(
-  documents: readonly ConfigurationDocument[],
-  isComponent: (key: string) => boolean,
-): ConfigEntry[] {
-  const chartKey =
-    /^(?:replicas|zoneAwareReplication|extraArgs|extraEnv|extraConfig|autoscaling|kedaAutoscaling|gossipEncryption)$/;
-  return documents.flatMap((document) => {
-    const roots = document.flatMap(({ path }) => {
-      const at = path.findIndex(
-        (step, index) => chartKey.test(path[index + 1] ?? "") && (step === "global" || isComponent(step)),
-      );
-      return at < 0 ? [] : [path.slice(0, at)];
-    });
-    const [root] = roots.sort((a, b) => a.length - b.length);
-    return root === undefined && kindOf(document) !== undefined ? [] : under(document, root ?? []);
-  });
-}

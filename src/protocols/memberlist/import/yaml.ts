@@ -16,6 +16,8 @@ import { type ConfigEntry, entryAt } from "./entry.ts";
 export interface YamlEntry extends ConfigEntry {
   /** A literal block, whose lines are lines of the file. */
   readonly isBlock?: boolean;
+  /** Set on the stand-in for a block whose key is written again: the line of the one that replaces it. */
+  readonly replacedAt?: number;
 }
 
 // Aliases can multiply a small file, or refer to themselves.
@@ -44,7 +46,10 @@ export function yamlDocuments({ name: file, text }: ConfigurationText): YamlEntr
     const hint = text.includes("{{") ? "; if this is a template, render it first" : "";
     // After a colon, the parser quotes the file, which may hold secrets.
     const problem = error.message.replace(/(?<=\w): .*/s, "");
-    throw new ConfigurationError({ file, line: source.lineAt(error.pos[0]) }, `not YAML: ${problem}${hint}`);
+    throw new ConfigurationError(
+      { file, line: source.lineAt(error.pos[0]) },
+      `not ${file.endsWith(".json") ? "JSON" : "YAML"}: ${problem}${hint}`,
+    );
   });
 }
 
@@ -97,10 +102,18 @@ class YamlWalk {
     const isMerge = ({ key }: Pair) => isScalar(key) && key.source === "<<";
     for (const { value } of pairs.filter(isMerge))
       for (const base of isSeq(value) ? value.items.toReversed() : [value]) this.#add(base, path, line, depth);
+    const lastKeys = new Map(pairs.flatMap(({ key }) => (isScalar(key) ? [[key.source, key] as const] : [])));
     for (const { key, value } of pairs.filter((pair) => !isMerge(pair))) {
-      if (isScalar(key)) this.#add(value, [...path, restore(String(key.source))], lineAt(key.range?.[0]), depth);
-      // A template's `{{ … }}` parses as a mapping whose key is a mapping.
-      else this.entries.push(entryAt({ file, line }, path, "{{ … }}"));
+      if (!isScalar(key)) {
+        // A template's `{{ … }}` parses as a mapping whose key is a mapping.
+        this.entries.push(entryAt({ file, line }, path, "{{ … }}"));
+        continue;
+      }
+      const inner = [...path, restore(String(key.source))];
+      const place = { file, line: lineAt(key.range?.[0]) };
+      const last = lastKeys.get(key.source) ?? key;
+      if (last === key || !isMap(value)) this.#add(value, inner, place.line, depth);
+      else this.entries.push({ ...entryAt(place, inner, null), replacedAt: lineAt(last.range?.[0]) });
     }
   }
 }

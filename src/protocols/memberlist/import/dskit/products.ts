@@ -1,6 +1,6 @@
 import type { MemberlistOptions } from "../../options.ts";
 
-// The defaults of each product and of its official chart, from their sources as of 2026.
+// The defaults of each product, from its source as of 2026.
 
 export interface RingDefaults {
   readonly tokens: number;
@@ -17,14 +17,6 @@ export interface DskitProduct {
   readonly rings: Readonly<Record<string, RingDefaults>>;
   /** The other targets that gossip, with the rings that they join. */
   readonly targets: Readonly<Record<string, readonly string[]>>;
-  /** What the chart's base configuration changes. */
-  readonly chart?: Partial<Pick<DskitProduct, "options" | "rings">>;
-  /** The replicas of the gossiping components that the chart deploys unless told otherwise, apart from ingesters. */
-  readonly replicas?: Readonly<Record<string, number>>;
-  /** The components that the chart replicates over three zones unless told otherwise. */
-  readonly zonal?: readonly string[];
-  /** The components that the chart deploys only with `enabled: true`. */
-  readonly optional?: readonly string[];
 }
 
 const ring = (tokens: number, seconds: number, ...needs: ("enabled" | "store")[]): RingDefaults => ({
@@ -53,17 +45,6 @@ const mimir: DskitProduct = {
     backend: ["store_gateway", "compactor", "ruler", "alertmanager"],
     ruler_querier: [],
   },
-  chart: {
-    options: { compression: "false" },
-    rings: {
-      ingester: ring(512, 120),
-      distributor: ring(1, 60),
-      store_gateway: ring(512, 60),
-      compactor: ring(512, 60),
-    },
-  },
-  replicas: { distributor: 1, querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 },
-  zonal: ["ingester", "store_gateway"],
 };
 
 const lokiWrite = ["ingester", "distributor", "pattern_ingester"];
@@ -112,9 +93,6 @@ const tempo: DskitProduct = {
     querier: [],
     block_builder: [],
   },
-  chart: { options: { tcpTimeout: "10 s", packetDialTimeout: "5 s" }, rings: { compactor: ring(512, 5) } },
-  replicas: { distributor: 1, querier: 1, compactor: 1 },
-  optional: ["metrics_generator"],
 };
 
 const cortex: DskitProduct = {
@@ -129,7 +107,6 @@ const cortex: DskitProduct = {
     alertmanager: ring(128, 15, "enabled", "store"),
   },
   targets: { all: ["ingester", "distributor", "store_gateway", "compactor", "ruler"], querier: [] },
-  replicas: { distributor: 2, querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 },
 };
 
 const dskit: DskitProduct = {

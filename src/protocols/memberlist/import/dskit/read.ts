@@ -3,14 +3,17 @@ import { sumBy } from "../../../../kernel/sum.ts";
 import type { DeployedGroup, Deployment, ReadSetting } from "../../../configuration.ts";
 import { routingDefaults } from "../../options.ts";
 import { isBridgeGroup } from "../../zones.ts";
-import { type ConfigEntry, snakeCase, under } from "../entry.ts";
+import { snakeCase, under } from "../entry.ts";
 import type { Findings } from "../findings.ts";
+import { chartValues } from "../helm.ts";
 import { dskitProgram } from "../programs.ts";
 import { assumedZones, defaultNodes, defaultSeeds, defaultZones, type Reading, type ReadProduct } from "../reading.ts";
 import { readConfiguredOptions, Settings } from "../settings.ts";
-import { chartValues, environmentIn, flagsIn, workloadsIn } from "../workloads.ts";
+import { environmentIn, flagsIn, workloadsIn } from "../workloads.ts";
+import { podsOfChart } from "./chart-pods.ts";
+import { chartOf, withBase } from "./charts.ts";
 import { settingOf, sharedSettings } from "./keys.ts";
-import { type Pods, podsOfChart, podsOfManifests } from "./pods.ts";
+import { groupName, ingests, type Pods, podsOfManifests } from "./pods.ts";
 import { type DskitProduct, ringsOf } from "./products.ts";
 import { heartbeatOf } from "./rings.ts";
 
@@ -25,13 +28,14 @@ export function readDskit(bare: DskitProduct, reading: Reading): ReadProduct {
   const workloads = workloadsIn(documents, /^-(?:target$|memberlist\.)/);
   const values = chartValues(documents, (key) => ringsOf(bare, snakeCase(key)) !== undefined);
   const isRendered = workloads.length > 0;
-  const pods = isRendered ? podsOfManifests(workloads, bare, findings) : podsOfChart(values, bare, findings);
-  const product = isRendered ? bare : withChart(bare, values, pods, findings);
+  const chart = isRendered ? null : chartOf(bare, values, documents);
+  const pods = chart ? podsOfChart(chart, values, bare, reading) : podsOfManifests(workloads, bare, findings);
+  const product = chart ? withBase(bare, chart, values) : bare;
   const shared = [
     ...sharedSettings(documents, findings),
     ...flagsIn(under(values, ["global", "extraArgs"])).flatMap(settingOf),
   ];
-  const processes = sized(pods, product, reading).map((one): Process => {
+  const processes = sized(pods, reading).map((one): Process => {
     const environment = new Map([...environmentIn(values, ["global", "extraEnv"]), ...one.environment]);
     return { ...one, settings: new Settings([...shared, ...one.flags.flatMap(settingOf)], environment, findings) };
   });
@@ -69,44 +73,8 @@ function isSet(settings: readonly ReadSetting[], name: string, off: string): boo
   return settings.some(({ option, value }) => option === name && value !== off);
 }
 
-/** Values rest on their chart's base configuration, unless they replace it. */
-function withChart(
-  product: DskitProduct,
-  values: readonly ConfigEntry[],
-  pods: readonly Pods[],
-  findings: Findings,
-): DskitProduct {
-  const isChart = pods.length > 0 || values.some(({ path }) => path.includes("structuredConfig"));
-  const hasBase = values.some(({ path }) => /^(?:(?:.*\.)?(?:mimir|loki)\.)?config\./.test(path.join(".")));
-  if (!isChart || hasBase) return product;
-  const mentioned = new Set(values.map(({ path: [key = ""] }) => snakeCase(key)));
-  const missing = Object.keys(product.replicas ?? {}).filter((name) => !mentioned.has(name));
-  if (missing.length > 0 && !pods.some(({ name }) => name === "all"))
-    findings.assumed.add(
-      `no ${missing.join(", ")}: the files do not mention them, but the chart deploys them by default, which adds to the bill`,
-    );
-  findings.assumed.add(
-    "the current official chart, with only the components that the files mention; to be exact, also import `helm show values`, as the first file",
-  );
-  const { name, options, rings, chart } = product;
-  return {
-    ...product,
-    name: `${name} with its chart`,
-    options: { ...options, ...chart?.options },
-    rings: { ...rings, ...chart?.rings },
-  };
-}
-
-const groupName = (target: string) => (target === "all" ? "single-binary" : target.replaceAll("_", "-"));
-
-const ingests = ({ rings }: Pods) => rings.includes("ingester") || rings.includes("live_store");
-
 /** Gives every component a size, and puts the ingesters first. `--nodes` is shared among their groups. */
-function sized(
-  pods: readonly Pods[],
-  product: DskitProduct,
-  { nodes: asked, findings }: Reading,
-): (Pods & { readonly nodes: number })[] {
+function sized(pods: readonly Pods[], { nodes: asked, findings }: Reading): (Pods & { readonly nodes: number })[] {
   const running = pods.filter(({ nodes }) => nodes !== 0);
   const ingesters = running.filter(ingests);
   if (ingesters.length === 0)
@@ -125,16 +93,15 @@ function sized(
     if (one.nodes !== null) return { ...one, nodes: one.nodes };
     // Where other components are counted, the ingesters are left at the charts' default.
     const usual = running.some(({ nodes }) => nodes !== null) ? 3 : defaultNodes;
-    const nodes =
-      ingests(one) && one.name !== "all" ? usual : Math.max(product.replicas?.[one.name] ?? 1, one.zones.length);
+    const nodes = ingests(one) && one.name !== "all" ? usual : Math.max(1, one.zones.length);
     findings.assumed.add(
-      `${nodes} × ${groupName(one.name)}, since the files give no replica count${ingests(one) ? "; set it with --nodes N" : ""}`,
+      `${nodes} × ${groupName(one.name)}, since the files count none${ingests(one) ? "; set it with --nodes N" : ""}`,
     );
     return { ...one, nodes, source: "assumed" };
   });
-  if (running.length === 0)
+  if (all.every(({ name }) => name === "ingester"))
     findings.assumed.add(
-      "only ingesters gossip, since the files count no other pods; each further pod sends about as much",
+      "only the ingesters' ring, since the files count no other pods; further pods and rings, as with `target: all`, add to the bill",
     );
   return all.filter(({ nodes }) => nodes > 0);
 }
