@@ -2,18 +2,15 @@
 export const defaults = {
   /** Fixed, so that everybody sees the same run. */
   seed: 1,
-  /**
-   * Longer than every timer of the protocol that opens or refuses a connection (stall 2 s, bootstrap 1 s, a failed dial
-   * backs off 1 s).
-   */
+  /** Longer than the stall, bootstrap and redial timers. */
   settle: "5 s",
   /** The usual meaning of a number of nodes and a list of sites. */
   placement: "even",
-  /** As a cluster is started by hand: every node is told the address of the first. */
+  /** As in a cluster started by hand. */
   join: "first",
   /** As in CockroachDB. */
   overlay: "self-organizing",
-  /** A binary tree, the usual meaning of a tree. */
+  /** Binary is the convention. */
   treeChildren: 2,
   /** Even, so that such a graph exists for any number of nodes, and near the three to four peers of CockroachDB. */
   overlayDegree: 4,
@@ -21,17 +18,17 @@ export const defaults = {
   overlayRewired: "10 %",
   /** A mean degree of 4, as in the other random shapes. */
   scaleFreeLinks: 2,
-  /** Fixed, so that all runs of a scenario have the same overlay. */
+  /** Fixed, so that all runs share one overlay. */
   overlaySeed: 1,
   /** Otherwise the second that a node waits after dialling too early would hide the differences between shapes. */
   overlayStart: { ids: "at-start", listen: "early" },
-  /** Programs started by one script are not up in the same instant. */
+  /** Real processes never start simultaneously. */
   startWithin: "100 ms",
   /** The usual case. */
   startAs: "new",
   /** Joining a cluster means to ask it for an id. */
   startIds: "round-trip",
-  /** CockroachDB leaves the node's own address out of its join list. */
+  /** CockroachDB skips its own address. */
   dialSelf: false,
   /** A program that is not up yet cannot be reached. */
   listen: "at-start",
@@ -45,20 +42,19 @@ export const defaults = {
   propagation: "200 km/ms",
   /** Two hosts of one data centre, or of two in the same city: 20 km of fibre. */
   within: "0.1 ms",
-  /** What ping measures, and providers publish. */
-  /** A network's drawing shows such a node among those that it is linked to. */
+  /** Network maps draw them there. */
   missing: "neighbours",
   /** Fixed, so that all runs of a scenario have the same sites. */
   sitesSeed: 1,
-  /** A packet through the kernel and back to a program on the same machine. */
+  /** One pass through the kernel. */
   loopback: "20 us",
-  /** Without jitter, results show the latencies that the scenario states. */
+  /** Results then reflect the stated latencies. */
   networkJitter: "none",
-  /** No packet outruns light, which takes half the time that a path usually does. */
+  /** Light takes about half a typical path's latency. */
   minJitter: "50 %",
-  /** A network works unless the scenario says otherwise. */
+  /** Faults are opt-in. */
   loss: "0 %",
-  /** Simulations study the protocol unless a scenario limits the capacity. */
+  /** Isolates the protocol's own behaviour. */
   bandwidth: "unlimited",
   /** What CockroachDB runs over. */
   transport: "grpc",
@@ -68,15 +64,13 @@ export const defaults = {
   compression: "none",
   /** Everything that CockroachDB puts on the wire. */
   counted: true,
-  /** Within a region the round trips of slow start take less time than hosts spend on the message. */
+  /** On shorter paths, processing dominates. */
   congestionWindow: "distant",
   /** CockroachDB's RPC heartbeat timeout. */
   silence: "6 s",
-  /** gRPC's write quota of one stream. */
+  /** gRPC's write quota. */
   writeQuota: "64 KiB",
-  /**
-   * Processing costs are calibrated on a recorded join of 27 CockroachDB nodes, Go's runtime included (docs/model.md).
-   */
+  /** Calibrated on a recording (model.md#processors). */
   processing: {
     message: "60 us",
     info: "4 us",
@@ -85,9 +79,9 @@ export const defaults = {
     stream: "0 us",
     streamSpread: "0 %",
   },
-  /** A node is a machine of its own. */
+  /** Real nodes are separate machines. */
   processor: "own",
-  /** The simplest order. scenarios/reference says what Go's changes. */
+  /** The simplest; scenarios/reference shows the difference. */
   order: "arrival",
   /** 3 of 209 refused streams in a recording of CockroachDB. */
   receiverFirst: "1.4 %",
@@ -97,18 +91,15 @@ export const defaults = {
   preset: "cockroach-2.1",
   /** From the start of the run. */
   publishAt: "0 s",
-  /** Times in a recording count from the start of the run. */
+  /** From the start of the run. */
   replayAt: "0 s",
-  /** The given moment is meant exactly. */
+  /** Keeps `at` exact. */
   publishPhase: "fixed",
-  /** An application's timer is exact unless the scenario says otherwise. */
+  /** Keeps `every` exact. */
   publishJitter: "0 %",
-  /** A shutdown without a drain. */
+  /** Draining is opt-in. */
   drain: "0 s",
-  /**
-   * CockroachDB's manual: one node at a time, and a minute between a node's return and the next. The rest is what a
-   * restart of a service takes.
-   */
+  /** One restart, plus the minute between nodes that CockroachDB's manual advises. */
   upgrade: { each: "75 s", drain: "5 s", restart: "10 s" },
   /** The others need a node to reconnect to. */
   keep: 1,
@@ -116,7 +107,7 @@ export const defaults = {
   churnBy: "crash",
   /** From the start of the run. */
   churnAt: "0 s",
-  /** Fine enough to see the timers of a few seconds, coarse enough to read, and in long runs few enough to keep. */
+  /** Resolves the protocol's timers, yet stays readable and small. */
   bin: "auto",
   /** An expectation is met when every run meets it. */
   over: "worst",

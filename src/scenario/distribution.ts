@@ -30,17 +30,17 @@ export function drawn<Quantity>(
   const kinds = {
     uniform: mapping({
       kind: enumOf("uniform").describe("Uniform between two bounds."),
-      min: quantity().describe("Minimum."),
-      max: quantity().describe("Maximum."),
+      min: quantity().describe("Bounds of a uniform distribution."),
+      max: quantity().describe("Bounds of a uniform distribution."),
     }),
     exponential: mapping({
       kind: enumOf("exponential").describe("As between independent events (Poisson)."),
-      mean: quantity().describe("The mean."),
+      mean: quantity().describe("Mean of an exponential or lognormal distribution."),
     }),
     lognormal: mapping({
       kind: enumOf("lognormal").describe("Log-normal: most sizes are below the mean, a few far above."),
-      mean: quantity().describe("The mean."),
-      sigma: real(0, 3).describe("Deviation of the logarithm."),
+      mean: quantity().describe("Mean of an exponential or lognormal distribution."),
+      sigma: real(0, 3).describe("Standard deviation of a lognormal's logarithm."),
     }),
   };
   const expected = `${what} or a distribution such as { kind: exponential, mean: ${what} }`;

@@ -38,7 +38,7 @@ export const scenarioSchema = mapping({
   name: pattern(
     'a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
     /^[a-z0-9][a-z0-9-]{0,99}$/,
-  ).describe("Names the scenario and the folder of its report: lower-case letters, digits and hyphens."),
+  ).describe("Name of the scenario and its report folder: lower-case letters, digits and hyphens."),
   extends: filePath("a scenario file")
     .exactOptional()
     .describe(
@@ -65,35 +65,25 @@ export const scenarioSchema = mapping({
     .exactOptional()
     .describe("Ends a run before its duration is over."),
   cluster: clusterSchema.describe("The nodes, and whose addresses they know."),
-  network: networkSchema.describe("What carries the messages."),
-  host: hostSchema.prefault({}).describe("What a node's processor costs."),
+  network: networkSchema.describe("Latency, bandwidth, loss and transport."),
+  host: hostSchema.prefault({}).describe("Processing costs and scheduling."),
   protocol: protocolSchema.prefault({}).describe("The gossip protocol: a preset or a module, and its options."),
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
-    .describe(
-      "What the nodes publish; without it, what a node of the protocol's version gossips by itself (`use`). `[]` for nothing.",
-    ),
+    .describe("What the nodes publish; by default, the release's background traffic (`use`). `[]` for nothing."),
   faults: listOf(faultSchema, "a list of faults").prefault([]).describe("What goes wrong, and when."),
   measure: mapping({
     settle: positiveDuration()
       .prefault(defaults.settle)
-      .describe("The network counts as settled once no connection has been opened, closed or refused for this long."),
+      .describe("The cluster has settled once no connection is opened, closed or refused for this long."),
     bin: positiveDurationOr("auto")
       .prefault(defaults.bin)
-      .describe(
-        "Width of the bins of every series over time. `auto` is 1 s, and more in runs of more than three hours, so that there are at most 10,800 bins.",
-      ),
-    from: duration()
-      .exactOptional()
-      .describe(
-        "Restricts every metric that can have a window to the time from this moment on. An expectation with a `from` or `to` of its own has its own window.",
-      ),
+      .describe("Bin width of time series. `auto` is 1 s, widened to keep at most 10,800 bins."),
+    from: duration().exactOptional().describe("Start of the measurement window (metrics.md#measuring-a-window)."),
     deadline: positiveDuration()
       .exactOptional()
-      .describe(
-        "A delivery or a detection that takes longer counts as missed. By default it follows from the network and the protocol's periods, and applies only to what never finishes.",
-      ),
-    to: positiveDurationOr("end").exactOptional().describe("The end of that window, exclusive."),
+      .describe("Deliveries and detections that take longer count as missed (metrics.md#deliveries-and-deadlines)."),
+    to: positiveDurationOr("end").exactOptional().describe("End of the measurement window, exclusive."),
   })
     .prefault({})
     .describe("How the run is measured."),
@@ -111,9 +101,7 @@ export const scenarioSchema = mapping({
       .describe(`The metrics that \`threshold\` applies to; by default ${headlineMetrics.join(", ")}.`),
     tolerance: toleranceSchema
       .exactOptional()
-      .describe(
-        'How far metrics may be from the baseline: `1 %` for all, or `{ "dissemination.*": 5 % }` for those that match a pattern; the last match applies.',
-      ),
+      .describe("Allowed deviation from the baseline, for all metrics or by pattern (ci.md#exact-baselines)."),
   })
     .exactOptional()
     .describe("How runs are compared with the recorded baseline; by default, they must be exactly the same."),

@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { transform } from "sucrase";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
 import { isRelease } from "../machine.ts";
@@ -107,28 +108,19 @@ describe("examples in the documentation", () => {
     );
   });
 
-  test("node:test", async () => {
-    passes(await run(project, "node", ["--test", example("gossip.test.mjs")]));
-  });
-
   test.runIf(isRelease)("jest", async () => {
     // In a project of its own: npm would remove the links to vitest and TypeScript.
     const withJest = join(folder, "jest");
     await install(withJest, { type: "module" }, [tarball, "jest@30.5.2"]);
-    for (const name of ["gossip.jest.test.mjs", "jest.config.json"])
-      writeFileSync(join(withJest, name), page.get(name)!);
+    writeFileSync(join(withJest, "jest.config.json"), page.get("jest.config.json")!);
+    const { code } = transform(page.get("gossip.test.ts")!, { transforms: ["typescript"] });
+    writeFileSync(join(withJest, "gossip.test.mjs"), code.replace('"vitest"', '"@jest/globals"'));
     const options = { NODE_OPTIONS: "--experimental-vm-modules" };
     passes(await run(withJest, "npx", ["--no-install", "jest", "--testTimeout", "120000"], options));
   });
 
   test("there are no others", () => {
-    expect([...page.keys()].sort()).toEqual([
-      "gossip.jest.test.mjs",
-      "gossip.test.mjs",
-      "gossip.test.ts",
-      "jest.config.json",
-      ...applicationBlocks,
-    ]);
+    expect([...page.keys()].sort()).toEqual(["gossip.test.ts", "jest.config.json", ...applicationBlocks]);
   });
 });
 

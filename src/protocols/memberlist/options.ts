@@ -78,7 +78,7 @@ export const memberlistOptions: OptionSpecs<MemberlistOptions> = {
   gossipToTheDeadTime: span("How long a dead member is kept and gossiped to."),
   pushPullInterval: span("Time between full exchanges, up to 32 nodes; 0 for none."),
   tcpTimeout: span("Timeout for connecting, and then for a full exchange.", millisecond),
-  udpBufferSize: size("Room in a packet.", 128, 67_108_864),
+  udpBufferSize: size("Maximum packet size.", 128, 67_108_864),
   compression: flag("LZW, the library's `EnableCompression`."),
   encryption: flag("Whether a `SecretKey` is set."),
   labelSize: size("Length of `Label`.", 0, 255),
@@ -114,7 +114,7 @@ export const memberlistOptions: OptionSpecs<MemberlistOptions> = {
     "dskit's routing: gossip and push/pull stay within a site, and only bridges cross. Off by default.",
   ),
   bridgesPerZone: count(
-    "Bridges are the groups with `bridge` in their name, or else this many of each site's last nodes; 2 by default.",
+    "Bridges are the groups with the word `bridge` in their name, or else this many of each site's last nodes; 2 by default.",
     0,
   ),
 };

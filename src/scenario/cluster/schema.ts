@@ -26,18 +26,18 @@ const joinSchema = oneOf(
   {
     word: enumOf("first", "ring", "line"),
     first: mapping({
-      first: whole(1, maxNodes).describe("Every node knows this many nodes, those with the lowest ids."),
+      first: whole(1, maxNodes).describe("Every node knows the first N nodes."),
     }),
-    random: mapping({ random: whole(1, maxNodes).describe("Each node knows this many others, drawn by seed.") }),
+    random: mapping({ random: whole(1, maxNodes).describe("Each node knows N random others.") }),
     nodes: mapping({ nodes: listOf(nodeId(), "a list of node ids", 1).describe("Every node knows these.") }),
     lists: mapping({
       lists: anyKeys(nodeNameList(), "a mapping such as { eu: [1], 7: [3, 4] }").describe(
-        "Whom nodes know, by node id, group, site or `all`. An id takes precedence over a group or site, and these over `all`. A node without a list knows nobody.",
+        "Join lists such as `{ eu: [1], 7: [3, 4] }`. An id overrides a group or site, which overrides `all`. Unlisted nodes know nobody.",
       ),
     }),
     file: mapping({
       file: filePath("a CSV file").describe(
-        "CSV file with the header `node,knows` and in each row two ids (or names of groups or sites), relative to this file; read as `lists`.",
+        "`lists` as a CSV file, relative to this file, with the columns `node,knows`.",
       ),
     }),
   },
@@ -58,91 +58,69 @@ const idsSchema = oneOf({ word: enumOf("at-start", "round-trip"), span: duration
 });
 
 const groupSchema = mapping({
-  name: text("the name of the group").describe("Name of the group; faults and workloads may refer to it."),
+  name: text("the name of the group").describe("Name for use in faults and workloads."),
   nodes: whole(1, maxNodes).describe("How many nodes."),
   site: text("the name of a site")
     .exactOptional()
-    .describe(
-      "The site of its nodes, a region for its zones in turn, or `even` or `round-robin` for all sites alike; may be left out when there is only one site.",
-    ),
-  locality: text('tiers such as "region=eu-west,zone=a"')
-    .exactOptional()
-    .describe("Locality tiers of its nodes, instead of the cluster's `locality`."),
-  startDelay: duration()
-    .exactOptional()
-    .describe(
-      "How much later than the others its nodes start; each then starts at a random moment within `start.within`.",
-    ),
-  protocol: groupProtocolSchema
-    .exactOptional()
-    .describe(
-      "Release and options of the group's nodes where they differ from those under `protocol`: `{ preset: cockroach-23.1 }`. What the nodes publish by themselves follows the preset.",
-    ),
-  host: groupHostSchema
-    .exactOptional()
-    .describe(
-      "Bandwidth and processor time of the group's hosts where they differ from those under `network.host` and `host`: `{ up: 100 Mbit/s, processing: { message: 200 us } }`.",
-    ),
-  use: useField()
-    .exactOptional()
-    .describe("What the group's nodes publish by themselves, where it differs from `use` under `workload`."),
+    .describe("A site, a region (its zones in turn), `even` or `round-robin`. Optional with only one site."),
+  locality: text('tiers such as "region=eu-west,zone=a"').exactOptional().describe("Overrides `cluster.locality`."),
+  startDelay: duration().exactOptional().describe("Delays the group's start; `start.within` still applies."),
+  protocol: groupProtocolSchema.exactOptional().describe("Overrides CockroachDB's protocol settings for the group."),
+  host: groupHostSchema.exactOptional().describe("Overrides `network.host` and `host` for the group."),
+  use: useField().exactOptional().describe("Overrides the group's background traffic."),
   cluster: text("the name of a cluster")
     .exactOptional()
-    .describe(
-      "Name of the cluster that its nodes belong to. Nodes of different clusters refuse each other's connections. Set it for all groups or for none.",
-    ),
+    .describe("Cluster name, for all groups or none. Different clusters refuse each other's connections."),
 });
 
 export const clusterSchema = mapping({
   nodes: whole(1, maxNodes)
     .exactOptional()
-    .describe("How many nodes. Beside `groups`, it grows them in proportion to this total, as `scale` does."),
+    .describe("Cluster size. With `groups`, grows them proportionally to this total."),
   scale: real(1, maxNodes)
     .exactOptional()
     .describe(
-      "Multiplies the nodes of every group and site. The written nodes keep their ids; their copies follow, each with the join list of its original, or else knowing the original.",
+      "Multiplies every group and site. The original nodes keep their ids. Each copy inherits its original's join list, or else joins through it.",
     ),
   placement: text("even, round-robin or the name of a site")
     .exactOptional()
     .describe(
-      "With `nodes`: the site of all nodes, `even` for equal blocks of consecutive nodes on each site (the default), or `round-robin` for one node on each site in turn.",
+      "With `nodes`: a site name, `even` (the default) for equal blocks of consecutive nodes per site, or `round-robin`.",
     ),
   groups: listOf(groupSchema, "a list of groups", 1)
     .exactOptional()
-    .describe("Named groups of nodes, numbered one after the other."),
+    .describe("Named groups of nodes, numbered consecutively."),
   overlay: overlaySchema
     .prefault(defaults.overlay)
     .describe(
-      "The gossip connections. `self-organizing`: nodes find peers from their join lists, by the protocol's rules. Otherwise they are fixed: `line`, `ring`, `star`, `tree`, `grid`, `full-mesh`, `random`, `small-world`, `scale-free`, a shape with settings such as `{ kind: random, degree: 3 }`, or `{ file: edges.csv }`. Node 1 is the hub, the root or the first end. Nodes then redial lost connections, never forward, tighten or cull, and ignore `join`.",
+      "The gossip connections: self-organizing, a fixed shape, `{ kind: random, degree: 3 }` or `{ file: edges.csv }`. A fixed overlay ignores `join` (guide.md#topologies).",
     ),
   join: joinSchema
     .prefault(defaults.join)
     .describe(
-      "Whose addresses a node knows at its start: `first` for node 1, `ring` and `line` for its predecessor, `{ first: 3 }` for the first three, `{ random: 3 }` for three random others, `{ nodes: [1, 2] }` for these, `{ lists: { eu: [1], 7: [3, 4] } }` or `{ file: join.csv }` for individual lists.",
+      "The addresses that each node starts with: node 1 (`first`), its predecessor (`ring`, `line`), or a mapping such as `{ random: 3 }`.",
     ),
   start: mapping({
     as: enumOf("new", "restart")
       .prefault(defaults.startAs)
       .describe(
-        "`new`: the first node that all others can find through their join lists founds the cluster. The others try their join addresses in turn, as CockroachDB has since 20.2 (before, a node that reached another joining one paused for a second). `restart`: all nodes were members before, and keep only their ids and each other's addresses. New infos have later stamps than the lost ones.",
+        "`new`: the first node reachable through all join lists founds the cluster. The others try their addresses in turn, as CockroachDB has since 20.2 (earlier releases paused for a second on reaching another joining node). `restart`: former members keep only their ids and each other's addresses, and stamps keep increasing.",
       ),
     ids: idsSchema
       .exactOptional()
       .describe(
-        "With `as: new`: when a joining node gets its id, without which it publishes nothing: `round-trip` (the default), once it has connected and has asked the first range; `20 ms`, that long after it has connected; `at-start` (the default with a fixed overlay), as in test programs that hand out ids themselves.",
+        "With `as: new`, when a node gets its id and can publish: after a `round-trip` to the first range (the default), a given time after connecting, or `at-start` (the default with a fixed overlay).",
       ),
     dialSelf: boolean()
       .prefault(defaults.dialSelf)
-      .describe("Whether a node also dials its own address where that is in its join list. Some test programs do."),
-    within: duration().prefault(defaults.startWithin).describe("Each node starts at a random moment within this time."),
+      .describe("Whether a node in its own join list dials itself, as some test programs do."),
+    within: duration().prefault(defaults.startWithin).describe("Nodes start at random times within this interval."),
     listen: enumOf("at-start", "early")
       .exactOptional()
       .describe(
-        "`at-start` (the default): a node can be reached from its own start on. `early` (the default with a fixed overlay): all can from the beginning, as in one process.",
+        "Nodes accept connections once started (`at-start`, the default), or from time 0 (`early`, the default with a fixed overlay).",
       ),
-    order: enumOf("any", "ids")
-      .prefault(defaults.startOrder)
-      .describe("Whether nodes start in random order, drawn by seed, or in the order of their ids."),
+    order: enumOf("any", "ids").prefault(defaults.startOrder).describe("Start order: random, or by id."),
   })
     .prefault({})
     .describe("When the nodes start."),
@@ -154,7 +132,7 @@ export const clusterSchema = mapping({
   locality: text('tiers such as "region={site},zone={group}"')
     .exactOptional()
     .describe(
-      'Locality tiers that a node states in its descriptor, such as "region={site},zone={group}"; `{site}`, `{group}` and `{node}` stand for its own. The value of a tier selects its nodes, as the name of a site does.',
+      "Locality tiers in node descriptors; `{site}`, `{group}` and `{node}` are substituted. A tier's value selects nodes like a site name.",
     ),
 });
 

@@ -21,39 +21,31 @@ const valueSize = () => size(0, maxValueSize);
 
 /** One field for each option, of the same type: an option without a field does not compile. */
 const options = {
-  sentinelTtl: positiveDuration()
-    .exactOptional()
-    .describe("How long the sentinel lives; the lease holder of range 1 publishes it again after half of that."),
+  sentinelTtl: positiveDuration().exactOptional().describe("The sentinel's lifetime; it is renewed halfway through."),
   rangeReplicas: whole(1, 99)
     .exactOptional()
-    .describe("How many nodes hold range 1 and publish the cluster id; three in a cluster of fewer nodes than this."),
+    .describe("Replicas of range 1, which publish the cluster id; three if the cluster is smaller than this."),
   leaseDuration: positiveDuration()
     .exactOptional()
-    .describe("How long a lease lives without renewal; nodes renew their liveness records after half of that."),
+    .describe("A lease's lifetime; liveness records are renewed halfway through."),
   livenessTakeover: enumOf("changed", "all")
     .exactOptional()
-    .describe(
-      "Which liveness records a node publishes when it takes over the lease of their range: those that changed, or all at once.",
-    ),
+    .describe("Which liveness records a new leaseholder publishes."),
   nodeSize: valueSize()
     .exactOptional()
     .describe(
-      "Size of a node descriptor. Its real fields take 44 B in 2.1, 70 B from 19.2 on and 94 B from 22.1 on, where host names are short, and the rest is padding; with long names, localities and build tags they take about 110 B, 145 B and 180 B.",
+      "Padded size of a node descriptor. Its fields take 44, 70 and 94 B in 2.1, 19.2 and 22.1; with long names, localities and build tags, about 110, 145 and 180 B.",
     ),
   storesPerNode: whole(0, 1000).exactOptional().describe("Stores of each node."),
-  storeSize: valueSize()
-    .exactOptional()
-    .describe("Size of a store descriptor; its real fields take about 230 B, and the rest is padding."),
+  storeSize: valueSize().exactOptional().describe("Padded size of a store descriptor; its fields take about 230 B."),
   storeInterval: positiveDuration()
     .exactOptional()
     .describe("How often a store's descriptor is published; it lives twice as long."),
-  rangesPerStore: whole(1, 10_000_000)
-    .exactOptional()
-    .describe("Ranges of a store; it holds the leases of a third of them."),
+  rangesPerStore: whole(1, 10_000_000).exactOptional().describe("Ranges per store, a third of them with leases."),
   storeChangeInterval: positiveDurationOr("off")
     .exactOptional()
     .describe(
-      "Mean time between two changes of a store's ranges or leases, or `off` for none; ranges and leases are equally likely to change, up or down. After enough changes its descriptor is published early.",
+      "Mean time between changes to a store's ranges or leases, each equally likely to rise or fall. Enough changes trigger an early publication.",
     ),
   storeChangeRule: enumOf("count", "net")
     .exactOptional()
@@ -73,31 +65,25 @@ const options = {
   storeQueries: real(0, 1e9)
     .exactOptional()
     .describe(
-      "Queries a second of each store on average, 0 for an idle cluster. Every 10 s a store compares its load with what it published, and publishes its descriptor early when the load has changed by more than half, and by more than 100 queries a second.",
+      "Mean queries per second per store. Every 10 s, a store publishes early if its load differs from the published one by over half and over 100.",
     ),
-  storeQueriesSpread: real(0, 3)
-    .exactOptional()
-    .describe("How much the load of a store varies: the standard deviation of its natural logarithm."),
+  storeQueriesSpread: real(0, 3).exactOptional().describe("Standard deviation of the load's natural logarithm."),
   systemConfig: valueSize()
     .exactOptional()
-    .describe("Size of the system configuration, which node 1 publishes at its start, `0 B` for none; up to 21.2."),
+    .describe("Size of the system configuration that node 1 publishes at start-up (up to 21.2); `0 B` for none."),
   tableStatistics: positiveDurationOr("off")
     .exactOptional()
-    .describe("Mean time between two new table statistics in the cluster, or `off`; from 2.1 to 21.1."),
+    .describe("Mean time between new table statistics in the cluster (2.1 to 21.1)."),
   tables: whole(1, 1_000_000)
     .exactOptional()
     .describe("Tables that have statistics, each with a key that never expires."),
-  distsqlVersion: boolean()
-    .exactOptional()
-    .describe("Whether each node publishes the version of its query engine at its start."),
+  distsqlVersion: boolean().exactOptional().describe("Whether nodes publish their DistSQL version at start-up."),
   removedNodes: whole(0, 100_000)
     .exactOptional()
-    .describe(
-      "How many nodes were removed before the run; each has left a key and a liveness record that never expire, and its high-water stamp.",
-    ),
+    .describe("Nodes removed before the run. Each leaves a permanent key, liveness record and high-water stamp."),
   droppedTables: whole(0, 100_000)
     .exactOptional()
-    .describe("How many tables were dropped before the run; each has left a key that never expires."),
+    .describe("Tables dropped before the run. Each leaves a permanent key."),
 } satisfies { readonly [Name in keyof BackgroundOptions]-?: z.ZodType<NonNullable<BackgroundOptions[Name]>> };
 
 /** `use`: the name of a release, or a release with options. */

@@ -26,7 +26,7 @@ export const regionalFields = {
   rootDelay: durationWithin(...regionalRanges.rootDelay)
     .exactOptional()
     .describe(
-      `With \`policy: regional\`: the least time between two deltas from a root into its region. By default ${exactDuration(regionalDefaults.rootDelay)}.`,
+      `With \`policy: regional\`: the minimum time between deltas from a root into its region. By default ${exactDuration(regionalDefaults.rootDelay)}.`,
     ),
   treeFanout: whole(...regionalRanges.treeFanout)
     .exactOptional()
@@ -34,6 +34,6 @@ export const regionalFields = {
   linkTimeout: durationWithin(...regionalRanges.linkTimeout)
     .exactOptional()
     .describe(
-      `With \`policy: regional\`: after how long a silent peer is bypassed. By default ${exactDuration(regionalDefaults.linkTimeout)}.`,
+      `With \`policy: regional\`: timeout for bypassing a silent peer. By default ${exactDuration(regionalDefaults.linkTimeout)}.`,
     ),
 } satisfies { readonly [Name in keyof RegionalSettings]: z.ZodType<RegionalSettings[Name]> };

@@ -73,9 +73,7 @@ const options = {
     ),
   highWaterStamps: enumOf("full", "delta")
     .exactOptional()
-    .describe(
-      "Whether a message has all high-water stamps (`full`), or only those that have changed since the last one on its stream (`delta`).",
-    ),
+    .describe("Whether messages carry all high-water stamps, or only those changed since the stream's last message."),
   identity: enumOf("every-request", "first-request")
     .exactOptional()
     .describe("When a client states its address and cluster id."),
@@ -83,48 +81,40 @@ const options = {
   firstSend: enumOf("after-reply", "at-once").exactOptional().describe("When a client sends its first delta."),
   emptyFirstReply: boolean()
     .exactOptional()
-    .describe("Whether a server answers a new stream at once even when it has no infos to send."),
+    .describe("Whether a server answers a new stream even without infos to send."),
   clientsInterval: positiveDurationOr("off")
     .exactOptional()
     .describe("How often a node publishes whom it is connected to, or `off`."),
   clientsTtl: positiveDuration().exactOptional().describe("How long that information lives."),
   stallInterval: positiveDuration().exactOptional().describe("How often a node checks whether it is cut off."),
-  bootstrapInterval: positiveDuration()
-    .exactOptional()
-    .describe("How long a node that is cut off waits between two addresses."),
-  cullInterval: positiveDuration()
-    .exactOptional()
-    .describe("How often a node with no room left hangs up on its least useful peer."),
+  bootstrapInterval: positiveDuration().exactOptional().describe("Delay between a stalled node's dials."),
+  cullInterval: positiveDuration().exactOptional().describe("How often a full node drops its least useful peer."),
   jitter: share().exactOptional().describe("Relative half-width of the jitter of the stall and cull timers."),
   batchDelay: duration().exactOptional().describe("How long a sender waits to batch more infos."),
-  tightenInterval: duration()
-    .exactOptional()
-    .describe("How long a node waits after a search for distant nodes that found none."),
+  tightenInterval: duration().exactOptional().describe("Pause after an empty search for distant nodes."),
   incomingSlack: whole(...optionRanges.incomingSlack)
     .exactOptional()
     .describe("How many more incoming than outgoing connections a node allows."),
   callbacks: enumOf("changed-or-redundant", "all")
     .exactOptional()
-    .describe(
-      "Whether an info with an unchanged value calls all callbacks, or only those that asked for redundant ones.",
-    ),
+    .describe("Whether an unchanged value triggers all callbacks, or only those registered as redundant."),
   callbackWorkers: enumOf("one", "per-registration")
     .exactOptional()
-    .describe("Whether all callbacks of a node wait for one worker, or each has its own; see `host.callbacks`."),
+    .describe("Whether a node's callbacks share one worker; see `host.callbacks`."),
   dialBreaker: oneOf({ pause: boolean(), probe: enumOf("probe") }, (value) =>
     typeof value === "boolean" ? "pause" : value === "probe" ? "probe" : { expected: "true, false or probe" },
   )
     .exactOptional()
     .describe(
-      "What follows a failed dial. `true`: a pause of 0.5 s to 1 s for that address. `probe`: dials to it fail at once, also after a lost connection, until a probe that one of them starts has connected. `false`: nothing.",
+      "Circuit breaker after a failed dial: back off (`true`), fail until a `probe` connects, or none (protocol.md#l1).",
     ),
 } satisfies { readonly [Name in keyof ProtocolOptions]: z.ZodType<ProtocolOptions[Name]> };
 
 /** `protocol` of a group; its preset is that of the cluster unless it names one. */
 export const groupProtocolSchema = mapping({
-  preset: version().exactOptional().describe("The release that the nodes of the group run."),
+  preset: version().exactOptional().describe("The group's release, which also sets its background traffic."),
   ...options,
-  policy: policyName().exactOptional().describe("The policy of the group's nodes; `custom` is the cluster's module."),
+  policy: policyName().exactOptional().describe("The group's policy; `custom` is the cluster's module."),
   ...regionalFields,
 });
 

@@ -60,7 +60,7 @@ export function expectationFields() {
     invariants: enumOf("hold", "converge")
       .exactOptional()
       .describe(
-        "Ends a run at the first invariant of the protocol that does not hold; `converge`: the cluster must also be whole again in time after its start and its faults; with other protocols, by the end of the run.",
+        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run.",
       ),
     ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
     protocol: mappingAndMore(

@@ -5,13 +5,11 @@ import { levels } from "../sweep/schema.ts";
 export const exploreSchema = mapping({
   metric: text("the name of a metric")
     .exactOptional()
-    .describe(
-      "The metric to make as bad as possible. Without it, the search tries to violate an expectation or, if there are none, to delay membership.",
-    ),
+    .describe("The metric whose worst case to find (guide.md#finding-the-worst-case)."),
   vary: anyKeys(levels, "a mapping such as { network.sites.latency: { from: 1 ms, to: 50 ms } }")
     .exactOptional()
     .describe(
-      "What differs from run to run beside the seed: the paths of fields, as `--set` takes them, each with a list of values or a range. Without it: when faults come, how long they last and whom they hit, latencies, and when nodes start.",
+      "Field paths to vary besides the seed, each with a list or range. Default: faults' times, lengths and victims, latencies, and start times.",
     ),
 });
 

@@ -16,12 +16,8 @@ export function degradationFields() {
   return {
     // At least 1, since a faster network is not a fault.
     latency: factor(1, 1000).exactOptional().describe("Factor on the latency, such as `x3`."),
-    loss: share().exactOptional().describe("Share of segments lost, on top of what is lost anyway."),
-    duplicate: share()
-      .exactOptional()
-      .describe(
-        "Share of segments that arrive twice. TCP discards the second copy; it counts as `wire.retransmitted`.",
-      ),
+    loss: share().exactOptional().describe("Additional packet loss."),
+    duplicate: share().exactOptional().describe("Share of segments duplicated; copies count as `wire.retransmitted`."),
     rate: rate()
       .exactOptional()
       .describe("Capacity in each direction, shared by all connections; with `nodes`, in and out of each node."),

@@ -30,24 +30,20 @@ export const maxTimes = 10_000;
 export function faultFields() {
   const each = positiveDuration()
     .exactOptional()
-    .describe("Time between two nodes, in the listed order (by id within a group); without it, all at once.");
+    .describe("Delay between nodes, in listed order (by id within a group); by default none.");
   const memory = enumOf("lost", "kept")
     .exactOptional()
-    .describe(
-      "With `restart`: whether a node comes back with empty memory (`lost`, the default), or with the infos that it held (`kept`). Its connections are closed either way.",
-    );
+    .describe("Whether infos survive a `restart` (default: `lost`). Connections close either way.");
   const back = {
-    restart: positiveDuration()
-      .exactOptional()
-      .describe("How long a node stays down; without it, to the end of the run."),
+    restart: positiveDuration().exactOptional().describe("Downtime (default: the rest of the run)."),
     memory,
   };
-  const lasts = (what: string) => ({
-    for: positiveDurationOr("never").exactOptional().describe(`${what}; without it, to the end of the run.`),
-  });
+  const lasts = {
+    for: positiveDurationOr("never").exactOptional().describe("Duration (default: the rest of the run)."),
+  };
   const some = {
-    node: nodeName().exactOptional().describe("A node id, or the name of a group or site; either this or `nodes`."),
-    nodes: affected().exactOptional().describe("Which nodes; either this or `node`."),
+    node: nodeName().exactOptional().describe("A node, group or site."),
+    nodes: affected().exactOptional().describe("Alternative to `node`."),
   };
   return {
     partition: mapping({
@@ -55,123 +51,89 @@ export function faultFields() {
         {
           sides: listOf(listOf(nodeName(), "a list of nodes", 1), "a list of sides", 2),
           ways: mapping({
-            from: nodeNames().describe("Whose packets are lost on the way to `to`."),
-            to: nodeNames().describe("Who receives nothing from `from`; the other direction works."),
+            from: nodeNames().describe("The senders in a one-way partition."),
+            to: nodeNames().describe("The nodes that they cannot reach."),
           }),
         },
         (value) => (isMapping(value) ? "ways" : "sides"),
-      ).describe(
-        "Two or more lists of nodes that cannot reach each other, such as `[[1-100], [rest]]`; nodes in none of the lists reach everybody; or `{ from: eu, to: us }` for one way only.",
-      ),
+      ).describe("Sides that cannot reach each other, such as `[[1-100], [rest]]`. Unlisted nodes reach everyone."),
       name: text("the name of the partition").exactOptional().describe("Name by which `heal` refers to it."),
       ...timeFields(),
-      ...lasts("How long it lasts"),
+      ...lasts,
     }),
     heal: mapping({
       heal: oneOf(
         { name: text("the name of a partition"), names: listOf(text("the name of a partition"), "a list of names", 1) },
         (value) => (Array.isArray(value) ? "names" : "name"),
-      ).describe("Which partitions are over: `all`, the `name` of one, or a list of names."),
+      ).describe("Partitions to end, by `name`, or `all`."),
       ...timeFields(),
     }),
     crash: mapping({
-      crash: affected().describe(
-        "Whose process is killed: a node id, the name of a group or site, a list of these, `{ random: 2 }` or `{ random: 5 %, of: eu }`. Its machine resets the open connections, so that peers know at once; see `powerOff` for a machine that is lost.",
-      ),
+      crash: affected().describe("Kills these nodes' processes. Connections are reset, so peers notice at once."),
       ...timeFields(),
       each,
       ...back,
     }),
     powerOff: mapping({
-      powerOff: affected().describe(
-        "Whose machine loses power or is lost. Its peers are not told: they notice missing heartbeats, and dials time out. Values as for `crash`.",
-      ),
+      powerOff: affected().describe("Cuts power to these machines. Peers notice only through timeouts."),
       ...timeFields(),
       each,
       restart: back.restart,
     }),
     stop: mapping({
-      stop: affected().describe(
-        "Which nodes shut down gracefully: they end their streams, so that their peers know at once. Values as for `crash`.",
-      ),
+      stop: affected().describe("Shuts nodes down gracefully, so peers notice at once."),
       ...timeFields(),
       each,
-      drain: duration()
-        .prefault(defaults.drain)
-        .describe("How long a node keeps running after it has announced its shutdown."),
+      drain: duration().prefault(defaults.drain).describe("Time between announcing the shutdown and stopping."),
       ...back,
     }),
     upgrade: mapping({
       upgrade: mapping({
-        nodes: affected()
-          .exactOptional()
-          .describe("Which nodes, in the listed order (by id within a group), as for `crash`; without it, all."),
-        to: version().describe("The release that they run afterwards: a newer one, or an older one for a rollback."),
-        policy: policyName().exactOptional().describe("Their policy afterwards; without it, each keeps its own."),
-      }).describe(
-        "Restarts nodes as another release, such as `{ to: cockroach-25.4 }`. Options that the scenario sets itself stay as they are.",
-      ),
+        nodes: affected().exactOptional().describe("Which nodes (default: all)."),
+        to: version().describe("The target release, newer or older."),
+        policy: policyName().exactOptional().describe("The new policy (default: unchanged)."),
+      }).describe("Restarts nodes as another release. Explicitly set options are kept."),
       ...timeFields(),
       each: positiveDuration()
         .prefault(defaults.upgrade.each)
-        .describe("Time between the upgrades of two nodes, in the listed order (by id within a group)."),
-      drain: duration()
-        .prefault(defaults.upgrade.drain)
-        .describe("How long a node drains before it stops for its upgrade."),
-      restart: positiveDuration()
-        .prefault(defaults.upgrade.restart)
-        .describe("How long a node stays down for its upgrade."),
+        .describe("Delay between upgrades, in listed order (by id within a group)."),
+      drain: duration().prefault(defaults.upgrade.drain).describe("Drain time before each upgrade."),
+      restart: positiveDuration().prefault(defaults.upgrade.restart).describe("Downtime of each upgrade."),
     }),
     pause: mapping({
-      pause: affected().describe(
-        "Whose process is suspended, as by SIGSTOP or a frozen virtual machine: it keeps its memory, and its timers fire late. Values as for `crash`.",
-      ),
+      pause: affected().describe("Suspends processes, like SIGSTOP: memory is kept, and timers fire late."),
       ...timeFields(),
       each,
-      ...lasts("How long the process is suspended"),
+      ...lasts,
     }),
     slow: mapping({
       slow: mapping({
         ...some,
-        factor: factor(1, 1_000_000).describe(
-          "How many times as long its processor takes for everything, such as `x10`.",
-        ),
-      }).describe("Nodes whose processor is busy with something else, such as `{ node: 7, factor: x10 }`."),
+        factor: factor(1, 1_000_000).describe("Slowdown, such as `x10`."),
+      }).describe("Slows down the processors of `node` or `nodes`."),
       ...timeFields(),
-      ...lasts("How long it lasts"),
+      ...lasts,
     }),
     clock: mapping({
       clock: mapping({
         ...some,
         offset: offset().exactOptional().describe("How far the clock is ahead, or behind if negative."),
-        drift: ppm(100_000).exactOptional().describe("How fast it gains from then on, or loses if negative."),
-      }).describe(
-        "Nodes whose wall clock is wrong, such as `{ node: 7, offset: -250 ms, drift: 50 ppm }`. It affects stamps and expiry.",
-      ),
+        drift: ppm(100_000).exactOptional().describe("How fast it gains, such as `50 ppm`; negative if it loses."),
+      }).describe("Skews wall clocks, which affects stamps and expiry."),
       ...timeFields(),
-      ...lasts("How long the clock is wrong"),
+      ...lasts,
     }),
     churn: mapping({
       churn: mapping({
-        every: positiveDuration()
-          .exactOptional()
-          .describe("Mean time from one outage to the next; either this or `rate`."),
-        rate: shareRate()
-          .exactOptional()
-          .describe("The share of `nodes` that goes down in a time, such as `5 %/min`; either this or `every`."),
-        down: drawn(positiveDuration, "10 s").describe(
-          "How long a node stays down: `10 s`, or a distribution such as `{ kind: exponential, mean: 10 s }`.",
-        ),
-        nodes: nodeNames()
-          .exactOptional()
-          .describe("The nodes that may go down (default: all); each outage hits one of those that run."),
+        every: positiveDuration().exactOptional().describe("Mean time between outages."),
+        rate: shareRate().exactOptional().describe("Alternative to `every`, as a share of `nodes`: `5 %/min`."),
+        down: drawn(positiveDuration, "10 s").describe("Downtime, or a distribution of it."),
+        nodes: nodeNames().exactOptional().describe("Candidates (default: all); each outage hits a running one."),
         keep: whole(0, maxNodes)
           .prefault(defaults.keep)
-          .describe("Minimum of `nodes` that keep running: an outage that would leave fewer is skipped."),
-        by: enumOf("crash", "stop", "powerOff")
-          .prefault(defaults.churnBy)
-          .describe("How nodes go down: see the faults `crash`, `stop` and `powerOff`."),
-      }).describe("Nodes that go down at random moments (a Poisson process), and come back with empty memory."),
+          .describe("Skips outages that would leave fewer of `nodes` running."),
+        by: enumOf("crash", "stop", "powerOff").prefault(defaults.churnBy).describe("The kind of outage."),
+      }).describe("Random outages (a Poisson process). Nodes return with empty memory."),
       at: duration().prefault(defaults.churnAt).describe("When it begins."),
       until: positiveDuration().exactOptional().describe("When the churn ends (default: with the run)."),
     }),
@@ -184,22 +146,14 @@ export const timeFields = once(() => ({
     {
       moment: duration(),
       random: mapping({
-        random: listOf(duration(), "a list of two times", 2).describe(
-          "The earliest and the latest moment; drawn by seed.",
-        ),
+        random: listOf(duration(), "a list of two times", 2).describe("Earliest and latest time."),
       }),
     },
     (value) => (isMapping(value) ? "random" : "moment"),
   ).describe("When it begins: `20 s`, or `{ random: [10 s, 20 s] }`."),
-  every: positiveDuration()
-    .exactOptional()
-    .describe("Repeats the fault at this interval; `times` or `until` limits it."),
-  times: whole(1, maxTimes).exactOptional().describe("With `every`: how many times in all."),
-  until: positiveDuration()
-    .exactOptional()
-    .describe(
-      "With `every`: no repetition begins after this moment; without `until` and `times` they go on to the end.",
-    ),
+  every: positiveDuration().exactOptional().describe("Repeat interval; by default until the run ends."),
+  times: whole(1, maxTimes).exactOptional().describe("With `every`: the number of occurrences."),
+  until: positiveDuration().exactOptional().describe("With `every`: the latest start of an occurrence."),
 }));
 
 const affected = once(() =>
@@ -214,7 +168,7 @@ const affected = once(() =>
             : typeof value === "string"
               ? "share"
               : { expected: 'a number of nodes or a percentage such as "5 %"' },
-        ).describe("How many of the live nodes, or which percentage of all nodes (at least one); drawn by seed."),
+        ).describe("Picks live nodes at random: a number, or a percentage of all nodes (at least one)."),
         of: nodeNames().exactOptional().describe("The nodes they are drawn from (default: all)."),
       }),
       group: mapping({ group: text("the name of a group").describe("All nodes of a group, or of a site.") }),

@@ -16,12 +16,12 @@ import type { FaultTimes, LinkFault, LinkReach } from "./settings.ts";
 export function linkFaultFields() {
   const when = {
     ...timeFields(),
-    for: positiveDurationOr("never").exactOptional().describe("How long it lasts; without it, to the end of the run."),
+    for: positiveDurationOr("never").exactOptional().describe("Duration (default: the rest of the run)."),
   };
   return {
     degrade: mapping({
       degrade: reachSchema(degradationFields()).describe(
-        "Which links get worse, and how. Where several faults overlap, factors multiply, losses combine, and the lowest rate applies.",
+        "Degrades links. Where faults overlap, factors multiply, losses combine, and the lowest rate applies.",
       ),
       ...when,
     }),
@@ -30,7 +30,7 @@ export function linkFaultFields() {
         only: enumOf("udp")
           .exactOptional()
           .describe("`udp` drops datagrams and lets TCP through, as a firewall rule might."),
-      }).describe("Links on which no packet passes."),
+      }).describe("Drops all packets on these links."),
       ...when,
     }),
   };
@@ -46,7 +46,7 @@ function reachSchema<Worse extends z.ZodRawShape>(worse: Worse) {
     {
       both: mapping({
         between: listOf(nodeNames(), "a list of two sides", 2).describe(
-          "Two sides, each a node id, a group, a site, or a list of these: in both directions. Where the sites are a graph, two sites mean the link between them and all paths over it; see also `network.reroute`.",
+          "Two sides, in both directions. In a graph, two sites mean their link and all paths over it; see `network.reroute`.",
         ),
         ...worse,
       }),
@@ -56,7 +56,7 @@ function reachSchema<Worse extends z.ZodRawShape>(worse: Worse) {
         ...worse,
       }),
       nodes: mapping({
-        nodes: nodeNames().describe("Nodes all of whose links are affected."),
+        nodes: nodeNames().describe("Affects all links of these nodes."),
         ...worse,
       }),
     },

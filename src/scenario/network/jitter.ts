@@ -15,35 +15,35 @@ export const jitterSchema = oneOf(
     none: enumOf("none"),
     uniform: mapping({
       kind: enumOf("uniform").describe("Uniform."),
-      spread: share().describe("The factor lies between 1 minus this and 1 plus this."),
+      spread: share().describe("`uniform`: half-width around 1."),
     }),
     normal: mapping({
       kind: enumOf("normal").describe("Normal."),
-      deviation: share().describe("Standard deviation of the factor, before it is cut off."),
+      deviation: share().describe("`normal`: standard deviation before truncation."),
       least: share()
         .prefault(defaults.minJitter)
-        .describe("The factor is never below this, nor as far above 1, so that its mean stays 1."),
+        .describe("`normal`: the lowest factor. Truncation is symmetric, to preserve the mean."),
     }),
     lognormal: mapping({
       kind: enumOf("lognormal").describe("Log-normal."),
       sigma: real(0, 3).describe(
-        "Deviation of the logarithm of the factor, whose mean is 1. The factor is cut off four sigma below its median: with sigma 0.1, it is at least 0.667.",
+        "`lognormal`: standard deviation of the logarithm, truncated four sigma below the median.",
       ),
     }),
     exponential: mapping({
       kind: enumOf("exponential").describe("A fixed part, and an exponential one on top of it."),
-      share: share().describe("Share of the mean latency that is exponential."),
+      share: share().describe("`exponential`: the share of the mean latency that varies."),
     }),
     pareto: mapping({
       kind: enumOf("pareto").describe("Pareto: mostly a little less than the mean, seldom much more."),
       shape: real(1.5, 100).describe(
-        "Exponent of the tail: the smaller, the heavier; up to 2 the variance is infinite. The lowest factor is 1 - 1 / shape.",
+        "`pareto`: tail exponent; up to 2 the variance is infinite. The lowest factor is 1 - 1 / shape.",
       ),
     }),
     empirical: mapping({
       kind: enumOf("empirical").describe("As measured."),
       file: filePath("a CSV file").describe(
-        "CSV file, relative to this one: a header `ms` or `factor` and one measured latency a line, or `quantile,ms` or `quantile,factor` and quantiles from 0 to 1. Only their shape counts: they are divided by their mean.",
+        "`empirical`: CSV file, relative to this file, with a column `ms` or `factor`, and optionally `quantile` (0 to 1). Values are divided by their mean.",
       ),
     }),
   },

@@ -14,16 +14,10 @@ import type { LinkLimit } from "./settings.ts";
 const siteName = () => text("the name of a site");
 
 const limits = {
-  latency: positiveDuration()
-    .exactOptional()
-    .describe("Mean one-way latency of the link, instead of what `sites` say."),
-  jitter: jitterSchema.exactOptional().describe("How its latency varies, instead of the network's `jitter`."),
-  rate: rate()
-    .exactOptional()
-    .describe("Capacity in each direction, shared by all connections over the link, or `unlimited`."),
-  loss: share()
-    .exactOptional()
-    .describe("Share of the segments over it that are lost, instead of the network's `loss`."),
+  latency: positiveDuration().exactOptional().describe("Mean one-way latency."),
+  jitter: jitterSchema.exactOptional().describe("Overrides the network's jitter."),
+  rate: rate().exactOptional().describe("Capacity in each direction, shared by all connections over the link."),
+  loss: share().exactOptional().describe("Overrides `network.loss`."),
 };
 
 const linkSchema = oneOf(

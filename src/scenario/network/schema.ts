@@ -31,9 +31,7 @@ const transportSchema = oneOf(
       headers: boolean()
         .prefault(defaults.counted)
         .describe("Whether TCP/IP headers are counted, including packets without payload."),
-      acknowledgements: boolean()
-        .prefault(defaults.counted)
-        .describe("Whether packets that only acknowledge are counted."),
+      acknowledgements: boolean().prefault(defaults.counted).describe("Whether bare acknowledgements are counted."),
       handshakes: boolean()
         .prefault(defaults.counted)
         .describe("Whether opening and closing connections and streams is counted."),
@@ -53,75 +51,57 @@ const maxWriteQuota = 64 * 1024 * 1024;
 
 export const networkSchema = mapping({
   sites: sitesSchema.describe(
-    "The sites of hosts, and the latencies between them: `{ latency: 0.5 ms }`, `{ names: [a, b], latency: 40 ms, within: 0.5 ms }`, `{ rtt: matrix.csv }`, `{ graphml: network.graphml }` or `{ generate: ring, count: 9, latency: 5 ms }`.",
+    "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`).",
   ),
   loopback: duration().prefault(defaults.loopback).describe("One-way latency of a host to itself."),
   jitter: jitterSchema
     .prefault(defaults.networkJitter)
     .describe(
-      "Random factor on each one-way latency, with mean 1: `none`, `{ kind: uniform, spread: 20 % }`, `{ kind: normal, deviation: 10 % }`, `{ kind: lognormal, sigma: 0.1 }`, `{ kind: exponential, share: 20 % }`, `{ kind: pareto, shape: 3 }` or `{ kind: empirical, file: latencies.csv }`. Packets of one connection do not overtake each other.",
+      "Random factor on each one-way latency, with mean 1. `kind` names the distribution: `{ kind: uniform, spread: 20 % }`.",
     ),
   loss: share()
     .prefault(defaults.loss)
-    .describe(
-      "Share of segments lost between any two hosts. TCP sends them again, so loss shows as delay and as bytes (`wire.retransmitted`).",
-    ),
-  links: linksSchema
-    .prefault([])
-    .describe(
-      "Settings of individual links between sites: `{ between: [west, east], latency: 80 ms, jitter: { kind: lognormal, sigma: 0.3 }, rate: 10 Mbit/s, loss: 1 % }`, or `from` and `to` for one direction. A link is one queue each way, shared by all connections over it.",
-    ),
+    .describe("Packet loss between hosts. With TCP it shows as delay and `wire.retransmitted`."),
+  links: linksSchema.prefault([]).describe("Overrides for single links: `{ between: [west, east], latency: 80 ms }`."),
   latencyChanges: filePath("a CSV file")
     .exactOptional()
     .describe(
-      "CSV file, relative to this one, with the header `time,from,to,latency`: from that time of the run on, this is the one-way latency from site to site. Times are in seconds, from the start of the run or since 1970 (the first row then is the start), and latencies in milliseconds, or with units. With a column `rtt` instead of `latency`, each direction takes half of it. Where the sites are a graph, these are latencies of links, and paths do not change.",
+      "CSV file, relative to this file, of latency changes over time (inputs.md#tables). Plain latencies are milliseconds, and absolute times count from the first row. In a graph, links change but routes do not.",
     ),
   reroute: duration()
     .exactOptional()
     .describe(
-      "Where the sites are a graph: how long it takes after a link has gone down (`linkDown`) or come back until all paths lead around it, or over it again. Without it, paths never change.",
+      "In a graph of sites, the time for routes to adapt when a `linkDown` begins or ends. By default they never do.",
     ),
   pricePerGB: real(0, 1_000_000)
     .exactOptional()
     .describe(
-      "Price of one GB (10⁹ bytes) sent between sites, in any currency: `0.02`. Add both ends' charges. Summaries then show the monthly cost.",
+      "Price per GB (10⁹ bytes) between sites, including both ends' charges, in any currency. Summaries then show the monthly cost.",
     ),
   host: mapping({
-    up: rate().prefault(defaults.bandwidth).describe("What a host can send, over all its connections, or `unlimited`."),
-    down: rate()
-      .prefault(defaults.bandwidth)
-      .describe("What a host can receive, over all its connections, or `unlimited`."),
+    up: rate().prefault(defaults.bandwidth).describe("Total uplink capacity of a host."),
+    down: rate().prefault(defaults.bandwidth).describe("Total downlink capacity of a host."),
   })
     .prefault({})
     .describe("Capacity of each host's access link."),
   transport: transportSchema
     .prefault(defaults.transport)
-    .describe(
-      "Whose framing, headers, handshakes and heartbeats cost bytes and round trips: `grpc`, `grpc-tls`, `none` for payload bytes only, or `{ kind: grpc, compression: snappy, heartbeats: false }`.",
-    ),
+    .describe("The transport whose overhead is simulated; `none` counts only payload."),
   congestionWindow: enumOf("distant", "all", "none")
     .prefault(defaults.congestionWindow)
-    .describe(
-      "Which connections have TCP's congestion window, by which a message of more than ten segments (14 KB) takes several round trips: `distant` where a round trip takes at least 10 ms, `all` or `none`.",
-    ),
+    .describe("Which connections have a TCP congestion window; `distant` means round trips of 10 ms or more."),
   keepalive: mapping({
     heartbeat: positiveDuration()
       .exactOptional()
-      .describe(
-        "How often the side that dialled sends a heartbeat; by default as `protocol.preset` does: 3 s, and 1 s from 23.1 on.",
-      ),
-    silence: positiveDuration()
-      .prefault(defaults.silence)
-      .describe("After this long without a packet, a side considers the connection dead."),
+      .describe("The client's heartbeat interval. The default follows the preset: 3 s, or 1 s from 23.1."),
+    silence: positiveDuration().prefault(defaults.silence).describe("Silence after which a connection counts as dead."),
   })
     .prefault({})
     .describe("How a dead connection is noticed."),
   connectTimeout: positiveDuration()
     .exactOptional()
-    .describe("A dial that takes longer fails; by default as with `protocol.preset`: 6 s, and 4 s from 23.1 on."),
-  writeQuota: size(1, maxWriteQuota)
-    .prefault(defaults.writeQuota)
-    .describe("How many bytes of one stream may wait to be sent."),
+    .describe("Dial timeout. The default follows the preset: 6 s, or 4 s from 23.1."),
+  writeQuota: size(1, maxWriteQuota).prefault(defaults.writeQuota).describe("Send buffer of each stream."),
 });
 
 export type DeclaredNetwork = z.output<typeof networkSchema>;

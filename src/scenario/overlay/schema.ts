@@ -24,17 +24,16 @@ const words = ["self-organizing", ...shapes] as const;
 
 const count = () => whole(1, maxNodes);
 
-const seed = () =>
-  seedNumber().prefault(defaults.overlaySeed).describe("Seed of the graph, which is the same in all runs.");
+const seed = () => seedNumber().prefault(defaults.overlaySeed).describe("Seed of a random shape.");
 
 const shapeSchemas = {
   tree: mapping({
     kind: enumOf("tree").describe("A balanced tree, filled level by level from node 1."),
-    children: count().prefault(defaults.treeChildren).describe("Children of each inner node."),
+    children: count().prefault(defaults.treeChildren).describe("Fan-out of a `tree`."),
   }),
   grid: mapping({
     kind: enumOf("grid").describe("A grid, filled row by row from node 1; its edges do not wrap around."),
-    columns: count().exactOptional().describe("Nodes in a row; by default as close to a square as possible."),
+    columns: count().exactOptional().describe("Width of a `grid`; by default nearly square."),
   }),
   random: mapping({
     kind: enumOf("random").describe("A connected random regular graph."),
@@ -50,12 +49,14 @@ const shapeSchemas = {
       .describe(
         `Connections of each node before rewiring, an even number (default ${defaults.overlayDegree}, fewer in a smaller cluster).`,
       ),
-    rewired: share().prefault(defaults.overlayRewired).describe("Share of the connections that go to a random node."),
+    rewired: share()
+      .prefault(defaults.overlayRewired)
+      .describe("Share of `small-world` connections that are rewired at random."),
     seed: seed(),
   }),
   "scale-free": mapping({
     kind: enumOf("scale-free").describe("A Barabási-Albert graph, grown from node 1 by preferential attachment."),
-    links: count().prefault(defaults.scaleFreeLinks).describe("Connections that each new node makes."),
+    links: count().prefault(defaults.scaleFreeLinks).describe("Connections per new `scale-free` node."),
     seed: seed(),
   }),
 };
@@ -64,19 +65,21 @@ const shapeSchemas = {
 export const overlaySchema = oneOf(
   {
     word: enumOf(...words),
-    plain: mapping({ kind: enumOf(...plain).describe("A shape without settings; the same as the word alone.") }),
+    plain: mapping({
+      kind: enumOf(...plain).describe(
+        "The shape. Also, with settings: `tree`, `grid`, `random`, `small-world` and `scale-free`.",
+      ),
+    }),
     ...shapeSchemas,
     file: mapping({
-      file: filePath("a graph file").describe(
-        "Edge list, adjacency list or matrix, Matrix Market, node-link or Maelstrom JSON, GML, GraphML or DOT, relative to this file. Nodes numbered from 1 are those ids, nodes numbered from 0 are shifted by one, and other names get ids in order of appearance. Directions and attributes are ignored.",
-      ),
+      file: filePath("a graph file").describe("Graph file, relative to this file (inputs.md#overlays)."),
       format: enumOf("edge-list", "adjacency-list", "adjacency-matrix")
         .exactOptional()
-        .describe("How to read plain rows, if the file is ambiguous."),
-      header: boolean().exactOptional().describe("Whether the first row of a list is a header, if that is ambiguous."),
+        .describe("Format of an ambiguous file."),
+      header: boolean().exactOptional().describe("Whether a list's first row is a header."),
       ends: listOf(whole(1, 1000), "a list of two column numbers", 2)
         .exactOptional()
-        .describe("The two columns of an edge list that hold the nodes, counted from 1."),
+        .describe("An edge list's two node columns, counted from 1."),
     }),
   },
   (value) => {

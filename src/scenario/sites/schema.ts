@@ -24,23 +24,22 @@ const latencyOrRange = (ofWhat: string) =>
   oneOf(
     {
       constant: positiveDuration(),
-      range: mapping({ from: positiveDuration().describe("Minimum."), to: positiveDuration().describe("Maximum.") }),
+      range: mapping({
+        from: positiveDuration().describe("Bounds of a uniform distribution."),
+        to: positiveDuration().describe("Bounds of a uniform distribution."),
+      }),
     },
     (value) => (isMapping(value) ? "range" : "constant"),
-  ).describe(`One-way latency of ${ofWhat}, or \`{ from: 2 ms, to: 10 ms }\`, drawn uniformly for each link.`);
+  ).describe(`One-way latency of ${ofWhat}, or a range to draw it from.`);
 
 const within = () =>
-  duration()
-    .prefault(defaults.within)
-    .describe("One-way latency between two hosts of the same site, and the least between two sites.");
+  duration().prefault(defaults.within).describe("One-way latency within a site, and the minimum between sites.");
 
 const graphmlSchema = mapping({
   graphml: filePath("a GraphML or GML file").describe(
-    "GraphML or GML file, relative to this file: its nodes are the sites, its edges the links, and latencies are those of the shortest paths. Read are `latency` or `delay` (in milliseconds, or with a unit), `packet_loss` (a share of one), and `bandwidth` with its unit of edges, as Shadow, networkx and igraph write them; and coordinates and link speeds as in the Internet Topology Zoo. `validate` says what is not read, and what was assumed.",
+    "GraphML or GML file, relative to this file, of sites and links (inputs.md#graphs).",
   ),
-  propagation: speed()
-    .prefault(defaults.propagation)
-    .describe("How fast a signal travels along the great circle between two nodes."),
+  propagation: speed().prefault(defaults.propagation).describe("Signal speed between coordinates."),
   within: within(),
   missing: oneOf({ word: enumOf("neighbours"), latency: positiveDuration() }, (value) =>
     value === "neighbours"
@@ -51,19 +50,15 @@ const graphmlSchema = mapping({
   )
     .prefault(defaults.missing)
     .describe(
-      "Where to place nodes without coordinates: in the middle of their `neighbours`; or the one-way latency of each of their links.",
+      "For nodes without coordinates: place them amid their `neighbours`, or give their links this one-way latency.",
     ),
-  rate: rate()
-    .prefault(defaults.bandwidth)
-    .describe("Capacity, in each direction, of links for which the file states no speed, or `unlimited`."),
+  rate: rate().prefault(defaults.bandwidth).describe("Capacity, in each direction, of links without a stated speed."),
   weightUnit: enumOf("ms", "us", "ns", "s", "km")
     .exactOptional()
-    .describe(
-      "Unit of edges' `weight`, `distance` or `length`, which then are latencies, or kilometres of cable; without it they are ignored.",
-    ),
+    .describe("Reads edges' `weight`, `distance` or `length` in this unit; otherwise they are ignored."),
   component: enumOf("largest")
     .exactOptional()
-    .describe("Takes the `largest` part of a disconnected graph; without it such a graph is refused."),
+    .describe("Keeps the largest component of a disconnected graph, instead of refusing it."),
 });
 
 const siteNameList = () => listOf(text("the name of a site"), "a list of site names", 1);
@@ -72,69 +67,53 @@ const siteCount = () => whole(1, maxSites);
 
 const drawnShapes = oneKind({
   "random-regular": mapping({
-    "random-regular": siteCount().describe("A random graph in which each site has this many links."),
+    "random-regular": siteCount().describe("Degree of a random regular graph."),
   }),
   "erdos-renyi": mapping({
-    "erdos-renyi": share().describe("A random graph in which each pair of sites has a link with this probability."),
+    "erdos-renyi": share().describe("Link probability of a random graph."),
   }),
   "watts-strogatz": mapping({
     "watts-strogatz": mapping({
-      neighbours: siteCount().describe("Links of each site to those next to it in a ring, an even number."),
-      rewired: share().describe("Share of the links that lead to a site drawn at random instead."),
-    }).describe("A small world: a ring of neighbours, some of whose links lead far away."),
+      neighbours: siteCount().describe("Degree of the initial ring, an even number."),
+      rewired: share().describe("Share of links rewired at random."),
+    }).describe("A small-world graph."),
   }),
   "barabasi-albert": mapping({
-    "barabasi-albert": siteCount().describe(
-      "A graph that grows: each new site has this many links, to sites drawn in proportion to the links they have.",
-    ),
+    "barabasi-albert": siteCount().describe("Links per new site, by preferential attachment."),
   }),
   regions: mapping({
     regions: mapping({
-      count: siteCount().describe("How many regions; the sites are assigned to them in equal blocks."),
+      count: siteCount().describe("Number of regions, of equal size."),
       latency: latencyOrRange("a link between two regions"),
-      rate: rate()
-        .prefault(defaults.bandwidth)
-        .describe("Capacity of a link between two regions, in each direction, or `unlimited`."),
-    }).describe(
-      "Each region is a full mesh, and so are the regions' first sites. These settings describe the links between regions.",
-    ),
+      rate: rate().prefault(defaults.bandwidth).describe("Capacity of a link between two regions, in each direction."),
+    }).describe("Fully meshed regions, whose first sites form another full mesh."),
   }),
 });
 
 /** How a table of latencies is to be read. */
 const tableFields = () => ({
-  values: enumOf("round-trip", "one-way")
-    .exactOptional()
-    .describe("What the values are: round trips, which are halved, unless this or their header says `one-way`."),
+  values: enumOf("round-trip", "one-way").exactOptional().describe("Default: as the header says, or else round trips."),
   unit: enumOf("ms", "us", "ns", "s")
     .exactOptional()
-    .describe("Unit of plain numbers: `ms`, unless this, their header or a title says another."),
-  decimal: enumOf("point", "comma")
-    .exactOptional()
-    .describe("The decimal mark, where `1,210` is ambiguous and no other number shows it."),
-  layout: enumOf("matrix", "pairs").exactOptional().describe("What the table is, if it has no header that shows it."),
+    .describe("Unit of plain numbers. Default: as the header or title says, or else `ms`."),
+  decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
+  layout: enumOf("matrix", "pairs").exactOptional().describe("Layout of a table without a header."),
   within: duration()
     .prefault(defaults.within)
-    .describe("One-way latency between two hosts of a site for which the table has none, or 0."),
+    .describe("One-way latency within a site, where the table has none or 0."),
   names: siteNameList()
     .exactOptional()
-    .describe("Names of the sites, for a matrix without them; otherwise `site-1`, `site-2` and so on."),
-  column: text("the name of a column")
-    .exactOptional()
-    .describe("Which column of a list has the latencies, if that is ambiguous."),
+    .describe("Site names for an unlabelled matrix (default: `site-1`, `site-2` …)."),
+  column: text("the name of a column").exactOptional().describe("The latency column of a list."),
 });
 
 const generatedSchema = mapping({
   generate: oneOf({ plain: enumOf("star", "ring", "line", "grid", "full-mesh"), drawn: drawnShapes }, (value) =>
     isMapping(value) ? "drawn" : "plain",
-  ).describe(
-    "Shape of the graph: `star`, `ring`, `line`, `grid`, `full-mesh`, `{ random-regular: 3 }`, `{ erdos-renyi: 20 % }`, `{ watts-strogatz: { neighbours: 4, rewired: 10 % } }`, `{ barabasi-albert: 2 }` or `{ regions: { count: 4, latency: 40 ms, rate: 100 Mbit/s } }`.",
-  ),
-  count: siteCount().describe(
-    "How many sites, called `site-1`, `site-2` and so on, or with regions `region-1-site-1`.",
-  ),
+  ).describe("Shape of the graph: a name, or a mapping such as `{ random-regular: 3 }`."),
+  count: siteCount().describe("Number of sites, named like `site-1` or `region-1-site-1`."),
   latency: latencyOrRange("a link"),
-  rate: rate().prefault(defaults.bandwidth).describe("Capacity of a link, in each direction, or `unlimited`."),
+  rate: rate().prefault(defaults.bandwidth).describe("Capacity of a link, in each direction."),
   within: within(),
   seed: seedNumber()
     .exactOptional()
@@ -147,23 +126,17 @@ export const sitesSchema = oneOf(
     generate: generatedSchema,
     rtt: mapping({
       rtt: filePath("a CSV file").describe(
-        "Table of round-trip times between sites, relative to this file: a matrix, with the sites' names above, at the side, or both, where a packet goes from the row to the column; or a list with a source, a destination and a value in each row. In milliseconds, or with units. The directions may differ: a one-way latency is half the round trip of its direction. What is missing one way is taken from the other; `validate` says what was assumed.",
+        "File, relative to this file, of round-trip times between sites (inputs.md#latency-tables). Each direction's latency is half of its own entry.",
       ),
       ...tableFields(),
     }),
     table: mapping({
-      table: text("a table of round-trip times").describe(
-        "The same table, written in the scenario itself, as a block of text after `table: |`.",
-      ),
+      table: text("a table of round-trip times").describe("Like `rtt`, but inline, after `table: |`."),
       ...tableFields(),
     }),
     inline: mapping({
-      latency: duration().describe(
-        "One-way latency between any two hosts; with `within`, between those of different sites.",
-      ),
-      within: duration()
-        .exactOptional()
-        .describe("One-way latency between two hosts of the same site; needs several `names`."),
+      latency: duration().describe("One-way latency between hosts; with `within`, between sites."),
+      within: duration().exactOptional().describe("One-way latency within a site; needs several `names`."),
       names: siteNameList().exactOptional().describe("Names of the sites; without it there is one, called `site`."),
     }),
   },

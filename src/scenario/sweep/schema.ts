@@ -35,9 +35,7 @@ const range = mapping({
   step: quantity()
     .exactOptional()
     .describe("Difference between two levels, such as `10 ms`, or their ratio, such as `x2`."),
-  scale: enumOf("linear", "log")
-    .prefault(defaults.sweepScale)
-    .describe("Whether levels and random samples are spaced evenly, or evenly in their logarithms."),
+  scale: enumOf("linear", "log").prefault(defaults.sweepScale).describe("Spacing of levels and random samples."),
 });
 
 export const levels = oneOf({ list: listOf(anything(), "a list of values", 1), range }, (value) =>
@@ -50,9 +48,7 @@ export const levels = oneOf({ list: listOf(anything(), "a list of values", 1), r
 
 const together = mappingAndMore(
   {
-    label: text("a name")
-      .exactOptional()
-      .describe("Name of the axis in tables and charts (default: the paths of its fields)."),
+    label: text("a name").exactOptional().describe("Axis name (default: its fields' paths)."),
     labels: listOf(text("a name"), "a list of names", 1)
       .exactOptional()
       .describe("Names of its levels (default: the values)."),
@@ -80,17 +76,13 @@ export const sweepSchema = mappingAndMore(
   {
     together: listOf(together, "a list of fields that advance together", 1)
       .exactOptional()
-      .describe("Fields that advance together, as one axis: their first values together, then their second ones …"),
-    sample: sample
-      .exactOptional()
-      .describe("Random points of the space instead of all points of the grid; a range is then sampled continuously."),
+      .describe("Fields that vary together, as one axis."),
+    sample: sample.exactOptional().describe("Random points instead of the full grid; ranges are sampled continuously."),
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
-      .describe(
-        "The metrics that charts show (default: the time until membership is complete, or of dissemination, and all bytes).",
-      ),
+      .describe("Metrics to chart (default: membership or dissemination time, and total bytes)."),
   },
-  levels.describe("The levels of the field with this path, as `--set` takes it: a list of values, or a range of them."),
+  levels.describe("Levels for any path that `--set` takes: a list or a range."),
 );
 
 export type DeclaredSweep = z.output<typeof sweepSchema>;

@@ -29,10 +29,10 @@ export const tuneSchema = mappingAndMore(
       .describe("The budget of runs, including confirmation (default: 300 for each metric, more with many seeds)."),
     confirm: whole(2, 100_000)
       .exactOptional()
-      .describe("On how many new seeds the result is confirmed (default: as many as the search has, at least 10)."),
+      .describe("Number of new seeds for the confirmation (default: as in the search, at least 10)."),
   },
   values.describe(
-    "The values of the field with this path, as `--set` takes it: a list, a range as in `sweep`, or `auto` for the protocol's own. Without any such path, every tunable option varies.",
+    "Values to try for a field path: a list, a range, or `auto` for the protocol's own. By default every tunable option varies.",
   ),
 );
 

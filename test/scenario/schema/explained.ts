@@ -33,9 +33,9 @@ function byVersion(path: string): string {
   if (new Set(values).size === 1) return code(values[0]);
   const since = (index: number) => `from ${versions[index]!.replace("cockroach-", "")}`;
   const changes = values.flatMap((value, index) =>
-    value === values[index - 1] ? [] : [`${code(value)} ${since(index)}`],
+    value === values[index - 1] ? [] : [index === 0 ? code(value) : `${code(value)} ${since(index)}`],
   );
-  return changes.join(", ");
+  return changes.join("; ");
 }
 
 /** An option of another shipped protocol: its value in the first preset, and in those that differ. */

@@ -21,14 +21,14 @@ function shortName(name: string, all: readonly string[]): string {
   return family.includes(name) && family.every((one) => all.includes(one)) ? `${stem}.*` : name;
 }
 
-/** One row for the metrics that begin alike and agree in all other columns. */
+/** One row for the metrics that agree in all other columns. */
 function rows(): string[][] {
   const all = metrics.map(({ name }) => name);
   const families = new Map<string, { names: Set<string>; cells: string[] }>();
   for (const { name, unit, worse, qualifiers, always } of metrics) {
     const filters = qualifiers.map((qualifier) => (qualifier === "window" ? "time" : qualifier)).join(", ");
     const cells = [units[unit], worse === "neither" ? "–" : worse, filters];
-    const key = [name.split(".")[0], ...cells].join("|");
+    const key = cells.join("|");
     if (!families.has(key)) families.set(key, { names: new Set(), cells });
     families.get(key)!.names.add(`\`${shortName(name, all)}\`${always ? "" : "†"}`);
   }

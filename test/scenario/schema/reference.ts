@@ -28,17 +28,17 @@ const head = `# Scenario reference
 | size | \`B\`, \`kB\`, \`MB\`, \`GB\`, \`KiB\`, \`MiB\`, \`GiB\` |
 | rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\`, or a size and \`/s\` |
 | percentage | \`%\` |
-| nodes | a node id, a group, a site, a region, or a list of these |
+| nodes | a node id, a range such as \`1-100\`, a group, a site, a region, or a list of these |
 | release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
 | path | relative to the file in which it is written |
 
-\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* applies within a form, and parentheses name the form that a row is about.`;
+\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* applies within a form, and parentheses name the forms that a row applies to. Each item of \`workload\` and \`faults\` has one of the bold keys, which names its form.`;
 
 interface Field {
   readonly key: string;
   readonly path: string;
   readonly outline: Outline;
-  /** The kind of list item that it belongs to, such as `crash`; empty outside such lists. */
+  /** The kind of protocol that it belongs to, such as `memberlist`; empty outside `protocol`. */
   readonly form: string;
   readonly within: readonly Field[];
 }
@@ -52,10 +52,9 @@ function fieldAt(key: string, path: string, outline: Outline, form = ""): Field 
   const { kind } = outline;
   const inner = kind.type === "list" ? `${path}[]` : path;
   const children = (of: Outline, form: string) =>
-    partsOf(of).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
-  const item = kind.type === "list" ? kind.item.kind : kind;
-  const hasKinds = key === path && item.type === "forms" && (kind.type === "list" || path === "protocol");
-  const within = hasKinds ? [...item.forms].flatMap(([name, one]) => children(one, name)) : children(outline, form);
+    (key === path ? sectionParts(of) : partsOf(of)).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
+  const hasKinds = path === "protocol" && kind.type === "forms";
+  const within = hasKinds ? [...kind.forms].flatMap(([name, one]) => children(one, name)) : children(outline, form);
   return { key, path, outline, form, within: path === "expect" ? within.filter((one) => !isMetric(one)) : within };
 }
 
@@ -66,8 +65,16 @@ const anyMetric: Row = [
   "`expect.METRIC`",
   "mapping or list of mapping",
   "",
-  "Bounds on any [metric](metrics.md#all-metrics): `max`, `min`, `over`, `share`, `from`, `to`, `nodes` and `keys` ([expectations](metrics.md#expectations)). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
+  "Bounds on any [metric](metrics.md#all-metrics). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
 ];
+
+const guides: Readonly<Record<string, string>> = {
+  protocol: "protocols.md",
+  expect: "metrics.md#expectations",
+  baseline: "ci.md#the-threshold",
+  sweep: "sweeps.md#defining-a-sweep",
+  tune: "sweeps.md#tuning",
+};
 
 function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
   const example = examples[key];
@@ -76,7 +83,8 @@ function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
     return [...(name === "" ? [] : [`### ${name}`]), tableOf(key === "expect" ? [anyMetric, ...rows] : rows)];
   });
   const shown = example === undefined ? [] : [`\`\`\`yaml\n${example.trimEnd()}\n\`\`\``];
-  return [`## ${key}`, outline.description, ...shown, ...tables];
+  const more = key in guides ? ` See [examples](${guides[key]}).` : "";
+  return [`## ${key}`, outline.description + more, ...shown, ...tables];
 }
 
 /** Explains each field where it is nested least, and only names it elsewhere. Gives each reason once. */
@@ -84,42 +92,55 @@ function rowWriter(top: readonly Field[]): RowsOf {
   const all = top.flatMap(withDescendants).toSorted((a, b) => depthOf(a) - depthOf(b));
   const homeOf = (field: Field) => all.find((other) => isSame(other, field))!;
   const reasons = new Set<string>();
-  const row = ({ path, outline }: Field): Row => {
-    const reason = reasonFor(outline.description);
+  const row = ({ key, path, outline }: Field): Row => {
+    const reason = reasonFor(meaningOf(outline));
     const why = reason === undefined || reasons.has(reason) ? "" : ` _${reason}_`;
     if (reason !== undefined) reasons.add(reason);
     const byDefault = defaultOf(outline, path) || (outline.required ? "required" : "");
     // Editors show a description alone, but here the page's head says what paths are relative to.
     const says = outline.description.replace(/, relative to this (?:one|file),?/, "");
-    return [`\`${path}\``, typeOf(outline), byDefault, `${says}${why}`];
-  };
-  const rowsOf: RowsOf = (fields) => {
-    const own = fields.filter((field) => homeOf(field) === field);
-    const repeated = fields.filter((field) => homeOf(field) !== field);
+    const section = top.find((one) => path === `${one.key}[].${key}`);
+    const isForm = section !== undefined && itemForms(section.outline).has(key);
     return [
-      ...own.flatMap((field): Row[] => {
-        const [path, type, byDefault, says] = row(field);
-        const isAllRepeated = field.within.length > 0 && field.within.every((one) => homeOf(one) !== one);
-        if (isAllRepeated) return [[path, type, byDefault, `${says} Takes ${references(field.within, homeOf)}.`]];
-        return [[path, type, byDefault, says], ...rowsOf(field.within)];
-      }),
-      ...(repeated.length === 0 ? [] : [["", "", "", `Also ${references(repeated, homeOf)}.`] as const]),
+      isForm ? `**\`${path}\`**` : `\`${path}\``,
+      typeOf(outline),
+      isForm ? "" : byDefault,
+      withLinks(says + why),
     ];
   };
-  return rowsOf;
+  const rowsOf: RowsOf = (fields) =>
+    fields.flatMap((field): Row[] => {
+      const [path, type, byDefault, says] = row(field);
+      const own = field.within.filter((one) => homeOf(one) === one);
+      const repeated = field.within.filter((one) => homeOf(one) !== one);
+      const takes = repeated.length === 0 ? "" : ` Takes ${references(repeated.map(homeOf))}.`;
+      return [[path, type, byDefault, says + takes], ...rowsOf(own)];
+    });
+  return (fields) => mergeEqualRows(rowsOf(fields));
 }
 
-/** `` `at`, `every` as in `partition` ``. */
-function references(fields: readonly Field[], homeOf: (field: Field) => Field): string {
-  const placeOf = (field: Field) => {
-    const { form, path, key } = homeOf(field);
-    const parent = path.slice(0, -key.length - 1);
-    return form !== "" && parent.endsWith("[]") ? form : parent;
-  };
-  return [...new Set(fields.map(placeOf))]
-    .map((place) => {
-      const keys = fields.filter((field) => placeOf(field) === place).map(({ key }) => `\`${key}\``);
-      return `${keys.join(", ")} as in \`${place}\``;
+/** Descriptions cite pages as plain text, because editors show them too. */
+const withLinks = (text: string) => text.replaceAll(/\((([a-z-]+)\.md(?:#[\w-]+)?)\)/g, "([$2]($1))");
+
+/** Adjacent fields that differ only in name share a row. */
+function mergeEqualRows(rows: readonly Row[]): Row[] {
+  const merged: Row[] = [];
+  for (const [path, ...cells] of rows) {
+    const last = merged.at(-1);
+    if (last?.slice(1).join() === cells.join()) merged[merged.length - 1] = [`${last[0]}, ${path}`, ...cells];
+    else merged.push([path, ...cells]);
+  }
+  return merged;
+}
+
+/** Where these fields are explained: `` `up`, `down` as in `network.host` ``. */
+function references(homes: readonly Field[]): string {
+  const parentOf = ({ path, key }: Field) => path.slice(0, -key.length - 1);
+  return [...new Set(homes.map(parentOf))]
+    .map((parent) => {
+      const keys = homes.filter((home) => parentOf(home) === parent).map(({ key }) => `\`${key}\``);
+      // Only whole sets of options are this long.
+      return keys.length > 6 ? `the options of \`${parent}\`` : `${keys.join(", ")} as in \`${parent}\``;
     })
     .join("; ");
 }
@@ -131,8 +152,32 @@ const depthOf = ({ path }: Field) => path.split(".").length;
 function isSame(home: Field, field: Field): boolean {
   const [a, b] = [home.outline, field.outline];
   const hasSameDefault = b.default === undefined || JSON.stringify(a.default) === JSON.stringify(b.default);
-  return home.key === field.key && a.description === b.description && typeOf(a) === typeOf(b) && hasSameDefault;
+  return home.key === field.key && meaningOf(a) === meaningOf(b) && typeOf(a) === typeOf(b) && hasSameDefault;
 }
+
+/** The forms that a list's items can have, such as the kinds of fault. */
+function itemForms({ kind }: Outline): ReadonlyMap<string, Outline> {
+  return kind.type === "list" && kind.item.kind.type === "forms" ? kind.item.kind.forms : new Map();
+}
+
+/** A section's fields. In a list of forms, the keys that name them come first, then each other field with its forms. */
+function sectionParts(section: Outline): (readonly [string, Outline])[] {
+  const forms = itemForms(section);
+  if (forms.size === 0) return partsOf(section);
+  const all = [...forms].flatMap(([form, outline]) => partsOf(outline).map(([key, field]) => ({ form, key, field })));
+  const others = all.flatMap((one) => {
+    const alike = all.filter(({ key, field }) => key === one.key && field.description === one.field.description);
+    if (forms.has(one.key) || alike[0] !== one) return [];
+    const having = alike.map(({ form }) => form);
+    const lacking = [...forms.keys()].filter((form) => !having.includes(form));
+    const where = lacking.length === 1 ? `all but ${lacking[0]}` : having.join(", ");
+    return [[one.key, { ...one.field, description: `(${where}) ${one.field.description}` }] as const];
+  });
+  return [...all.filter(({ key }) => forms.has(key)).map(({ key, field }) => [key, field] as const), ...others];
+}
+
+/** The description as the schema has it, without the forms that a row names. */
+const meaningOf = ({ description }: Outline) => description.replace(/^\([^)]*\) /, "");
 
 /** The fields of a mapping, of each item of a list, or of those forms that are mappings. */
 function partsOf({ kind }: Outline): (readonly [string, Outline])[] {

@@ -5,6 +5,9 @@ import type { Outline, OutlineKind } from "../../../src/scenario/outline.ts";
 export function typeOf(outline: Outline): string {
   return spelled(outline)
     .replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes")
+    .replaceAll(/list of integer 1–\d+ or text/g, "node lists")
+    .replaceAll("list of 2+ node lists", "2+ node lists")
+    .replaceAll("list of value of that field", "list")
     .replaceAll("text or number or boolean", "scalar");
 }
 
