@@ -1,4 +1,5 @@
 import { second, type Time } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/units.ts";
 import type { Expectation } from "../scenario/expect/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { formatUndecided } from "./account.ts";
@@ -6,6 +7,7 @@ import type { DisseminationMeasurement, ExpectedValue, Measurements } from "./me
 import { everything } from "./part.ts";
 import type { Span } from "./phases.ts";
 import { formatUnsteady, type SteadyState } from "./steady.ts";
+import type { Uptime } from "./uptime.ts";
 
 interface Evidence {
   readonly scenario: Scenario;
@@ -31,6 +33,21 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
   if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;
   if (found.value === null) return whyUntimed(spread);
   return "censored" in found ? null : formatUndecided([spread.account]);
+}
+
+/**
+ * Describes a lasting outage of all nodes that an expectation on delivery or detection covers; null without one. Such
+ * nodes miss nothing, so their figures look perfect and must not count.
+ */
+export function totalOutage(
+  { metric, scope }: Expectation,
+  uptime: Pick<Uptime, "lastRunning">,
+  endTime: Time,
+): string | null {
+  if (!/^(?:dissemination\.(?!published)|detection\.|bound\.stretch)/.test(metric)) return null;
+  const last = uptime.lastRunning(scope.nodes);
+  if (last >= Math.min(scope.to, endTime)) return null;
+  return `${scope.nodes === null ? "no node" : "none of these nodes"} was running after ${formatDuration(last)}`;
 }
 
 /** Why no detection has a time, although none was missed. */

@@ -11,7 +11,7 @@ import { callbackQueuesProbe } from "./callback-queues.ts";
 import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { countsProbe } from "./counts.ts";
-import { noteOn } from "./expectation-notes.ts";
+import { noteOn, totalOutage } from "./expectation-notes.ts";
 import { infosProbe } from "./infos.ts";
 import type { ExpectedValue, Measurements } from "./measurements.ts";
 import {
@@ -40,6 +40,7 @@ import { protocolCountsProbe } from "./protocol-counts.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import type { SpreadSamples } from "./spread/samples.ts";
 import type { SteadyState } from "./steady.ts";
+import type { Uptime } from "./uptime.ts";
 import { ViewsProbe } from "./views.ts";
 
 /** What is known when the run has ended, beside its measurements. */
@@ -49,6 +50,7 @@ export interface RunEnding {
   /** See `Reading`; of all keys and nodes, in the window of `measure`. */
   readonly least: MetricValues;
   readonly steadyIn: (window: Span) => SteadyState;
+  readonly uptime: Pick<Uptime, "lastRunning">;
 }
 
 /**
@@ -95,6 +97,8 @@ export function measureExpectations(
         const reading =
           ofParts.get(idFor(expectation)) ?? (expectation.metric.startsWith("detection.") ? ofDetection : ofWhole);
         const found = expectedValue(expectation, reading, whole);
+        const outage = found.value === null ? null : totalOutage(expectation, ending.uptime, whole.endTime);
+        if (outage !== null) return { value: null, why: "never", note: outage };
         const note = noteOn(expectation, found, { scenario, whole, spread: reading.spread, steadyIn: ending.steadyIn });
         return note === null ? found : { ...found, note };
       });

@@ -181,6 +181,7 @@ export function measure(driver: Driver): {
         detection: detectionMetrics(own.times("judged")),
         least: { ...spreadTimeValues(spread.leastTimes()), ...detectionMetrics(own.times("least")).metrics },
         steadyIn,
+        uptime,
       };
       const expected = { expected: expectations.values(measured, ending) };
       return scenario.invariants === null

@@ -8,8 +8,11 @@ import { quantile } from "./statistics.ts";
 export class Uptime implements Probe {
   readonly #lives: { readonly from: Time; to: Time }[] = [];
   readonly #current = new Map<number, { to: Time }>();
+  /** When each node last went down or was paused; infinity while it runs. */
+  readonly #runsUntil = new Map<number, Time>();
 
   nodeUp(from: Time, node: number): void {
+    this.#runsUntil.set(node, Number.POSITIVE_INFINITY);
     const life = { from, to: Number.POSITIVE_INFINITY };
     this.#lives.push(life);
     this.#current.set(node, life);
@@ -18,6 +21,23 @@ export class Uptime implements Probe {
   nodeDown(time: Time, node: number): void {
     const life = this.#current.get(node);
     if (life !== undefined) life.to = time;
+    this.paused(time, node);
+  }
+
+  paused(time: Time, node: number): void {
+    this.#runsUntil.set(node, Math.min(time, this.#runsUntil.get(node) ?? 0));
+  }
+
+  resumed(_: Time, node: number): void {
+    this.#runsUntil.set(node, Number.POSITIVE_INFINITY);
+  }
+
+  /** When the last of these nodes (null: all) stopped running; infinity if one still runs. */
+  lastRunning(nodes: readonly number[] | null): Time {
+    return (nodes ?? [...this.#runsUntil.keys()]).reduce(
+      (last, node) => Math.max(last, this.#runsUntil.get(node) ?? 0),
+      0,
+    );
   }
 
   /** The mean number of live nodes. */
