@@ -118,8 +118,8 @@ describe("graph files", () => {
     ['{"name":"x"}', "neither node-link data nor a topology"],
     ["%%MatrixMarket matrix coordinate pattern general\n3 3 2\n1 2\n", "g:2:1: the file has 1 entries"],
     ["0 1 -1\n1 0 1\n-1 1 0\n", "g:1:5: expected 0 or a positive weight"],
-    ["graph { a -- b, c }", "a -- { b c }"],
-    ["graph { a -- subgraph { b c } }", "a -- { b c }"],
+    ["graph { a -- { b -- c } }", "a -- { b c }"],
+    ["graph { subgraph s { b } a -- subgraph s { c } }", "a -- { b c }"],
     ["0 1 1 0\n1 0 x 0\n1 0 0 1\n0 0 1 0\n", 'g:2:5: expected a number in an adjacency matrix, found "x"'],
     ["0 1 1\n1 0 1\n", "expected an adjacency matrix of 3 rows"],
     ["# nothing\n", "found no nodes"],
@@ -186,4 +186,19 @@ describe("graph files", () => {
     for (const [name, text] of Object.entries<string>(others))
       expect(() => read(34, text)).toThrow(new RegExp(`this is .*${name}`));
   });
+});
+
+// The expected edges are those that Graphviz's gvpr lists.
+test.each([
+  ["1 -- 2, 3, 4", "1-2 1-3 1-4"],
+  ["1, 2 -- 3, 4", "1-3 1-4 2-3 2-4"],
+  ["1 -- 2,3 -- 4 [color=red, style=bold]", "1-2 1-3 2-4 3-4"],
+  ['1, 2, 3, 4 [shape=box]; 1:p:n, "2" /* , 3 */ -- 4', "1-4 2-4"],
+  ["{ rank=same; 1, 2 } 1 -- 2, // 4,\n 3 4 -- 3", "1-2 1-3 3-4"],
+  ["1 -- subgraph { 2 3 } -- 4", "1-2 1-3 2-4 3-4"],
+  ["subgraph s { 1, 2 } -- SubGraph t { 3; 4 }", "1-3 1-4 2-3 2-4"],
+  ["subgraph s { 1 -- 2 } subgraph s { 3 -- 4 }", "1-2 3-4"],
+  ['1 -- 2 [x="a], b" + "c"][y=<<b>1, 2</b>>]; 3 -- "" + "4", 1', "1-2 1-3 3-4"],
+])("DOT's shorthands: %s", (body, expected) => {
+  expect(edges(4, `graph { ${body} }`)).toBe(expected);
 });

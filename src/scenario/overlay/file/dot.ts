@@ -1,8 +1,9 @@
 import { type ASTNode, type EdgeASTNode, parse } from "@ts-graphviz/ast";
 import { maxConnections } from "../shapes.ts";
+import { expandShorthands } from "./dot-shorthands.ts";
 import { NamedGraph, refuseGraph } from "./named-graph.ts";
 
-const groupHint = "write an edge to several nodes as a -- { b c }";
+const groupHint = "a subgraph in an edge may only list nodes, as in a -- { b c }";
 
 /** Reads Graphviz's DOT language. Subgraphs are flattened, and ports are ignored. Throws `ScenarioError`. */
 export function readDot(file: string, text: string): NamedGraph {
@@ -37,12 +38,13 @@ function addChain(file: string, graph: NamedGraph, { targets, location }: EdgeAS
 function parsed(file: string, text: string): ASTNode {
   try {
     // The default allows only some 20,000 edges. The parser's limit on the length of the text still holds.
-    return parse(text, { maxASTNodes: 0 });
+    return parse(expandShorthands(text), { maxASTNodes: 0 });
   } catch (error) {
     const { message, cause } = error as Error;
     const { line, column } = Object(cause).location?.start ?? {};
     const found = /^Expected .* but (.*) found\.$/s.exec(message)?.[1];
-    const problem = found === undefined ? message : `unexpected ${found}${found === '","' ? `; ${groupHint}` : ""}`;
+    const hint = /-[->]\s*(?:\{|subgraph)|\}\s*-[->]/.test(text.split("\n")[line - 1] ?? "") ? `; ${groupHint}` : "";
+    const problem = found === undefined ? message : `unexpected ${found}${hint}`;
     return refuseGraph(file, `cannot read this DOT: ${problem}`, line, column);
   }
 }
