@@ -29,6 +29,17 @@ test("partition", () => {
   });
 });
 
+test.each([
+  ["[1-3, rest]", "[[1-3], [rest]]"],
+  ["[rest, 4]", "[[rest], [4]]"],
+  ["[frankfurt, dallas]", "[[frankfurt], [dallas]]"],
+  ["[eu, us, rest]", "[[eu], [us], [rest]]"],
+  ["[[eu, us], rest]", "[[eu, us], [rest]]"],
+  ["[[1, 2], 3]", "[[1, 2], [3]]"],
+])("a side with one name needs no list: %s", (short, long) => {
+  expect(onlyFault(`{ at: 1 s, partition: ${short} }`)).toEqual(onlyFault(`{ at: 1 s, partition: ${long} }`));
+});
+
 test("one-way partition", () => {
   expect(onlyFault("{ at: 1 s, partition: { from: eu, to: [us, 7] } }")).toEqual({
     kind: "one-way",
@@ -148,7 +159,7 @@ describe("mistakes", () => {
     ],
     [
       "{ at: 1 s, partition: [eu, us] }",
-      '28: faults.0.partition.0: expected a list of nodes, found "eu"\nscenarios/x.yaml:11:32: faults.0.partition.1: expected a list of nodes, found "us"',
+      "27: faults.0.partition: some nodes are on no side; write [[eu], [us]] to cut these off from each other, or [[eu, us], rest] to cut them off from the rest",
     ],
     ["{ at: 1 s, partition: [[eu]] }", "27: faults.0.partition: expected a list of sides with at least 2, found 1"],
     [

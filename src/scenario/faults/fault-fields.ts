@@ -49,7 +49,7 @@ export function faultFields() {
     partition: mapping({
       partition: oneOf(
         {
-          sides: listOf(listOf(nodeName(), "a list of nodes", 1), "a list of sides", 2),
+          sides: listOf(nodeNames(), "a list of sides", 2),
           ways: mapping({
             from: nodeNames().describe("The senders in a one-way partition."),
             to: nodeNames().describe("The nodes that they cannot reach."),

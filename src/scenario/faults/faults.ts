@@ -16,6 +16,7 @@ type DeclaredAs<Key extends string> = Extract<DeclaredFault, { readonly [K in Ke
 type DeclaredTimes = Pick<DeclaredAs<"partition">, "at" | "every" | "times" | "until">;
 type DeclaredAffected = DeclaredAs<"crash">["crash"];
 type DeclaredChurn = DeclaredAs<"churn">;
+type DeclaredSide = string | number | (string | number)[];
 
 /** `count` is the number of nodes; `earlier` are the faults that a running simulation already has. */
 export function resolveFaults(
@@ -167,19 +168,16 @@ class Resolver {
   }
 
   #partition(declared: DeclaredAs<"partition">, path: FieldPath) {
-    const { partition, name = null } = declared as typeof declared & { name?: string | null };
+    const { partition, name = null } = declared;
     const lasts = declared.for ?? Number.POSITIVE_INFINITY;
     if (name === "all")
       this.#context.problems.add([...path, "name"], '"all" means all partitions; expected another name');
     const shared = { name, for: lasts };
     const place = [...path, "partition"];
     if (Array.isArray(partition)) {
-      return { kind: "partition" as const, ...shared, sides: this.#sides(partition as (string | number)[][], place) };
+      return { kind: "partition" as const, ...shared, sides: this.#sides(partition, place) };
     }
-    const { from, to } = partition as {
-      from: string | number | (string | number)[];
-      to: string | number | (string | number)[];
-    };
+    const { from, to } = partition;
     const [senders, receivers] = [
       this.#names.findAll(from, [...place, "from"]),
       this.#names.findAll(to, [...place, "to"]),
@@ -189,12 +187,12 @@ class Resolver {
     return { kind: "one-way" as const, ...shared, from: senders, to: receivers };
   }
 
-  #sides(declared: readonly (readonly (string | number)[])[], path: FieldPath): (readonly number[])[] {
+  #sides(declared: readonly DeclaredSide[], path: FieldPath): (readonly number[])[] {
     const taken = new Set<number>();
-    return declared.map((members, side) => {
+    const sides = declared.map((members, side) => {
       const ids = new Set<number>();
-      for (const [index, name] of members.entries()) {
-        const place = [...path, side, index];
+      for (const [index, name] of [members].flat().entries()) {
+        const place = Array.isArray(members) ? [...path, side, index] : [...path, side];
         const found = this.#isRest(name) ? this.#rest(declared.flat(), place) : this.#names.find(name, place);
         const shared = found.find((id) => taken.has(id));
         if (shared !== undefined) this.#context.problems.add(place, `node ${shared} is already on another side`);
@@ -203,6 +201,15 @@ class Resolver {
       for (const id of ids) taken.add(id);
       return [...ids].sort((a, b) => a - b);
     });
+    // `[1, 2]` may mean two sides, or one side against the rest.
+    if (!declared.some(Array.isArray) && taken.size < this.#count && sides.every(({ length }) => length > 0)) {
+      const [apart, together] = [declared.join("], ["), declared.join(", ")];
+      this.#context.problems.add(
+        path,
+        `some nodes are on no side; write [[${apart}]] to cut these off from each other, or [[${together}], rest] to cut them off from the rest`,
+      );
+    }
+    return sides;
   }
 
   /** A group or site called `rest` keeps its meaning. */
