@@ -14,7 +14,7 @@ import { comparedLines } from "../report/check/text.ts";
 import { formatGate } from "../report/check/threshold/text.ts";
 import { compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
-import { formatDeliveredLess } from "../report/compare/delivery-gap.ts";
+import { formatDeliveryGap } from "../report/compare/delivery-gap.ts";
 import { migratedReport } from "../report/migrations/old-reports.ts";
 import { packageVersion } from "../report/package-folder.ts";
 import { recordOf } from "../report/run/record.ts";
@@ -97,7 +97,7 @@ export function comparisonInWords(comparison: BaselineComparison & Pick<PublicCo
   return [
     ...(appError === undefined ? [] : [`app.errors: ${appError}`]),
     ...(gate === undefined ? [] : [formatGate(gate)]),
-    ...(shortfall === null ? [] : [formatDeliveredLess(shortfall)]),
+    ...(shortfall === null ? [] : [formatDeliveryGap(shortfall)]),
     ...(changedInputs === undefined ? comparisonLines(comparison, null) : comparedLines(comparisonDetails(comparison))),
   ].join("\n");
 }

@@ -101,7 +101,7 @@ describe("a comparison", () => {
     const usual = { "bytes.total": 1000, "bytes.infos": 1000, "infos.fresh": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
     expect(formatChange(compared(usual, { ...halved, "infos.fresh": 50 }))).toMatch(
-      /^better and worse: .*; delivered less: 50 % fewer fresh/,
+      /^better and worse: .*; had less to deliver: 50 % fewer fresh/,
     );
     expect(formatChange(compared(usual, { ...halved, "infos.fresh": 94 }))).toBe(
       "better: payload bytes -50 %, mainly infos",

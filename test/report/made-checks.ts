@@ -98,6 +98,13 @@ function delivered(incomplete: number, ratio: number): Metrics {
   };
 }
 
+/** Half the bytes for half the publications, all of which arrived. */
+export function lighterCheck(): CheckedScenario {
+  const before = { ...usual, ...delivered(0, 1) };
+  const halved = { "bytes.total": 500_000, "dissemination.published": 451, "dissemination.complete": 451 };
+  return checked("lighter", compared(before, { ...before, ...halved }));
+}
+
 /** Scenarios whose bytes grew by 1, 2, 3 … per cent. */
 export function grownChecks(count: number): CheckedScenario[] {
   return Array.from({ length: count }, (_, index) => {

@@ -8,7 +8,7 @@ import { checkedJunit } from "../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../src/report/check/markdown.ts";
 import { checkedText } from "../../src/report/check/text.ts";
 import { checkPage } from "../../src/report/html/check-page.ts";
-import { grownChecks, hugeCheck, madeChecks } from "./made-checks.ts";
+import { grownChecks, hugeCheck, lighterCheck, madeChecks } from "./made-checks.ts";
 
 const made = Object.values(madeChecks).map((make) => make());
 
@@ -310,3 +310,12 @@ function misfits(name: string, element: Element | string): string[] {
     ),
   ];
 }
+
+test("tells fewer publications from missed deliveries", () => {
+  const text = checkedText([lighterCheck()], "none");
+  expect(text).toMatch(/had less to deliver: 50 % fewer \w+ were published/);
+  expect(text).not.toContain("delivered less");
+  expect(checkedText([lighterCheck(), madeChecks.split!()], "none")).toContain(
+    "1 scenario had less to deliver; 1 scenario delivered less",
+  );
+});

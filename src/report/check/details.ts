@@ -102,7 +102,9 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   if (commands.record === null) return advice;
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);
   else if (gate?.result === "better" && comparison.shortfall !== null)
-    advice.push(`a broken application also sends less; if delivering less is intended, record it: ${commands.record}`);
+    advice.push(
+      `a broken application also sends less; if the drop in deliveries is intended, record it: ${commands.record}`,
+    );
   else if (gate?.result === "better") advice.push(`to keep the improvement, record it: ${commands.record}`);
   else if (redefined.length > 0) advice.push(`to record with today's definitions: ${commands.record}`);
   if (gate === undefined && !changedInputs.some((input) => input.startsWith("settings (")) && mayBeNoise(comparison))

@@ -4,7 +4,7 @@ import { attribute } from "../compare/attribution.ts";
 import { formatDifference, relativeOf } from "../compare/change-words.ts";
 import { type Change, type Comparison, isNoticeable, isUnclear } from "../compare/comparison.ts";
 import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
-import { formatDeliveredLess } from "../compare/delivery-gap.ts";
+import { formatDeliveryGap } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
@@ -41,7 +41,7 @@ export function formatChange(comparison: BaselineComparison): string {
   if (verdict === "same" && redefined.length > 0) return "the same events as recorded";
   if (verdict === "same")
     return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
-  if (gate !== undefined) return formatGate(gate) + (shortfall === null ? "" : `; ${formatDeliveredLess(shortfall)}`);
+  if (gate !== undefined) return formatGate(gate) + (shortfall === null ? "" : `; ${formatDeliveryGap(shortfall)}`);
   if (changes.length === 0) return "other events, with the same metrics";
   const told = tellings(comparison).map(({ words }) => words);
   return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join("; ")}`;
@@ -70,7 +70,7 @@ function tellings(comparison: Comparison): Telling[] {
   const intolerable = changes.filter(({ isTolerated }) => !isTolerated);
   const telling = tellingChanges({ ...comparison, changes: intolerable.length > 0 ? intolerable : changes });
   if (shortfall === null) return [...recovered(changes), ...telling];
-  const less = { direction: "worse", words: formatDeliveredLess(shortfall) } as const;
+  const less = { direction: "worse", words: formatDeliveryGap(shortfall) } as const;
   if (shortfall.isLoss) return [less, ...telling];
   return savesAnything(comparison) ? [...telling, less] : telling;
 }

@@ -2,7 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { changeSize, formatRelative } from "../compare/change-words.ts";
 import type { Change, Comparison } from "../compare/comparison.ts";
-import { formatLoss } from "../compare/delivery-gap.ts";
+import { formatLoss, gapLabel } from "../compare/delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
@@ -105,20 +105,20 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
   const outcome = outcomeOf(checked);
   if (outcome === "failed") return headline(checked);
   const violation = outcome === "violated" ? [formatViolation(expectations)] : [];
-  if (hasDeliveredLess(checked)) return [...violation, "delivered less"].join("; ");
+  const caveat = deliveryCaveat(checked);
   // A cluster that was as broken when it was recorded is still broken.
-  const lost = formatLoss(checked.current?.runs ?? []);
-  const notes = [...violation, ...(lost === null ? [] : [lost])];
+  const lost = caveat === "delivered less" ? null : formatLoss(checked.current?.runs ?? []);
+  const notes = [...violation, caveat, lost].filter((note) => note !== null);
   if (notes.length > 0 || comparison === null || comparison.verdict !== "changed") return notes.join("; ");
   const isHidden = overallOf(comparison).endsWith("worse") && cells.every(({ direction }) => direction !== "worse");
   return isHidden || cells.every(({ change }) => change === "") ? formatChange(comparison) : "";
 }
 
-/** Whether its savings have to be qualified. */
-export function hasDeliveredLess({ comparison }: CheckedScenario): boolean {
-  if (comparison?.shortfall == null || comparison.verdict === "same") return false;
+/** The label that must accompany a scenario's savings, such as "delivered less"; null if they need none. */
+export function deliveryCaveat({ comparison }: CheckedScenario): string | null {
+  if (comparison?.shortfall == null || comparison.verdict === "same") return null;
   const sendsLess = (changeOf(comparison, "bytes.total")?.difference ?? 0) < 0;
-  return comparison.shortfall.isLoss || sendsLess || savesAnything(comparison);
+  return comparison.shortfall.isLoss || sendsLess || savesAnything(comparison) ? gapLabel(comparison.shortfall) : null;
 }
 
 /** `1 violated, 2 changed, 57 ok`. */
@@ -153,22 +153,24 @@ export function bandwidthOf(all: readonly CheckedScenario[], name: "bytes.total"
   };
 }
 
-/** `12 MiB → 13 MiB (+8.3 %; on the wire +6.1 %), up in 2 scenarios, down in 1`; null without anything to compare. */
+/** `12 MiB → 13 MiB of payload (+8.3 %, on the wire +6.1 %); up in 2 of 3 scenarios`; null without a baseline. */
 export function formatBandwidth(all: readonly CheckedScenario[]): string | null {
-  const [protobuf, wire] = [bandwidthOf(all, "bytes.total"), bandwidthOf(all, "bytes.wire")];
-  if (protobuf === null) return null;
-  const { scenarios, before, after, more, less } = protobuf;
+  const [payload, wire] = [bandwidthOf(all, "bytes.total"), bandwidthOf(all, "bytes.wire")];
+  if (payload === null) return null;
+  const { scenarios, before, after, more, less } = payload;
   const relative = ({ before, after }: Bandwidth) => formatRelative({ relative: before ? after / before - 1 : null });
   const onWire = wire === null || relative(wire) === "" ? [] : [`on the wire ${relative(wire)}`];
   const total =
     more + less === 0
       ? [`unchanged at ${formatBytes(after)} of payload`, ...onWire].join(", ")
-      : `${formatBytes(before)} → ${formatBytes(after)} of payload (${[relative(protobuf) || "±0 %", ...onWire].join(", ")})`;
+      : `${formatBytes(before)} → ${formatBytes(after)} of payload (${[relative(payload) || "±0 %", ...onWire].join(", ")})`;
   const moved = [...(more > 0 ? [`up in ${more}`] : []), ...(less > 0 ? [`down in ${less}`] : [])];
-  const short = all.filter(hasDeliveredLess).length;
+  const caveats = all.flatMap((checked) => deliveryCaveat(checked) ?? []);
   return [
     total,
     ...(moved.length > 0 && scenarios > 1 ? [`${moved.join(" and ")} of ${countOf(scenarios, "scenario")}`] : []),
-    ...(short > 0 ? [`${countOf(short, "scenario")} delivered less`] : []),
+    ...[...new Set(caveats)].map(
+      (caveat) => `${countOf(caveats.filter((one) => one === caveat).length, "scenario")} ${caveat}`,
+    ),
   ].join("; ");
 }

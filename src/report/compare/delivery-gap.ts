@@ -46,8 +46,13 @@ export function formatLoss(runs: Delivery): string | null {
 }
 
 /** `delivered less: 787 of 902 versions did not reach every node`. */
-export function formatDeliveredLess({ words }: DeliveryGap): string {
-  return `delivered less: ${words}`;
+export function formatDeliveryGap(gap: DeliveryGap): string {
+  return `${gapLabel(gap)}: ${gap.words}`;
+}
+
+/** Tells a lighter workload from missed deliveries. It goes by the words, since stored gaps have no field for it. */
+export function gapLabel({ words }: DeliveryGap): "had less to deliver" | "delivered less" {
+  return volumes.some(([, what]) => words.endsWith(what)) ? "had less to deliver" : "delivered less";
 }
 
 /** The metrics from which a shortfall is judged. */

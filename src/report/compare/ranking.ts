@@ -6,7 +6,7 @@ import { formatMetric } from "../format.ts";
 import type { ReportedRun } from "../run/report.ts";
 import { formatRelative } from "./change-words.ts";
 import type { Change, Comparison } from "./comparison.ts";
-import { deliveryGapOf, formatLoss } from "./delivery-gap.ts";
+import { deliveryGapOf, gapLabel } from "./delivery-gap.ts";
 import type { MeanValue } from "./mean-value.ts";
 import type { SideBySide, SideFigures } from "./sides.ts";
 
@@ -153,8 +153,8 @@ function lighterLoads(table: SideBySide): string[] {
   const side = standingIn(table, "bytes.wire")?.leader.side;
   const gaps = table.sides.flatMap(({ name, runs }) => {
     const gap = side && deliveryGapOf(side.runs, runs);
-    const what = side && formatLoss(side.runs) === null ? "had less to deliver" : "delivered less";
-    return gap ? `but ${side.name} ${what} than ${name}: ${gap.words}` : [];
+
+    return gap ? `but ${side.name} ${gapLabel(gap)} than ${name}: ${gap.words}` : [];
   });
   return gaps.slice(0, 1);
 }

@@ -6,7 +6,7 @@ import { runRemarks } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
 import { rateWarnings } from "../run/unfinished.ts";
-import { type DeliveryGap, deliveryGapOf, formatDeliveredLess, formatLoss } from "./delivery-gap.ts";
+import { type DeliveryGap, deliveryGapOf, formatDeliveryGap, formatLoss } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 
 /** One of the scenarios or reports that are compared. */
@@ -92,7 +92,7 @@ export function formatWarnings({ sides }: SideBySide): string[] {
     const [first, ...more] = report.verdicts.filter(({ met }) => !met);
     const others = more.length === 0 ? "" : `; also ${more.map(({ subject }) => subject).join(", ")}`;
     return [
-      ...(loss !== null ? [`${name} ${formatDeliveredLess(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
+      ...(loss !== null ? [`${name} ${formatDeliveryGap(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
       ...(first === undefined ? [] : [`${name} violates ${first.subject}: ${first.finding}${others}`]),
     ];
   });

@@ -2,9 +2,9 @@ import type { CheckedScenario, Recording } from "../check/checked.ts";
 import { detailsOf, suspectSeed } from "../check/details.ts";
 import { headline, overallOf } from "../check/headline.ts";
 import {
+  deliveryCaveat,
   formatBandwidth,
   formatStates,
-  hasDeliveredLess,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
@@ -50,7 +50,7 @@ ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnit
 function entry(row: OverviewRow, id: string, recording: Recording, commandOf: CommandOf): Markup {
   const { checked, state, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}">
-<summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${hasDeliveredLess(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
+<summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
 ${checked.subject === undefined ? null : html`<p class="note">${checked.subject}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
@@ -61,7 +61,7 @@ function tagsOf({ checked, state }: OverviewRow): string[] {
   const { comparison } = checked;
   const overall = comparison === null || comparison.verdict === "same" ? "" : overallOf(comparison);
   const directions = ["worse", "better"].filter((direction) => overall.includes(direction));
-  return [state, ...directions, ...(hasDeliveredLess(checked) ? ["delivered less"] : [])];
+  return [state, ...directions, deliveryCaveat(checked)].filter((tag) => tag !== null);
 }
 
 /** Both on one scale from zero. */

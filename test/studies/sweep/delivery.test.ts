@@ -66,3 +66,18 @@ test("categories are not joined by a line, and each has its own bound", () => {
   expect(bound!.points.map(({ y }) => y)).toEqual([500, 500, Number.NaN, 600, 600, Number.NaN, 250, 250, Number.NaN]);
   expect(pictures.at(-1)!.panels[0]!.curves.map(({ kind }) => kind)).toEqual(["dots", "dots"]);
 });
+
+test("a point that is cheaper because it published less has not delivered less", () => {
+  const lighter = makeSweep(
+    { axes: [names("workload", ["busy", "quiet"])], metrics: ["bytes.total"] },
+    ([level], seed) => ({
+      "bytes.total": [2000, 1000][level!]! + seed,
+      "dissemination.published": [100, 50][level!]!,
+      "dissemination.incomplete": 0,
+      "dissemination.delivered": 1,
+    }),
+  );
+  const text = findings(analyseSweep(lighter)).join("\n");
+  expect(text).toContain("but quiet had less to deliver: 50 % fewer");
+  expect(text).not.toContain("delivered less");
+});

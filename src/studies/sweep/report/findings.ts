@@ -4,7 +4,7 @@ import { second } from "../../../kernel/time.ts";
 import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
-import { deliveryGapOf, formatDeliveredLess, formatLoss } from "../../../report/compare/delivery-gap.ts";
+import { deliveryGapOf, formatDeliveryGap, formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -130,7 +130,7 @@ function effectsOf(
     // Nobody is misled where the finding says "worse", unless the reference is broken.
     return shortfall === null || (ahead === reference && !shortfall.isLoss)
       ? ""
-      : `, but ${label(ahead)} ${formatDeliveredLess(shortfall)}`;
+      : `, but ${label(ahead)} ${formatDeliveryGap(shortfall)}`;
   };
   const clear: string[] = [];
   const unclear: string[] = [];
