@@ -77,3 +77,10 @@ test.each([
 ])("lists what has no effect in %j", (text, reason) =>
   expect(read(text).unused).toMatchObject([{ reason: expect.stringContaining(reason) }]),
 );
+
+test("another release's components do not override the product's", () => {
+  const release = (chart, values) => `---\nkind: HelmRelease\nspec: { chart: ${chart}, values: ${values} }\n`;
+  const text = release("mimir-distributed", six) + release("thanos", "{ compactor: { replicas: 4 } }");
+  expect(podsOf(text)).toEqual({ ...mimir, ingester: 6 });
+  expect(read(text).unused).toMatchObject([{ line: 5, reason: expect.stringContaining("another chart") }]);
+});

@@ -19,7 +19,7 @@ const agentKey =
 export function readConsul(reading: Reading): ReadProduct {
   const { documents, findings } = reading;
   const workloads = workloadsIn(documents, /^-(?:retry-join|config-dir)$/);
-  const values = chartValues(documents, (key) => key === "server" || key === "client");
+  const values = chartValues(reading, (key) => key === "server" || key === "client");
   const flags = workloads.flatMap(({ flags }) => flags.flatMap(withHcl));
   const related = [...documents.flat(), ...flags].flatMap(settingOf);
   const environment = new Map(workloads.flatMap(({ environment }) => [...environment]));

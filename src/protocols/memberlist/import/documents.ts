@@ -37,6 +37,10 @@ export function kindOf(document: ConfigurationDocument): string | undefined {
   return lookUp(document, "kind")?.value ?? undefined;
 }
 
+export function objectName(document: ConfigurationDocument): string {
+  return lookUp(document, "metadata.name")?.value ?? "";
+}
+
 function parse({ name, text: written }: ConfigurationText): YamlEntry[][] {
   const text = written.replace(/\r\n?/g, "\n");
   const [first = ""] = /^[ \t]*[^#\s].{0,200}/m.exec(text) ?? [];

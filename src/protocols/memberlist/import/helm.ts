@@ -1,22 +1,33 @@
-import { type ConfigurationDocument, kindOf } from "./documents.ts";
-import { type ConfigEntry, under } from "./entry.ts";
-import { chartNameOf, productNamed, sectionOf, wrapperDepth } from "./product.ts";
+import { type ConfigurationDocument, kindOf, objectName } from "./documents.ts";
+import { type ConfigEntry, lookUp, under } from "./entry.ts";
+import type { Reading } from "./reading.ts";
+import { chartNameOf, namedIn, productNamed, sectionOf, wrapperDepth } from "./product.ts";
 
 const componentKey =
   /^(?:replicas|resources|persisten\w+|zoneAwareReplication|extra(?:Args|Env|Config)|(?:a|kedaA)utoscaling|gossipEncryption)$/;
 
 /** The values of a chart, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application. */
 export function chartValues(
-  documents: readonly ConfigurationDocument[],
+  { documents, findings }: Reading,
   isComponent: (key: string) => boolean,
 ): ConfigEntry[] {
+  const hasOwnObjects = documents.some((document) => kindOf(document) && showsProduct(document));
   return documents.flatMap((document) => {
     const root = rootOf(document, isComponent);
     if (root === undefined) return kindOf(document) === undefined ? document : [];
+    const kind = lookUp(document, "kind");
+    if (kind && hasOwnObjects && !showsProduct(document)) {
+      findings.skip({ ...kind, name: `${kind.value} ${objectName(document)}` }, "these values seem to be another chart's");
+      return [];
+    }
     // Helm passes an umbrella chart's `global` on to its subcharts.
     const inherited = root.length === 0 ? [] : document.filter(({ path }) => path[0] === "global");
     return [...under(document, root), ...inherited];
   });
+}
+
+function showsProduct(document: ConfigurationDocument): boolean {
+  return namedIn(objectName(document)).length > 0 || document.some((entry) => chartNameOf(entry) ?? sectionOf(entry));
 }
 
 /** Where the values begin, by the most reliable sign that the document has. */

@@ -1,6 +1,6 @@
 import { ConfigurationError, productNames } from "../../configuration.ts";
-import { type ConfigurationDocument, kindOf } from "./documents.ts";
-import { type ConfigEntry, lookUp } from "./entry.ts";
+import { type ConfigurationDocument, kindOf, objectName } from "./documents.ts";
+import type { ConfigEntry } from "./entry.ts";
 import type { Findings } from "./findings.ts";
 import type { ProductName } from "./recognise.ts";
 
@@ -106,12 +106,12 @@ export function chartNameOf({ name, path: [key = ""], value }: ConfigEntry): str
 function partFor(product: ProductName, document: ConfigurationDocument): ConfigurationDocument {
   const owners: string[] = [...productsIn(document).keys()].filter((owner) => owner !== "dskit");
   if (owners.length === 0 && kindOf(document) !== undefined)
-    owners.push(...namedIn(lookUp(document, "metadata.name")?.value ?? ""));
+    owners.push(...namedIn(objectName(document)));
   if (owners.length > 0 && !owners.includes(product)) return [];
   return document.filter((entry) => (sectionOf(entry) ?? product) === product);
 }
 
-function namedIn(text: string): ProductName[] {
+export function namedIn(text: string): ProductName[] {
   const words = text.toLowerCase().split(/[^a-z]+/);
   return productNames.filter((name) => words.includes(name));
 }

@@ -1,4 +1,4 @@
-import { type ConfigurationDocument, kindOf } from "./documents.ts";
+import { type ConfigurationDocument, kindOf, objectName } from "./documents.ts";
 import { type ConfigEntry, childrenOf, isIndex, lookUp, under } from "./entry.ts";
 import { imageOf } from "./product.ts";
 
@@ -31,7 +31,7 @@ export function workloadsIn(documents: readonly ConfigurationDocument[], isOwnFl
       (one) => one.some(imageOf) || flagsOf(one).some(({ name }) => isOwnFlag.test(name)),
     );
     if (container === undefined) return [];
-    const name = lookUp(document, "metadata.name")?.value ?? "";
+    const name = objectName(document);
     const labels = under(document, ["spec", "template", "metadata", "labels"]);
     return {
       name,

@@ -26,7 +26,7 @@ type Process = Pods & { readonly nodes: number; readonly settings: Settings };
 export function readDskit(bare: DskitProduct, reading: Reading): ReadProduct {
   const { documents, findings } = reading;
   const workloads = workloadsIn(documents, /^-(?:target$|memberlist\.)/);
-  const values = chartValues(documents, (key) => ringsOf(bare, snakeCase(key)) !== undefined);
+  const values = chartValues(reading, (key) => ringsOf(bare, snakeCase(key)) !== undefined);
   const isRendered = workloads.length > 0;
   const chart = isRendered ? null : chartOf(bare, values, documents);
   const pods = chart ? podsOfChart(chart, values, bare, reading) : podsOfManifests(workloads, bare, findings);
