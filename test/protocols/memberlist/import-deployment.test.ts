@@ -194,7 +194,14 @@ test("the scenario gives a steady bill that can be limited, and its comments can
 test("a comparison says by how much the bill changes", { tags: "slow" }, async () => {
   const folder = folderWith({ "a.hcl": "server = true" });
   await gossipsim(folder, ["import", "a.hcl", "--nodes", "3"]);
-  const { out } = await gossipsim(folder, ["compare", "cluster.yaml", "--vary", "protocol.probeInterval=1s,2s", "--no-charts", "--no-html"]);
+  const { out } = await gossipsim(folder, [
+    "compare",
+    "cluster.yaml",
+    "--vary",
+    "protocol.probeInterval=1s,2s",
+    "--no-charts",
+    "--no-html",
+  ]);
   const [before, after] = [...out.matchAll(/([\d.]+)\sGB\/month/g)].map(([, volume]) => Number(volume));
   expect(Number(/across sites, .*\((-[\d.]+)\s%\)/.exec(out)[1]) / 100).toBeCloseTo(after / before - 1, 1);
 });

@@ -1,23 +1,23 @@
 import { type ConfigurationDocument, kindOf, objectName } from "./documents.ts";
 import { type ConfigEntry, lookUp, under } from "./entry.ts";
-import type { Reading } from "./reading.ts";
 import { chartNameOf, namedIn, productNamed, sectionOf, wrapperDepth } from "./product.ts";
+import type { Reading } from "./reading.ts";
 
 const componentKey =
   /^(?:replicas|resources|persisten\w+|zoneAwareReplication|extra(?:Args|Env|Config)|(?:a|kedaA)utoscaling|gossipEncryption)$/;
 
 /** The values of a chart, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application. */
-export function chartValues(
-  { documents, findings }: Reading,
-  isComponent: (key: string) => boolean,
-): ConfigEntry[] {
+export function chartValues({ documents, findings }: Reading, isComponent: (key: string) => boolean): ConfigEntry[] {
   const hasOwnObjects = documents.some((document) => kindOf(document) && showsProduct(document));
   return documents.flatMap((document) => {
     const root = rootOf(document, isComponent);
     if (root === undefined) return kindOf(document) === undefined ? document : [];
     const kind = lookUp(document, "kind");
     if (kind && hasOwnObjects && !showsProduct(document)) {
-      findings.skip({ ...kind, name: `${kind.value} ${objectName(document)}` }, "these values seem to be another chart's");
+      findings.skip(
+        { ...kind, name: `${kind.value} ${objectName(document)}` },
+        "these values seem to be another chart's",
+      );
       return [];
     }
     // Helm passes an umbrella chart's `global` on to its subcharts.

@@ -105,8 +105,7 @@ export function chartNameOf({ name, path: [key = ""], value }: ConfigEntry): str
 
 function partFor(product: ProductName, document: ConfigurationDocument): ConfigurationDocument {
   const owners: string[] = [...productsIn(document).keys()].filter((owner) => owner !== "dskit");
-  if (owners.length === 0 && kindOf(document) !== undefined)
-    owners.push(...namedIn(objectName(document)));
+  if (owners.length === 0 && kindOf(document) !== undefined) owners.push(...namedIn(objectName(document)));
   if (owners.length > 0 && !owners.includes(product)) return [];
   return document.filter((entry) => (sectionOf(entry) ?? product) === product);
 }
