@@ -1,10 +1,17 @@
+import { captureExporter } from "../cockroach/capture/capture-exporter.ts";
 import { assertDefined } from "../kernel/assert.ts";
+import { noteContent } from "../report/exports/content-notes.ts";
+import { eventExporter } from "../report/exports/event-notes.ts";
+import type { Exporter, ExportOptions } from "../report/exports/export.ts";
+import type { ExportFormat } from "../report/exports/export-format.ts";
 import { exportFormatOf } from "../report/exports/export-format.ts";
 import { narrowed, type Selection } from "../report/exports/narrowed.ts";
 import { Notes, pageSize } from "../report/exports/notes.ts";
+import { openMetricsExporter } from "../report/exports/openmetrics.ts";
+import { overlayExporter } from "../report/exports/overlay.ts";
+import { perfettoExporter } from "../report/exports/perfetto.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { createExporter } from "./create-exporter.ts";
 import { GrowingFile } from "./files/growing-file.ts";
 import { FormatThread } from "./format-thread.ts";
 import { type FileMaker, type FilePage, type FormattedFile, FormattedFiles } from "./formatted-files.ts";
@@ -98,5 +105,26 @@ class LateThread implements FileMaker {
     this.#maker = maker;
     for (const page of this.#pages.splice(0)) maker.read(page);
     return maker;
+  }
+}
+
+/** Takes the notes from which `createFormatter` makes the file. */
+export function createExporter(format: ExportFormat, options: ExportOptions): Exporter {
+  const withContent = { ...options, write: (content: string | Uint8Array) => noteContent(options.notes, content) };
+  switch (format) {
+    case "jsonl":
+    case "parquet":
+      return eventExporter(options);
+    case "pcapng":
+      return captureExporter(options);
+    case "om":
+      return openMetricsExporter(withContent);
+    case "perfetto-trace":
+      return perfettoExporter(withContent);
+    case "graphml":
+    case "dot":
+      return overlayExporter(format, withContent);
+    default:
+      return format satisfies never;
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { deadlinesOf } from "../../src/measure/deadlines.ts";
 import { steadyDuration } from "../../src/measure/steady.ts";
-import { eventLines } from "../../src/report/exports/event-lines.ts";
+import { eventLines } from "../../src/report/exports/event-notes.ts";
 import { driverOf } from "../../src/runner/drivers.ts";
 import fc, { cases } from "../property.ts";
 import { measure, run } from "../running.ts";

@@ -1,4 +1,3 @@
-import { isRedefinedSince02 } from "../../scenario/metrics/redefined.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Comparison, compareRecords } from "../compare/comparison.ts";
 import type { Baseline } from "./baseline.ts";
@@ -105,4 +104,11 @@ export function formatSeedList(seeds: readonly number[]): string {
   return seeds.length > 5 && seeds.every((seed, index) => seed === first + index)
     ? `${first} to ${seeds.at(-1)}`
     : seeds.join(", ");
+}
+
+/** Whether 0.3.0 changed the definition of a metric, so that the same events can give another value than in 0.2.0. */
+function isRedefinedSince02(name: string): boolean {
+  return /^(?:dissemination\.(?!published)|detection\.|steady\.|recovery\.|membership\.|bound\.(?:time|stretch))/.test(
+    name,
+  );
 }

@@ -4,7 +4,6 @@ import { paretoFront } from "../charts/pareto-front.ts";
 import { formatMetric } from "../format.ts";
 import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
 import { copyableCommand } from "./command-block.ts";
-import { decadeTicks } from "./decade-ticks.ts";
 import { make } from "./dom.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
 import { onThemeChange, theme } from "./theme.ts";
@@ -287,3 +286,10 @@ function detailsOf(data: SweepData, point: SweepPoint): Node[] {
     rows(values, "values"),
   ];
 }
+
+/** For logarithmic scales of Chart.js, whose own ticks crowd each other on a narrow screen. */
+const decadeTicks = {
+  afterBuildTicks(scale: { ticks: { value: number }[] }) {
+    scale.ticks = scale.ticks.filter(({ value }) => value.toExponential().startsWith("1e"));
+  },
+};

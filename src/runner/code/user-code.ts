@@ -1,3 +1,5 @@
+import { basename } from "node:path";
+import { fileURLToPath } from "node:url";
 import { isMainThread } from "node:worker_threads";
 import type { PolicyCode } from "../../cockroach/policies.ts";
 import type { AppCode } from "../../cockroach/workload/applications.ts";
@@ -12,7 +14,6 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { ProtocolCode } from "../../simulation/code.ts";
 import { type CodeKind, failureIn, loadCode } from "./loader.ts";
-import { thrownAt } from "./thrown-at.ts";
 
 /** Code that a program passes in place of the scenario's modules. It cannot be sent to another thread. */
 export interface GivenCode {
@@ -147,4 +148,21 @@ function checkFit(protocol: ProtocolDeclarations, { cluster, expect, invariants 
   const unknown = expect.find(({ metric }) => metric.startsWith("protocol.") && !known.includes(metric))?.metric;
   if (unknown !== undefined)
     throw new Error(`expect: the protocol has no metric ${unknown}${suggestion(unknown, known)}`);
+}
+
+/** gossipsim's own code: the `src` or `dist` folder that this file is in, bundled or not. */
+const ownFolder = fileURLToPath(import.meta.url).replace(/^(.*[/\\](?:src|dist)[/\\]).*$/, "$1");
+
+/**
+ * The innermost line of an error's stack that is the user's, as in `app.test.mjs:8`; null if there is none. It has no
+ * folder, since reports must be the same on every machine.
+ */
+function thrownAt({ stack = "" }: Error): string | null {
+  for (const frame of stack.split("\n")) {
+    const [, place, line] = /^\s+at (?:[^(]* \()?(.+):(\d+):\d+\)?$/.exec(frame) ?? [];
+    if (place === undefined || /^node:|[/\\]node_modules[/\\]/.test(place)) continue;
+    const path = place.startsWith("file:///") ? fileURLToPath(place) : place;
+    if (!path.startsWith(ownFolder)) return `${basename(path)}:${line}`;
+  }
+  return null;
 }

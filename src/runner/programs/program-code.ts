@@ -1,3 +1,8 @@
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { moduleResolve } from "import-meta-resolve";
 import { assertDefined } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
@@ -10,11 +15,11 @@ import type { ProtocolCode, SystemRun } from "../../simulation/code.ts";
 import type { HostedProcess } from "../../simulation/hosted/process.ts";
 import type { SystemProtocol } from "../../simulation/system.ts";
 import { failureIn } from "../code/loader.ts";
+import type { PackageSource } from "../code/module-graph.ts";
 import { ModuleGraph } from "../code/module-graph.ts";
 import { programDeclarations } from "../code/user-code.ts";
 import { globalObjectOf } from "./builtins/global-object.ts";
-import { Life, type ProgramCluster } from "./life.ts";
-import { installedPackages } from "./packages.ts";
+import { deepError, Life, outsideTurn, type ProgramCluster, refuseUse } from "./life.ts";
 import { PublishedValues } from "./published-values.ts";
 import { RunningProgram } from "./running-program.ts";
 
@@ -78,4 +83,29 @@ function checkStarts({ scheduler: { now } }: SystemRun, programs: readonly Runni
   );
   error.stack = `${resolvePath(module.folder, path)}:${line || 1}`;
   throw failureIn(module)(error, { node: stuck.life.host.id, time: now });
+}
+
+const conditions = new Set(["node", "import"]);
+
+/** Finds files as Node.js does. */
+const installedPackages: PackageSource = {
+  resolve(specifier, importer, isImport) {
+    const file = outsideTurn(() => locate(specifier, importer, isImport));
+    if (!file.endsWith(".node")) return file;
+    const what = `a native add-on (${basename(file)})`;
+    // Packages often catch this, and fall back on JavaScript.
+    throw importer.includes("node_modules") ? deepError(`${what} cannot be simulated`) : refuseUse(what);
+  },
+  read: (file) => readFileSync(file, "utf8"),
+};
+
+function locate(specifier: string, importer: string, isImport: boolean): string {
+  if (!isImport) return createRequire(importer).resolve(specifier);
+  try {
+    return fileURLToPath(moduleResolve(specifier, pathToFileURL(importer), conditions));
+  } catch (error) {
+    if (!/\.[cm]?ts$/.test(importer) || !specifier.startsWith(".")) throw error;
+    // TypeScript names a file by its output, or without an extension.
+    return createRequire(importer).resolve(specifier.replace(/(?:\.([cm]?)[jt]s)?$/, ".$1ts"));
+  }
 }

@@ -1,10 +1,12 @@
-import type { Program, ProgramNode } from "../../protocols/program.ts";
+import { inspect } from "node:util";
+import type { Program, ProgramHost, ProgramNode } from "../../protocols/program.ts";
 import type { Item, Node } from "../../protocols/protocol.ts";
+import { PublishedItem } from "../../simulation/hosted/items.ts";
 import type { CallReply } from "../../simulation/system.ts";
-import { exitSignal, type Life } from "./life.ts";
+import { ipOfNode, nodeInText } from "./addresses.ts";
+import { deepError, exitSignal, type Life } from "./life.ts";
 import { cloneForCall } from "./parcel.ts";
-import { type ProgramContext, programHost } from "./program-host.ts";
-import { bytesOfValue } from "./published-values.ts";
+import { bytesOfValue, type PublishedValues } from "./published-values.ts";
 import { type ProgramDatagram, udpPortsOf } from "./sockets/udp-handle.ts";
 
 /** One life of a program, as the node of an ordinary protocol. Calls wait until its start has settled. */
@@ -87,4 +89,54 @@ function invoke(node: ProgramNode, method: string, values: readonly unknown[]): 
   const member = node[method];
   if (typeof member === "function") return member.apply(node, values);
   throw new TypeError(`the program returned no method ${method}: return { ${method}(…) { … } }`);
+}
+
+interface ProgramContext {
+  readonly options: ProgramHost["options"];
+  readonly values: PublishedValues;
+  /** A test has called a method, which may have sent values that nobody published. */
+  hasCalls: boolean;
+}
+
+const states = ["alive", "suspect", "dead", "left"];
+
+function programHost(life: Life, context: ProgramContext): ProgramHost {
+  const { host } = life;
+  const { id, nodes } = host;
+  // Not thrown: a library might swallow the error, and the metrics would be silently wrong.
+  const misuse = (expected: string, found: unknown) =>
+    life.fail(
+      deepError(`${expected}, found ${inspect(found, { maxStringLength: 40, depth: 0, breakLength: Infinity })}`),
+    );
+  return {
+    id,
+    nodes,
+    life: host.life,
+    address: life.address,
+    seeds: host.seeds.filter((seed) => seed !== id).map(ipOfNode),
+    options: { ...context.options },
+    addressOf: ipOfNode,
+    idOf: (address) => nodeInText(String(address), nodes),
+    deliver(value) {
+      const bytes = bytesOfValue(value);
+      const item = bytes && context.values.itemOf(bytes);
+      if (item) life.afterTurn(() => deliver(life, item));
+      else if (!context.hasCalls)
+        misuse("deliver: expected one whole value that publish was given", bytes?.toString() ?? value);
+    },
+    sees(peer, state) {
+      if (!(Number.isInteger(peer) && peer >= 1 && peer <= nodes))
+        misuse(`sees: expected a node from 1 to ${nodes}`, peer);
+      else if (!states.includes(state)) misuse(`sees: expected one of ${states.join(", ")}`, state);
+      else if (life.cluster.run.scenario.cluster.descriptors) life.afterTurn(() => host.sees(peer, state));
+    },
+  };
+}
+
+/** The bytes are opaque, so the sender is a guess. It shows in the page's replay, and in no metric. */
+function deliver({ host, lastSender }: Life, item: Item): void {
+  const record = PublishedItem.recordOf(item);
+  const from = record.held[lastSender] === item.version ? lastSender : item.origin;
+  record.wasSent[from] = 1;
+  host.deliver(item, from);
 }

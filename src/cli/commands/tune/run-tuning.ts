@@ -15,6 +15,8 @@ import { reportFailure } from "../../../runner/report-failure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import { type Executor, type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/executor.ts";
+import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
+import type { TimeLeft } from "../../../studies/sweep/plan/time-left.ts";
 import type { TuningMeans } from "../../../studies/tune/plan/candidate-runs.ts";
 import { tuningJournal } from "../../../studies/tune/plan/journal.ts";
 import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
@@ -22,9 +24,9 @@ import { tuneScenario } from "../../../studies/tune/plan/tune.ts";
 import type { TuningResult } from "../../../studies/tune/report/result.ts";
 import { tuningTerminal } from "../../../studies/tune/report/terminal.ts";
 import { formatAim } from "../../../studies/tune/report/words.ts";
+import type { SearchStage } from "../../../studies/tune/search/problem.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import { formatRuns } from "../sweep/announce.ts";
-import { tuningProgress } from "./progress.ts";
 
 export interface TuningOptions {
   readonly executor: ExecutorChoice;
@@ -169,4 +171,30 @@ const mostListed = 50;
 function listed(values: readonly string[]): string {
   if (values.length <= mostListed) return values.join(", ");
   return `${values.slice(0, 5).join(", ")}, …, ${values.at(-1)}: ${countOf(values.length, "value")}`;
+}
+
+/** Shows how much of its budget a search has spent. */
+function tuningProgress(budget: number, quiet: boolean, io: Io) {
+  const counts = { done: 0, reused: 0 };
+  let doing = "searching";
+  let startedAt = io.now();
+  // Runs from the journal take no time, and say nothing of the pace.
+  const timeLeft: TimeLeft = {
+    begin: () => ({ end: () => {} }),
+    now() {
+      const ran = counts.done - counts.reused;
+      return ran < 3
+        ? null
+        : { milliseconds: ((io.now() - startedAt) * (budget - counts.done)) / ran, isLowerBound: false };
+    },
+  };
+  const format = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;
+  const { tick, clear } = createSweepProgress(io, { total: budget, timeLeft, quiet, format });
+  const onRun = (stage: SearchStage, from: "journal" | "runner"): void => {
+    if (stage === "confirmation") doing = "confirming";
+    counts.done++;
+    if (from === "journal" && ++counts.reused === counts.done) startedAt = io.now();
+    tick();
+  };
+  return { counts, tick, clear, onRun };
 }

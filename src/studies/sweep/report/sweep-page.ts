@@ -3,17 +3,20 @@ import { commandBlock } from "../../../report/html/command-block.ts";
 import { convergenceBlock } from "../../../report/html/convergence-block.ts";
 import { html, type Markup } from "../../../report/html/markup.ts";
 import { type Page, packData } from "../../../report/html/page.ts";
+import type { RenderedPicture } from "../../../report/html/run-page.ts";
 import { picturesOf } from "../../../report/html/run-page.ts";
+import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatBest, type SetLine } from "./best.ts";
+import { formatBest, formatViolations, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
+import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
 import { findings, lossFindings } from "./findings.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
-import { type SweepPageOptions, sweepData } from "./page-data.ts";
-import { meetsExpect, metricAt } from "./statistics.ts";
+import { planeOf } from "./pareto.ts";
+import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts";
 import { shownMetrics } from "./sweep.ts";
 import { describeMean, formatIncomplete, formatLevels, formatMarks, formatPoint, formatSize } from "./words.ts";
 
@@ -94,4 +97,57 @@ function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
     columns: [{ name: "point" }, ...drawn.map(({ label }) => ({ name: label, isNumber: true }))],
     rows,
   })}${more === 0 ? null : html`<p class="note">And ${countOf(more, "more point")} in sweep.csv.</p>`}</section>`;
+}
+
+interface SweepPageOptions {
+  readonly pictures: readonly RenderedPicture[];
+  /** Repeats the sweep. */
+  readonly command: string;
+  /** Repeats one of its runs. */
+  readonly commandOf: (point: number, seed: number) => string;
+  readonly setLine: SetLine;
+  /** File with the page of a point's run, beside this one; null: there is none. */
+  readonly pageOf: (point: number) => string | null;
+}
+
+function sweepData(
+  { sweep, metrics, points }: SweepAnalysis,
+  { commandOf, pageOf }: Pick<SweepPageOptions, "commandOf" | "pageOf">,
+): SweepData {
+  const plane = planeOf(sweep.metrics);
+  const candidates = new Set(choicesIn(sweep.axes, points).flatMap(({ points }) => withoutLosers(points)));
+  const place = (name: string | undefined, otherwise: number) => {
+    const found = metrics.findIndex((metric) => metric.name === name);
+    return found < 0 ? Math.min(otherwise, metrics.length - 1) : found;
+  };
+  return {
+    axes: sweep.axes.map((axis) => ({
+      name: axis.name,
+      levels: axis.levels.map(({ label }) => label),
+      isTask: isEnvironment(axis),
+      isNamed: axis.scale === "names",
+    })),
+    metrics: metrics.map(({ name, label, unit, worse }) => ({ name, label, unit, isBetterLow: worse === "higher" })),
+    x: place(plane?.time, 0),
+    y: place(plane?.bytes, 1),
+    points: points.map((statistics) => {
+      const { point, levels, seeds, loss } = statistics;
+      const all = metrics.map(({ name }) => metricAt(statistics, name));
+      const meets = meetsExpect(statistics);
+      return {
+        levels,
+        seeds: seeds.length,
+        values: all.map(meanOfAll),
+        censored: all.flatMap((found, index) => (isCensoredAt(found) ? index : [])),
+        meets,
+        warnings: [
+          ...(meets === false ? [`violates ${formatViolations(statistics)}`] : []),
+          ...(loss === null ? [] : [`delivered less: ${loss}`]),
+        ],
+        mayBeOptimal: candidates.has(statistics),
+        command: commandOf(point, seeds[0] ?? sweep.seeds[0] ?? 1),
+        page: pageOf(point),
+      };
+    }),
+  };
 }
