@@ -17,14 +17,14 @@ export function deliveredLess(runs: Runs, others: Runs): boolean {
 }
 
 /**
- * As in "787 of 902 versions did not reach every node", summed over the runs; null where all did, or it was not
+ * As in "787 of 902 updates did not reach every node", summed over the runs; null where all did, or it was not
  * recorded.
  */
 export function formatShortfall(runs: Runs): string | null {
   const sum = (name: string) => sumBy(runs, ({ metrics }) => metrics[name] ?? 0);
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;
-  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "version")} did not reach every node`;
+  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "update")} did not reach every node`;
 }
 
 /** More than the share of its versions that a healthy run leaves under way. */

@@ -63,8 +63,13 @@ export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);
 }
 
-/** A metric's label for readers. The catalogue's own labels also name JUnit cases, and so cannot change. */
+/** A metric's label for readers. The catalogue's own labels are stored in reports, and so cannot change. */
 export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
   const isBare = (unit === "B" || unit === "B/s") && !/payload|wire/i.test(`${label} ${name}`);
-  return `${label.replace("median version", "median update").replace(" of versions", " of updates")}${isBare ? " (payload)" : ""}`;
+  return `${wordingOf({ name, label })}${isBare ? " (payload)" : ""}`;
+}
+
+/** A stored label with "update" for "version". Only these metrics have that word; others may hold a user's key. */
+export function wordingOf({ name, label }: Pick<Metric, "name" | "label">): string {
+  return /^(?:dissemination|bound)\./.test(name) ? label.replace(/(?:info )?version/, "update") : label;
 }

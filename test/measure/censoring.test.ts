@@ -173,7 +173,7 @@ describe("a broken cluster", () => {
     expect(findings(forGood)).toEqual([[false, expect.stringMatching(/^> 2[45]/)]]);
     expect(findings(short)).toEqual([[false, expect.stringMatching(/^9\.\d+ s/)]]);
     expect([deliveredLess([forGood], [short]), deliveredLess([short], [forGood])]).toEqual([true, false]);
-    expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ versions did not reach every node$/);
+    expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ updates did not reach every node$/);
     expect([formatShortfall([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
   });
 

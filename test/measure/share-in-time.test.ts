@@ -27,10 +27,10 @@ test("a share of the versions must be in time, and one that never arrives is lat
     }),
   );
   expect(verdicts.map(({ subject, met, finding }) => [subject, met, finding])).toEqual([
-    ["dissemination.t50 within 1 s of x:*", true, "10 of 10 versions (100 %), at least 100 % expected"],
-    ["dissemination.t100 within 1 s of x:*", true, "8 of 10 versions (80 %), at least 80 % expected"],
-    ["dissemination.t100 within 1 h of x:*", false, "8 of 10 versions (80 %), at least 81 % expected"],
-    ["dissemination.t100 within 50 ms of x:*", false, "0 of 10 versions (0 %), at least 1 % expected"],
+    ["dissemination.t50 within 1 s of x:*", true, "10 of 10 updates (100 %), at least 100 % expected"],
+    ["dissemination.t100 within 1 s of x:*", true, "8 of 10 updates (80 %), at least 80 % expected"],
+    ["dissemination.t100 within 1 h of x:*", false, "8 of 10 updates (80 %), at least 81 % expected"],
+    ["dissemination.t100 within 50 ms of x:*", false, "0 of 10 updates (0 %), at least 1 % expected"],
   ]);
 });
 
@@ -45,8 +45,8 @@ test("over: mean is the share of all seeds' versions, and a seed without version
     { value: 1, count: 990 },
     { value: 0.9, count: 10 },
   ];
-  expect(judged("mean", ...values)).toEqual([true, "999 of 1,000 versions (99.9 %)"]);
-  expect(judged("worst", ...values)).toEqual([false, "9 of 10 versions (90 %) with seed 2"]);
+  expect(judged("mean", ...values)).toEqual([true, "999 of 1,000 updates (99.9 %)"]);
+  expect(judged("worst", ...values)).toEqual([false, "9 of 10 updates (90 %) with seed 2"]);
   expect(judged("mean", values[0]!, { value: null, why: "nothing" })).toEqual([false, "no info was published"]);
 });
 

@@ -109,8 +109,8 @@ faults: [{ at: 8 s, crash: [2] }]`,
 });
 
 test.each([
-  ["{ at: 6 s, partition: [[1, 2], [3, 4]] }", /versions did not reach every node: the partition .*`faults.0.for`/],
-  ["{ at: 6 s, pause: [4] }", /versions did not reach every node: the pause of node 4 lasted/],
+  ["{ at: 6 s, partition: [[1, 2], [3, 4]] }", /updates did not reach every node: the partition .*`faults.0.for`/],
+  ["{ at: 6 s, pause: [4] }", /updates did not reach every node: the pause of node 4 lasted/],
   ["{ at: 6 s, crash: [1, 2, 3] }", /never settled after the last fault: the sentinel expired at .*`rangeReplicas`/],
   ["{ at: 29 s, crash: [4], restart: 500 ms }", /never settled after the last fault: .*`duration`/],
 ])("what %s leaves unfinished has a cause", { tags: "slow" }, (fault, cause) => {

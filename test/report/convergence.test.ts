@@ -67,7 +67,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   const comparison = compareRecords(recordOf(healed), recordOf(split));
   const change = (name: string) => comparison.changes.find(({ metric }) => metric.name === name)!;
   expect(formatChange(comparison)).toMatch(
-    /^worse: delivered less: \d+ of \d+ versions did not reach every node; payload bytes -/,
+    /^worse: delivered less: \d+ of \d+ updates did not reach every node; payload bytes -/,
   );
   expect(change("bytes.total")).toMatchObject({ direction: "neither", isFromLoss: true });
   expect(changeCells(change("dissemination.t99.max"))[1]).toMatch(/^> 2\d(\.\d)? s$/);

@@ -22,7 +22,7 @@ describe("the sentence that explains a run", () => {
   it("does not praise the time of the few versions that reached every node", () => {
     const halves = `${quiet}\n${usual}\ncluster: { nodes: 4 }\nfaults: [{ at: 50 ms, partition: [[1, 2], [3, 4]] }]`;
     const text = meaningOf(reportOf(halves)).join(" ");
-    expect(text).toMatch(/\d+ of \d+ versions did not reach every node\./);
-    expect(text).not.toContain("Half of the info versions");
+    expect(text).toMatch(/\d+ of \d+ updates did not reach every node\./);
+    expect(text).not.toContain("Half of the updates");
   });
 });

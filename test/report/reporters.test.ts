@@ -115,7 +115,7 @@ describe("a run that is cheaper because it delivered less", () => {
     ["json", () => checkedJson(all, "none")],
     ["html", page],
   ])("is said to have, and never called better, in %s", (_, render) => {
-    expect(render()).toContain("worse: delivered less: 787 of 902 versions did not reach every node");
+    expect(render()).toContain("worse: delivered less: 787 of 902 updates did not reach every node");
     expect(render()).not.toMatch(/better|faster|🟢/);
   });
 

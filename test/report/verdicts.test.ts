@@ -116,9 +116,7 @@ describe("a verdict in words", () => {
     expect(words({ ...t99, scope: { ...whole, keys: "load:*" } }, [nothing, nothing])).toBe(
       "dissemination.t99.max of load:*: no info was published (all 2 seeds), at most 1 s expected",
     );
-    expect(words(t99, [null])).toBe(
-      "dissemination.t99.max: no version reached 99 % of the nodes, at most 1 s expected",
-    );
+    expect(words(t99, [null])).toBe("dissemination.t99.max: no update reached 99 % of the nodes, at most 1 s expected");
     expect(words({ scope: { ...whole, from: 10 * second }, max: mebi }, [ended])).toBe(
       "bytes.total from 10 s: the run ended at 3 s, before 10 s, at most 1 MiB expected",
     );

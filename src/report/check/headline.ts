@@ -84,7 +84,7 @@ export function savesAnything({ changes }: Comparison): boolean {
 function recovered(changes: readonly Change[]): Telling[] {
   const change = changes.find(({ metric }) => metric.name === "dissemination.incomplete");
   if (change?.direction !== "better" || change.after !== 0) return [];
-  return [{ direction: "better", words: "delivered more: every version now reaches every node" }];
+  return [{ direction: "better", words: "delivered more: every update now reaches every node" }];
 }
 
 /** Bytes, then time; what changed most of the rest where neither did. */

@@ -10,7 +10,7 @@ export interface DeliveryGap {
    * less to deliver, as with fewer nodes or a lighter workload, and where both sides lost about as much.
    */
   readonly isLoss: boolean;
-  /** `787 of 902 versions did not reach every node`. */
+  /** `787 of 902 updates did not reach every node`. */
   readonly words: string;
 }
 
@@ -45,7 +45,7 @@ export function formatLoss(runs: Delivery): string | null {
   return formatShortfall(runs) ?? (known < 1 ? formatMembers(known) : null);
 }
 
-/** `delivered less: 787 of 902 versions did not reach every node`. */
+/** `delivered less: 787 of 902 updates did not reach every node`. */
 export function formatDeliveryGap(gap: DeliveryGap): string {
   return `${gapLabel(gap)}: ${gap.words}`;
 }
@@ -72,7 +72,7 @@ function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
   const words = formatShortfall(runs);
   if (words === null) {
     const isRecorded = meanOf(runs, "dissemination.incomplete") !== null;
-    return isRecorded ? null : { isLoss: true, words: "a smaller share of its versions reached every node" };
+    return isRecorded ? null : { isLoss: true, words: "a smaller share of its updates reached every node" };
   }
   const [is, was] = [meanOf(runs, "dissemination.delivered") ?? 0, meanOf(others, "dissemination.delivered") ?? 1];
   if (was < 1 && is > 0.99 && differByChance(runs, others)) return null;
@@ -120,7 +120,7 @@ function lessToDeliver(runs: Delivery, others: Delivery): DeliveryGap | null {
 }
 
 const volumes = [
-  ["dissemination.published", "versions were published"],
+  ["dissemination.published", "updates were published"],
   ["infos.fresh", "fresh infos arrived"],
 ] as const;
 

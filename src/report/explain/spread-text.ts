@@ -182,7 +182,7 @@ function missingRows({ missing }: Spread, words: NodeWords): [string, string][] 
     ...(never.length === 0 ? [] : [["never reached", words(never)] satisfies [string, string]]),
     ...(newer.length === 0
       ? []
-      : [["overtaken", `by a newer version at ${formatIds(newer)}`] satisfies [string, string]]),
+      : [["overtaken", `by a newer update at ${formatIds(newer)}`] satisfies [string, string]]),
   ];
 }
 

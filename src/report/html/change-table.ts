@@ -1,6 +1,6 @@
 import type { Change } from "../compare/comparison.ts";
 import { changeCells, mostSignificant } from "../compare/comparison-text.ts";
-import { countOf } from "../format.ts";
+import { countOf, wordingOf } from "../format.ts";
 import { html, type Markup } from "./markup.ts";
 import { dataTable } from "./tables.ts";
 
@@ -30,7 +30,7 @@ function changeTable(titleId: string, changes: readonly Change[]): Markup {
     ],
     rows: changes.map((change) => {
       const [before, after, ...judged] = changeCells(change);
-      const metric = html`${change.metric.label} <code>${change.metric.name}</code>`;
+      const metric = html`${wordingOf(change.metric)} <code>${change.metric.name}</code>`;
       return [metric, before, after, ...judged.map((text) => html`<span class="${change.direction}">${text}</span>`)];
     }),
   })}</div>`;

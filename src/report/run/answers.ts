@@ -51,7 +51,7 @@ function dissemination(report: Report): string {
   const [median, tail] = ["dissemination.t99.p50", "dissemination.t99.p99"].map((name) => formatTypical(report, name));
   const times =
     median === absentMetric("")
-      ? (whyUntimed(assertDefined(report.runs[0]).measurements.dissemination) ?? "no version reached 99 % of the nodes")
+      ? (whyUntimed(assertDefined(report.runs[0]).measurements.dissemination) ?? "no update reached 99 % of the nodes")
       : `99 % of nodes reached in ${median} (median update), ${tail} (p99)`;
   const shortfall = formatShortfall(report.runs);
   return shortfall === null ? times : `${times}; ${shortfall}`;

@@ -20,7 +20,7 @@ export function disseminationPicture(report: Report): Picture | null {
     heading: headingOf(report, title),
     notes: [
       runConditions(report),
-      `${sum("published")} info versions published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} never did, `}${sum("overtaken")} overtaken on the way`,
+      `${sum("published")} updates published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} never did, `}${sum("overtaken")} overtaken on the way`,
     ],
     panels: [
       {

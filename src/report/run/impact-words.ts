@@ -86,7 +86,7 @@ function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null 
   if (slower.length === 0) return { words: "latency recovered", isWorse: false };
   const { before, after } = worstBy(slower, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
   const how =
-    after === null ? "versions are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
+    after === null ? "updates are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
   return { words: `latency did not recover (${how})`, isWorse: true };
 }
 

@@ -71,15 +71,15 @@ function formatSpread(report: Report): string[] {
   if (complete < published / 2)
     return [
       complete === 0
-        ? "No info version reached every node."
-        : `Only ${formatCount(complete)} of ${countOf(published, "info version")} reached every node.`,
+        ? "No update reached every node."
+        : `Only ${formatCount(complete)} of ${countOf(published, "update")} reached every node.`,
     ];
   const time = median(runs.flatMap(({ dissemination }) => dissemination.t99.p50 ?? []));
   if (time === null) return [];
   const stretch = median(runs.flatMap(({ bound }) => bound.stretch.p50 ?? []));
   const than =
     stretch === null ? "" : `, and every node within ${formatMetric(stretch, "ratio")} the time of the shortest path`;
-  return [`Half of the info versions reached 99 % of the nodes within ${formatDuration(time)}${than}.`];
+  return [`Half of the updates reached 99 % of the nodes within ${formatDuration(time)}${than}.`];
 }
 
 /** After which fault it took longest until membership was complete again. */

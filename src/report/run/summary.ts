@@ -6,7 +6,7 @@ import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { countOf, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
+import { countOf, formatMetric, formatStatistic, labelOf, shareOf, wordingOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
 import { formatSubject } from "../subject.ts";
@@ -75,9 +75,9 @@ function metricTable(report: Report, shown: readonly Pick<Metric, "name" | "unit
 
 function expectations(verdicts: readonly Verdict[]): string[] {
   if (verdicts.length === 0) return [];
-  const rows = verdicts.map(({ subject, label, met, finding }) => [
+  const rows = verdicts.map(({ subject, metric: name, label, met, finding }) => [
     met ? "met" : "**VIOLATED**",
-    label,
+    wordingOf({ name, label }),
     plain(finding),
     code(subject),
   ]);
@@ -239,13 +239,13 @@ function disseminationTable({
   byKey,
 }: Measurements["dissemination"]): string {
   if (published === 0) return "Nothing was published.";
-  const counts = `${countOf(published, "info version")} published: ${formatCount(complete)} reached every node, ${incomplete > 0 ? `${formatCount(incomplete)} never did, ` : ""}${formatCount(overtaken)} were overtaken on the way to some.`;
+  const counts = `${countOf(published, "update")} published: ${formatCount(complete)} reached every node, ${incomplete > 0 ? `${formatCount(incomplete)} never did, ` : ""}${formatCount(overtaken)} were overtaken on the way to some.`;
   const cells = (times: Summary<number>) =>
     (["p50", "p99"] as const).map((name) => formatStatistic(times, name, "ns") ?? "–");
   const rows = byKey
     .slice(0, maxKeys)
     .map((entry) => [code(entry.key), formatCount(entry.published), ...cells(entry.t50), ...cells(entry.t99)]);
-  const head = ["key", "versions", "t50, median", "t50, p99", "t99, median", "t99, p99"];
+  const head = ["key", "updates", "t50, median", "t50, p99", "t99, median", "t99, p99"];
   const rest = byKey.length > maxKeys ? `\n\nAnd ${countOf(byKey.length - maxKeys, "other key")}.` : "";
   return `${counts}\n\n${markdownTable("lrrrrr", head, rows)}${rest}`;
 }

@@ -21,7 +21,7 @@ export function tallyOf(values: readonly ExpectedValue[]): Tally {
 
 /** `2,999 of 3,000 versions (99.96 %)`. */
 export function formatTally({ within, count }: Tally): string {
-  return `${formatCount(within)} of ${countOf(count, "version")} (${percentDown(within / count)})`;
+  return `${formatCount(within)} of ${countOf(count, "update")} (${percentDown(within / count)})`;
 }
 
 /** Rounded down, to as many digits as tell it from 100 %: a share below a limit must not read as the limit. */

@@ -188,7 +188,7 @@ function dissemination({ dissemination: d }: Measurements): string {
   );
   const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${formatStatistic(d.t99, "p99", "ns")}`;
   const incomplete = d.incomplete > 0 ? `, ${formatCount(d.incomplete)} never did` : "";
-  const reached = `${formatCount(d.complete)} of ${countOf(d.published, "version")} reached every node`;
+  const reached = `${formatCount(d.complete)} of ${countOf(d.published, "update")} reached every node`;
   return `${parts.join(", ")} (median update)${slowest}; ${reached}${incomplete}`;
 }
 
@@ -214,7 +214,7 @@ function bounds({ bound }: Measurements): string {
   if (stretch.p50 === null && overhead === null) return "nothing to compare";
   const time =
     stretch.p50 === null
-      ? "no version reached every node"
+      ? "no update reached every node"
       : `time ${formatStatistic(stretch, "p50", "ratio")} (median update)`;
   const bytes = overhead === null ? "no bytes due" : `payload ${formatMetric(overhead, "ratio")}`;
   return `${time}, ${bytes} the lower bound`;

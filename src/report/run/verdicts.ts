@@ -220,10 +220,10 @@ function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Foun
 const neverText: readonly (readonly [string, string])[] = [
   ["coldStart.", "membership was never complete"],
   ["overlay.diameter", "the overlay is not connected"],
-  ["dissemination.delivered", "no version was due at another node"],
-  ["dissemination.", "no version reached {share} % of the nodes"],
+  ["dissemination.delivered", "no update was due at another node"],
+  ["dissemination.", "no update reached {share} % of the nodes"],
   ["bound.overhead", "no info was delivered"],
-  ["bound.", "no version reached every node"],
+  ["bound.", "no update reached every node"],
   ["detection.", "not every live node noticed"],
   ["recovery.", "not as before by the end of the run"],
   ["", "never"],

@@ -276,7 +276,7 @@ export class Inspector {
     return [
       make("h3", {}, "Key ", make("code", {}, key), stop),
       facts([
-        ["version", `${place + 1} of ${versions.length}`],
+        ["update", `${place + 1} of ${versions.length}`],
         ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
         ["taken in by", `${reached} of ${run.header.nodes} nodes by now, ${all} in all`],
         ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
@@ -285,9 +285,9 @@ export class Inspector {
         "p",
         { class: "buttons" },
         replay,
-        jump("previous version", versions[place - 1]),
+        jump("previous update", versions[place - 1]),
         jump("publication", version),
-        jump("next version", versions[place + 1]),
+        jump("next update", versions[place + 1]),
       ),
     ];
   }
@@ -329,7 +329,7 @@ function thinnedNotes({ thinned, hasMembership, nodes }: RecordingHeader): strin
   const { versions, keys, links, knowledge } = thinned;
   const parts = [
     ...(keys > 1 ? [`one key in ${keys} of each kind`] : []),
-    ...(versions > 1 ? [`one version in ${versions}${keys > 1 ? " of those" : " of each key"}`] : []),
+    ...(versions > 1 ? [`one update in ${versions}${keys > 1 ? " of those" : " of each key"}`] : []),
   ];
   return [
     ...(parts.length === 0 ? [] : [`To keep this page small, only ${parts.join(" and ")} can be followed.`]),

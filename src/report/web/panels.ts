@@ -69,7 +69,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     {
       title: "Dissemination",
       about:
-        "time from the publication of a version, at its place on the axis, until 99 % of the nodes had it or a newer one; of those that never got so far, their age at the end",
+        "time from the publication of an update, at its place on the axis, until 99 % of the nodes had it or a newer one; of those that never got so far, their age at the end",
       look: "points",
       format: formatDuration,
       series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),

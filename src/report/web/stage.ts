@@ -97,7 +97,7 @@ function nodeLegend(run: RunModel, other: RunModel | null): Shown {
 function keyLegend(): Node[] {
   const entry = (look: string, text: string) => make("span", {}, make("span", { class: `swatch ${look}` }), text);
   return [
-    entry("has-newest", "has the newest version"),
+    entry("has-newest", "has the newest update"),
     entry("has-older", "an older one"),
     entry("way", "its path"),
     entry("way latest", "just now"),

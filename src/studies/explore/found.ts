@@ -13,7 +13,7 @@ export interface ExploredRun {
   readonly badness: number;
   /** The lower bound of the goal's metric, where it is censored. */
   readonly atLeast?: number;
-  /** How many versions did not reach every node, in words; absent: none. */
+  /** How many updates did not reach every node, in words; absent: none. */
   readonly shortfall?: string;
   readonly failures: readonly Failure[];
   /** How many different situations it and all runs before it have shown. */

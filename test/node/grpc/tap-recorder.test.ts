@@ -24,5 +24,5 @@ test("a tap notes when each version arrives, and how long the new ones took", ()
   expect(recorder.delayText()).toBe("");
   recorder.add([info("a", 9.99e9), info("b", 9.98e9), info("c", 9.9e9)], false, epoch + 10_000_000_000n);
   expect(JSON.parse(printed.split("\n")[1]!)).toMatchObject({ key: "a", arrivalStamp: `${epoch + 10_000_000_000n}` });
-  expect(recorder.delayText()).toContain("median 20 ms, p99 100 ms (3 versions");
+  expect(recorder.delayText()).toContain("median 20 ms, p99 100 ms (3 updates");
 });

@@ -201,7 +201,7 @@ dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  
     <testcase classname="split" name="baseline: overlay"/>
     <testcase classname="split" name="baseline: other metrics"/>
     <testcase classname="split" name="baseline: course">
-      <failure type="baseline" message="worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 versions did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
+      <failure type="baseline" message="worse: delivered less: 787 of 902 updates did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 updates did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
 payload bytes: infos -439 KiB
 time: dissemination.t99.max &gt; +54.6 s (&gt; +13650 %), dissemination.t99.p50 &gt; +24.7 s (&gt; +7965 %), dissemination.t50.p50 -1 ms (-50 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs

@@ -44,7 +44,7 @@ describe("a point that delivered less", () => {
 
   test("is never named in a finding without that being said", () => {
     const naming = findings(analysis).filter((finding) => finding.includes("split"));
-    expect(naming[0]).toBe("protocol.policy split delivered less: 400 of 500 versions did not reach every node");
+    expect(naming[0]).toBe("protocol.policy split delivered less: 400 of 500 updates did not reach every node");
     expect(naming.length).toBeGreaterThan(1);
     for (const finding of naming) expect(finding).toContain("delivered less");
   });

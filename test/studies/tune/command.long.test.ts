@@ -106,7 +106,7 @@ describe("tune", () => {
       ...tuneStar,
       ...least,
     ]);
-    expect(out).toMatch(/beware: 3 of 3 versions did not reach every node\n.*\n +--set protocol.options.reach=1\n/);
+    expect(out).toMatch(/beware: 3 of 3 updates did not reach every node\n.*\n +--set protocol.options.reach=1\n/);
   });
 
   test.each([
@@ -190,8 +190,8 @@ describe("tune", () => {
       );
       return (await tuned(folder, ...least)).recommended[0].requirements[0].finding;
     };
-    expect(await finding("20 %")).toMatch(/^3 of 3 versions .* confidence at least 21\.54 %$/);
-    expect(await finding("99.9 %")).toMatch(/at least 21\.54 %: to show 99\.9 % takes 4,603 versions/);
+    expect(await finding("20 %")).toMatch(/^3 of 3 updates .* confidence at least 21\.54 %$/);
+    expect(await finding("99.9 %")).toMatch(/at least 21\.54 %: to show 99\.9 % takes 4,603 updates/);
   });
 
   test("confirms a share that is within its limit, and says if that is not shown with confidence", async () => {
@@ -202,7 +202,7 @@ describe("tune", () => {
     const { code, out } = await gossipsim(starFolder(block), [...tuneStar, ...least, "--set", workload]);
     expect([code, out.replace(/\s+/g, " ")]).toEqual([
       0,
-      expect.stringMatching(/3 of 6 versions .* confidence at least 8\.47 %: too near the limit to show 45 %/),
+      expect.stringMatching(/3 of 6 updates .* confidence at least 8\.47 %: too near the limit to show 45 %/),
     ]);
   });
 

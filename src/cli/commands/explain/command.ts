@@ -17,7 +17,7 @@ export const explain: Command = {
   options: {
     key: { type: "string", describe: "The key of an info, such as node:7: how it reached every node" },
     node: { type: "string", describe: "With --key: how it reached this node, and why at that time" },
-    at: { type: "string", describe: "With --key: the version that was the newest at this time (default: the first)" },
+    at: { type: "string", describe: "With --key: the update that was the newest at this time (default: the first)" },
     connection: { type: "string", describe: "Two nodes, such as 3,7: why they are connected, or are not" },
     metric: {
       type: "string",

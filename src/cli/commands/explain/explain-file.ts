@@ -146,7 +146,7 @@ function checkArrival({ key, publisher, publishedAt, arrivals, missing }: Spread
   if (node === publisher)
     throw new UserError(`explain: node ${node} published ${key} itself, at ${exactTime(publishedAt)}`);
   const newerAt = missing.find((other) => other.node === node)?.newerAt ?? null;
-  const version = `the version of ${key} from ${exactTime(publishedAt)}`;
+  const version = `the update of ${key} from ${exactTime(publishedAt)}`;
   throw new UserError(
     newerAt === null
       ? `explain: node ${node} never had ${version}`

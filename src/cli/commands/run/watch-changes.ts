@@ -1,5 +1,6 @@
 import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
+import { wordingOf } from "../../../report/format.ts";
 import { formatTypical } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
@@ -33,7 +34,9 @@ export function formatRunChanges(
   const metrics = metricsNamed(watched).flatMap(({ name, label }) => {
     const [was, is] = [formatTypical(before, name), formatTypical(after, name)];
     const [a, b] = [exactValue(before, name), exactValue(after, name)];
-    return was === is ? [] : [[label, was, "→", is, a && b !== null ? formatRelative({ relative: b / a - 1 }) : ""]];
+    return was === is
+      ? []
+      : [[wordingOf({ name, label }), was, "→", is, a && b !== null ? formatRelative({ relative: b / a - 1 }) : ""]];
   });
   const [one, other] = [before, after].map(({ runs }) => runs.map(({ fingerprint }) => fingerprint).join());
   const lines = [

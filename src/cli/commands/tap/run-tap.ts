@@ -109,7 +109,7 @@ class WatchedPauses {
   get warning(): string {
     if (this.#longest === 0) return "";
     const seconds = (this.#longest / 1000).toFixed(1);
-    return `nothing was read for ${seconds} s: versions that were replaced meanwhile may be missing`;
+    return `nothing was read for ${seconds} s: updates that were replaced meanwhile may be missing`;
   }
 
   stop(): void {

@@ -37,7 +37,7 @@ export class TapRecorder {
     const delays = Float64Array.from(this.#delays).sort();
     if (delays.length === 0) return "";
     const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));
-    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "version" : "versions"}`;
+    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "update" : "updates"}`;
     return `\npropagation delay to this tap: median ${median}, p99 ${p99} (${versions}; includes clock offsets)\n`;
   }
 }

@@ -1,4 +1,4 @@
-import { formatMetric } from "../../../report/format.ts";
+import { formatMetric, wordingOf } from "../../../report/format.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { PointStatistics } from "./statistics.ts";
 
@@ -26,5 +26,5 @@ export function formatBound(points: readonly PointStatistics[], name: MetricName
   const all = points.flatMap((point) => (bound === null ? [] : meanAt(point, bound.name) || []));
   if (bound === null || all.length === 0) return null;
   const ends = [Math.min(...all), Math.max(...all)].map((value) => formatMetric(value, bound.unit));
-  return `${bound.label}: ${[...new Set(ends)].join(" to ")}`;
+  return `${wordingOf(bound)}: ${[...new Set(ends)].join(" to ")}`;
 }

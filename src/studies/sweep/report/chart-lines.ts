@@ -1,6 +1,7 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import type { ChartAxis, Curve, Interval, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { categoryLooks, colours, looksOf, maxLines } from "../../../report/charts/style.ts";
+import { wordingOf } from "../../../report/format.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -63,7 +64,7 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
       labels,
     };
   });
-  const title = againstTitle(metric.label, axisTitle(layout.along.axis));
+  const title = againstTitle(wordingOf(metric), axisTitle(layout.along.axis));
   const [missing] = drawn.flatMap(({ marks = [] }) => marks);
   return {
     file: name,
@@ -182,7 +183,7 @@ function valueAxis(
   const to = Math.max(...over.map(({ mean, interval }) => Math.min(interval?.[1] ?? mean, 1.5 * max)));
   const start = logarithmic || (unit === "share" && min >= 0.8) ? low : Math.min(0, min);
   const from = Math.min(start, options.atMost);
-  const shared = { title: label, quantity: unit, logarithmic };
+  const shared = { title: wordingOf({ name, label }), quantity: unit, logarithmic };
   if (!logarithmic) return { ...shared, from, to: unit === "share" ? to : to + 0.05 * (to - from) };
   const room = Math.exp(0.07 * Math.log(to / from));
   return { ...shared, from: from / room, to: to * room };
@@ -281,8 +282,8 @@ function boundCurves(all: readonly Placed[], bound: Metric, along: Axis): Curve[
       { x: x + half, y: Number.NaN },
     ]);
     return isNamed(along)
-      ? { label: bound.label, points: dashes, kind: "line", look: { colour: colours.guide }, width: 2 }
-      : { label: bound.label, points, kind: "line", look: { colour: look.colour, dash: [2, 4] }, width: 1.5 };
+      ? { label: wordingOf(bound), points: dashes, kind: "line", look: { colour: colours.guide }, width: 2 }
+      : { label: wordingOf(bound), points, kind: "line", look: { colour: look.colour, dash: [2, 4] }, width: 1.5 };
   });
   const [first] = curves;
   const isLikeFirst = ({ points }: Curve) =>

@@ -1,8 +1,9 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Interval, Picture } from "../../../report/charts/picture.ts";
 import { colours, looksOf } from "../../../report/charts/style.ts";
-import { countOf } from "../../../report/format.ts";
-import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { countOf, wordingOf } from "../../../report/format.ts";
+import { metricNamed } from "../../../report/run/record.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { againstTitle } from "./axis-words.ts";
 import { formatBound } from "./chart-bounds.ts";
@@ -47,7 +48,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
     };
   });
   const rest = { ...curveOf(others), kind: "dots" as const, look: { colour: "rgba(120, 120, 120, 0.6)" }, radius: 4 };
-  const [time, bytes] = [front.time, front.bytes].map((name) => metricByName.get(name)?.label ?? name);
+  const [time, bytes] = [front.time, front.bytes].map((name) => wordingOf(metricNamed(name)));
   const title = againstTitle(bytes ?? "", time ?? "");
   const missing = points.length - spots.length;
   const varied = sweep.axes.filter(({ levels }) => levels.length > 1);
@@ -155,7 +156,8 @@ function isBeyond({ from = 0, to = Number.POSITIVE_INFINITY }: ChartAxis, interv
 
 /** With room for labels. Wide intervals may leave the picture, which is there for the means. */
 function axisOver(name: MetricName, means: readonly number[], room = 1): ChartAxis {
-  const { label: title = name, unit: quantity = "count" } = metricByName.get(name) ?? {};
+  const metric = metricNamed(name);
+  const [title, quantity] = [wordingOf(metric), metric.unit];
   const [min, max] = [Math.min(...means), Math.max(...means)];
   if (isWide(means)) return { title, quantity, logarithmic: true, from: min / 1.3, to: max * (1 + 0.3 * room) };
   const reach = (max - min) / 6 || max / 6;

@@ -1,7 +1,7 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf, wordingOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
@@ -23,8 +23,8 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
   const columns = columnsFor(shown.length);
   const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
   const doubtful = points.filter((point) => caveatOf(point, [name]) !== "");
-  const y: ChartAxis = { title: metric.label, quantity: metric.unit, logarithmic: isWide(means) };
-  const title = `${metric.label} of random points`;
+  const y: ChartAxis = { title: wordingOf(metric), quantity: metric.unit, logarithmic: isWide(means) };
+  const title = `${wordingOf(metric)} of random points`;
   return {
     file: name,
     title,

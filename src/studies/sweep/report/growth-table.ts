@@ -1,7 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { wordingOf } from "../../../report/format.ts";
+import { metricNamed } from "../../../report/run/record.ts";
 import { alignedTable } from "../../../report/text-table.ts";
-import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
@@ -44,7 +46,7 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
     ]);
     return {
       metric,
-      title: `${metricByName.get(metric)?.label} (${metric})${by === "" ? "" : `, by ${by}`}`,
+      title: `${wordingOf(metricNamed(metric))} (${metric})${by === "" ? "" : `, by ${by}`}`,
       head: [paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
       rows:
         own.length === 0

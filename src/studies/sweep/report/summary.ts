@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { describeMetric } from "../../../report/format.ts";
+import { describeMetric, wordingOf } from "../../../report/format.ts";
+import { metricNamed } from "../../../report/run/record.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -36,7 +37,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...shownMetrics(sweep).flatMap((name) => [
-      `## ${assertDefined(metricByName.get(name)).label} (${code(name)})`,
+      `## ${wordingOf(metricNamed(name))} (${code(name)})`,
       sweepTable(analysis, name),
     ]),
     "## Reproduce",

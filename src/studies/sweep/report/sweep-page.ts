@@ -1,4 +1,4 @@
-import { countOf } from "../../../report/format.ts";
+import { countOf, wordingOf } from "../../../report/format.ts";
 import { commandBlock } from "../../../report/html/command-block.ts";
 import { convergenceBlock } from "../../../report/html/convergence-block.ts";
 import { html, type Markup } from "../../../report/html/markup.ts";
@@ -94,7 +94,7 @@ function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
   const more = points.length - rows.length;
   return html`<section><h2 id="points-title">Points</h2>${dataTable({
     titleId: "points-title",
-    columns: [{ name: "point" }, ...drawn.map(({ label }) => ({ name: label, isNumber: true }))],
+    columns: [{ name: "point" }, ...drawn.map((metric) => ({ name: wordingOf(metric), isNumber: true }))],
     rows,
   })}${more === 0 ? null : html`<p class="note">And ${countOf(more, "more point")} in sweep.csv.</p>`}</section>`;
 }
@@ -127,7 +127,12 @@ function sweepData(
       isTask: isEnvironment(axis),
       isNamed: axis.scale === "names",
     })),
-    metrics: metrics.map(({ name, label, unit, worse }) => ({ name, label, unit, isBetterLow: worse === "higher" })),
+    metrics: metrics.map(({ name, label, unit, worse }) => ({
+      name,
+      label: wordingOf({ name, label }),
+      unit,
+      isBetterLow: worse === "higher",
+    })),
     x: place(plane?.time, 0),
     y: place(plane?.bytes, 1),
     points: points.map((statistics) => {

@@ -82,7 +82,7 @@ function formatConfidence(share: number, runs: readonly MeasuredRun[]): string {
   if (least >= share || share === 1) return shown;
   const needed = versionsToShow(share);
   return tally.count < needed
-    ? `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} versions (--confirm)`
+    ? `${shown}: to show ${exactPercent(share)} takes ${formatCount(needed)} updates (--confirm)`
     : `${shown}: too near the limit to show ${exactPercent(share)}, so try a larger --confirm`;
 }
 

@@ -24,5 +24,5 @@ export function underWayIn(runs: readonly SweepRun[]): number | null {
 export function formatUnderWay(runs: readonly SweepRun[], usual: readonly SweepRun[]): string | null {
   const [share, before] = [underWayIn(runs), underWayIn(usual)];
   if (share === null || before === null || share <= before + underWayTolerance) return null;
-  return `${percentDown(share)} of the versions were under way at the end (now ${percentDown(before)}), which flatters times and bytes; try a longer duration, or an earlier measure.to`;
+  return `${percentDown(share)} of the updates were under way at the end (now ${percentDown(before)}), which flatters times and bytes; try a longer duration, or an earlier measure.to`;
 }
