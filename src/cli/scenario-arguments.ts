@@ -18,7 +18,7 @@ export const yesOption: Options = {
 };
 
 export function requireFiles(given: Arguments, command: string): readonly string[] {
-  const files = command === "run" || command === "validate" ? filesOrDefault(given) : given.list("files");
+  const files = filesOrDefault(given);
   if (files.length > 0) return files;
   throw new UserError(`${command}: expected at least one scenario file; "gossipsim list" shows the built-in ones`);
 }

@@ -111,7 +111,8 @@ export interface SettledMeasurement {
 export type ExpectedValue = {
   /** What a reader must know about the value, or why exactly there is none. */
   readonly note?: string;
-} /** `count`: with an expectation's `share`, the versions of which the value is the share that was in time. */ & (
+} & // With an expectation's `share`, the value is the share of `count` updates that arrived in time.
+(
   | { readonly value: number; readonly censored?: true; readonly count?: number }
   | { readonly value: null; readonly why: "ended" | "nothing" | "never" }
 );

@@ -164,7 +164,7 @@ function lateStart(run: Measurements, scenario: ReportedScenario) {
 }
 
 /** Nodes redial within seconds of noticing; one that is still cut off after this long has nobody to dial. */
-const patience = 20 * second;
+const redialTimeout = 20 * second;
 
 function strandedByFault(run: Measurements, scenario: ReportedScenario) {
   const fault = run.faults.findLast(({ impact }) => impact?.cutOff?.atEnd.length);
@@ -176,7 +176,7 @@ function strandedByFault(run: Measurements, scenario: ReportedScenario) {
   const since = run.endTime - (fault.to ?? fault.from);
   if (fault.to === null && scenario.cluster.overlay !== undefined)
     return `${what}, and \`cluster.overlay\` has no other path`;
-  if (fault.to === null && (since >= patience || run.nodesAtEnd?.withoutId))
+  if (fault.to === null && (since >= redialTimeout || run.nodesAtEnd?.withoutId))
     return `${what}, with no live address to dial; name more nodes in \`cluster.join\``;
   return `${what}, and the run ended ${formatDuration(since)} later; ${longerRun(run, scenario)}`;
 }

@@ -6,7 +6,7 @@ import { formatUnsteady } from "../../measure/steady.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
-/** `1,200 done (3 late), 40 under way, 5 missed; deadline 2 s`, over all seeds. Null where nothing was owed. */
+/** `955 of 1,000 done, 40 under way, 5 missed; deadline 2 s`, over all seeds. Null where nothing was owed. */
 export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null {
   const accounts = runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []);
   const [late = 0, outranked = 0, excused = 0] = (["late", "outranked", "excused"] as const).map((name) =>

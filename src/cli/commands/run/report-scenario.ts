@@ -5,7 +5,7 @@ import { seriesTable } from "../../../report/run/series-table.ts";
 import { summaryMarkdown } from "../../../report/run/summary.ts";
 import { terminalSummary } from "../../../report/run/terminal.ts";
 import { visibleText } from "../../../report/safe-text.ts";
-import { hanging } from "../../../report/text-layout.ts";
+import { aligned } from "../../../report/text-layout.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { recordingFile, statusFile } from "../../../runner/files/report-parts.ts";
@@ -86,8 +86,8 @@ function summaryOf(report: Report, { folder, html, width, verbose }: ReportOptio
 }
 
 /** Puts it first among the summary's rows, since every result depends on it. */
-function withReading(summary: string, { overlayReading, width, verbose }: ReportOptions): string {
+function withReading(summary: string, { overlayReading, width }: ReportOptions): string {
   if (overlayReading === null) return summary;
-  const lines = hanging("  read".padEnd(verbose ? 20 : 18), overlayReading, width);
+  const lines = aligned([["read", overlayReading]], width);
   return summary.replace(/^(?= {2}\S)/m, () => `${lines.join("\n")}\n`);
 }

@@ -163,7 +163,7 @@ function usualMetrics(kinds: readonly Scenario[]): MetricName[] {
 /** The scenario of one point for each combination of protocol, policy and overlay. */
 function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"]): Scenario[] {
   const isOfKind = (setting: string) =>
-    /^(?:protocol(?:\.(?:preset|module|policy|release))?|cluster\.overlay(?:\.kind|\.file)?)=/.test(setting);
+    /^(?:protocol(?:\.(?:preset|module|program|policy|release))?|cluster\.overlay(?:\.kind|\.file)?)=/.test(setting);
   const firsts = new Map<string, number>();
   for (const point of sweep.points.keys()) {
     const kind = settingsAt(point).filter(isOfKind).join();
