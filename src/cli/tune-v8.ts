@@ -29,6 +29,8 @@ async function setOptions(): Promise<void> {
   // While nodes join, messages queue up and live long. V8 would conclude that they always do, and allocate them in the
   // old generation for the rest of the run, which costs dskit a fifth of its time.
   setFlagsFromString("--no-allocation-site-pretenuring");
+  // A protocol with timers, TCP and UDP has six classes of events. By default V8 gives up on inline caches after four.
+  setFlagsFromString("--max-valid-polymorphic-map-count=8");
   if (!process.versions.node.startsWith("20.")) return;
   setFlagsFromString(`--interrupt-budget=${initialBudget}`);
   setTimeout(() => setFlagsFromString(`--interrupt-budget=${laterBudget}`), shortRun).unref();

@@ -35,10 +35,9 @@ export interface HostedConnection {
 export interface Socket {
   readonly connection: HostedConnection;
   readonly side: Side;
+  /** The next in its host's list; for the host's use. */
+  olderSocket: Socket | null;
 }
-
-/** Shared by all hosts without any: a short list is replaced, not changed. */
-const noSockets: Socket[] = [];
 
 /**
  * A host as the network sees it: one queue in each direction, shared by all its connections. It is down until it
@@ -60,8 +59,8 @@ export class Endpoint implements AttachedHost {
   /** Whether its keepalive is satisfied by the bytes of a large message that has not fully arrived. */
   watchesProgress = false;
   readonly #connect: (from: Endpoint, to: Endpoint) => HostedConnection;
-  /** One for each live connection: mostly so few that an index would be slower. */
-  #sockets = noSockets;
+  /** A list with one socket for each live connection: mostly so few that an index would be slower. */
+  #newestSocket: Socket | null = null;
   /** What waits for the process to resume, in order. */
   #waiting: (() => void)[] | null = null;
 
@@ -84,41 +83,57 @@ export class Endpoint implements AttachedHost {
 
   /** Opens a stream over the shared connection that this host has dialled to `target`, or over a new one. */
   dial(target: Endpoint, handler: StreamHandler): StreamEnd {
-    const socket = this.#sockets.find(
-      ({ connection }) => connection.dialer === this && connection.target === target && connection.isShared,
-    );
-    const connection = socket?.connection ?? this.#connect(this, target);
-    return connection.open(handler);
+    for (let socket = this.#newestSocket; socket !== null; socket = socket.olderSocket) {
+      const { connection } = socket;
+      if (connection.isShared && connection.dialer === this && connection.target === target)
+        return connection.open(handler);
+    }
+    return this.#connect(this, target).open(handler);
   }
 
   connections(): HostedConnection[] {
-    return this.#sockets.map(({ connection }) => connection);
+    return this.#sockets().map(({ connection }) => connection);
+  }
+
+  /** From the oldest on. */
+  #sockets(): Socket[] {
+    const sockets: Socket[] = [];
+    for (let socket = this.#newestSocket; socket !== null; socket = socket.olderSocket) sockets.push(socket);
+    return sockets.reverse();
   }
 
   addSocket(socket: Socket): void {
     const { connection } = socket;
     // A connection of a host to itself has both its sides here, and counts once.
-    const isLoopback = connection.dialer === connection.target;
-    const place = isLoopback ? this.#sockets.findIndex((other) => other.connection === connection) : -1;
-    if (place >= 0) this.#sockets[place] = socket;
-    // An array that grows in place reserves 17 elements at once, which only a host that everybody dials needs.
-    // `toSpliced` copies faster than `concat`, which calls into V8's runtime.
-    else if (this.#sockets.length < 17) this.#sockets = this.#sockets.toSpliced(this.#sockets.length, 0, socket);
-    else this.#sockets.push(socket);
+    if (connection.dialer === connection.target && this.#replaceSocket(connection, socket)) return;
+    socket.olderSocket = this.#newestSocket;
+    this.#newestSocket = socket;
   }
 
   removeSocket(connection: HostedConnection): void {
-    let place = this.#sockets.length - 1;
-    while (place >= 0 && this.#sockets[place]?.connection !== connection) place--;
-    if (place >= 0) this.#sockets = this.#sockets.toSpliced(place, 1);
+    this.#replaceSocket(connection, null);
+  }
+
+  /** Returns whether the connection had a socket here. */
+  #replaceSocket(connection: HostedConnection, replacement: Socket | null): boolean {
+    let newer: Socket | null = null;
+    let socket = this.#newestSocket;
+    for (; socket !== null && socket.connection !== connection; socket = socket.olderSocket) newer = socket;
+    if (socket === null) return false;
+    const older = socket.olderSocket;
+    socket.olderSocket = null;
+    if (replacement !== null) replacement.olderSocket = older;
+    if (newer === null) this.#newestSocket = replacement ?? older;
+    else newer.olderSocket = replacement ?? older;
+    return true;
   }
 
   /** The process dies: its sockets close, and the other sides learn of it unless the network drops the packets. */
   crash(): void {
     this.accept = null;
     this.receiver = null;
-    const sockets = this.#sockets;
-    this.#sockets = noSockets;
+    const sockets = this.#sockets();
+    this.#newestSocket = null;
     for (const { connection, side } of sockets) {
       connection.fail(side, "crashed");
       connection.reset(side);
@@ -128,7 +143,7 @@ export class Endpoint implements AttachedHost {
 
   /** The process shuts down: it ends its streams before its sockets close. */
   close(): void {
-    for (const { connection, side } of this.#sockets) connection.endStreams(side);
+    for (const { connection, side } of this.#sockets()) connection.endStreams(side);
     this.crash();
   }
 
@@ -151,6 +166,6 @@ export class Endpoint implements AttachedHost {
   }
 
   settle(): void {
-    for (const { connection } of this.#sockets) connection.settle();
+    for (const { connection } of this.#sockets()) connection.settle();
   }
 }

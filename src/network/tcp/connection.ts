@@ -33,7 +33,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     this.#forward.reverse = this.#reverse;
     this.#reverse.reverse = this.#forward;
     dialer.addSocket(this.#forward);
-    this.#connectTimer = this.limitDial(network, () => this.#connectTimedOut());
+    this.#connectTimer = this.limitDial(network, this.#connectTimedOut.bind(this));
     this.#shakeHands(0);
   }
 
@@ -66,9 +66,13 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   open(handler: StreamHandler): StreamEnd {
     const stream = new Stream(this);
     stream.ends[0].handler = handler;
-    this.#streams = this.#streams.toSpliced(this.#streams.length, 0, stream);
-    if (this.#isUp) this.#network.scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
+    this.#streams = this.#streams.length === 0 ? [stream] : this.#streams.toSpliced(this.#streams.length, 0, stream);
+    if (this.#isUp) this.#announce(stream.ends[0]);
     return stream.ends[0];
+  }
+
+  #announce(end: StreamEnd): void {
+    this.#network.scheduler.schedule(0, end.announceOpen.bind(end), this.dialer.id);
   }
 
   endStreams(side: Side): void {
@@ -81,12 +85,12 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   sendEnd({ side, peer }: StreamEnd, reason: string | null): void {
-    this.transmit(side, this.#network.overhead.endStream, () => peer.end(reason));
+    this.transmit(side, this.#network.overhead.endStream, peer.end.bind(peer, reason));
   }
 
   streamEnded(stream: Stream): void {
     const place = this.#streams.indexOf(stream);
-    if (place >= 0) this.#streams = this.#streams.toSpliced(place, 1);
+    if (place >= 0) this.#streams = this.#streams.length === 1 ? [] : this.#streams.toSpliced(place, 1);
     if (!this.dialer.reusesConnections) for (const side of [0, 1] as const) this.fail(side, "closed");
   }
 
@@ -111,23 +115,24 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   #shakeHands(step: number): void {
     const { overhead, scheduler } = this.#network;
     const roundTrip = overhead.handshake[step];
-    if (roundTrip === undefined) {
-      scheduler.schedule(0, () => this.#comeUp(), this.dialer.id);
-      return;
+    if (roundTrip === undefined) scheduler.schedule(0, this.#comeUp.bind(this), this.dialer.id);
+    else this.transmit(0, roundTrip.there, this.#answerHandshake.bind(this, step, roundTrip.back));
+  }
+
+  #answerHandshake(step: number, answer: PacketCost): void {
+    if (step === 0 && !this.#answerSyn()) return;
+    // The listening process has the connection once the client's answer is there.
+    if (step === 1) this.#reverse.establishedAt = this.#network.scheduler.now;
+    this.transmit(1, answer, this.#continueHandshake.bind(this, step));
+  }
+
+  #continueHandshake(step: number): void {
+    // The third part of TCP's own handshake leaves at once (RFC 9293 3.5); the preface follows it.
+    if (step === 0) {
+      this.#forward.establishedAt = this.#network.scheduler.now;
+      this.#reverse.acknowledge();
     }
-    this.transmit(0, roundTrip.there, () => {
-      if (step === 0 && !this.#answerSyn()) return;
-      // The listening process has the connection once the client's answer is there.
-      if (step === 1) this.#reverse.establishedAt = this.#network.scheduler.now;
-      this.transmit(1, roundTrip.back, () => {
-        // The third part of TCP's own handshake leaves at once (RFC 9293 3.5); the preface follows it.
-        if (step === 0) {
-          this.#forward.establishedAt = this.#network.scheduler.now;
-          this.#reverse.acknowledge();
-        }
-        this.#shakeHands(step + 1);
-      });
-    });
+    this.#shakeHands(step + 1);
   }
 
   protected isListening(): boolean {
@@ -148,14 +153,14 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   #comeUp(): void {
-    const { scheduler, overhead } = this.#network;
+    const { overhead } = this.#network;
     // Without a handshake there was no SYN for the other side to answer.
     if (overhead.handshake.length === 0 && !this.#answerSyn()) return;
     this.#isUp = true;
     this.#connectTimer?.cancel();
     this.#connectTimer = null;
     this.keepAlive();
-    for (const stream of this.#streams) scheduler.schedule(0, () => stream.ends[0].announceOpen(), this.dialer.id);
+    for (const stream of this.#streams) this.#announce(stream.ends[0]);
   }
 
   #connectTimedOut(): void {
@@ -179,11 +184,9 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
       return;
     }
     if (!this.#forward.isAlive) return;
-    this.#sendHeartbeat(0, this.#answerHeartbeat);
+    this.#sendHeartbeat(0, this.#sendHeartbeat.bind(this, 1, null));
     this.#beatLater();
   }
-
-  readonly #answerHeartbeat = () => this.#sendHeartbeat(1, null);
 
   #sendHeartbeat(side: Side, onArrival: (() => void) | null): void {
     const carrier = this.from(side);

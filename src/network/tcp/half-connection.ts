@@ -57,6 +57,7 @@ export class HalfConnection implements StreamCarrier, Socket, LossyLink, Blocked
   readonly senderId: number;
   /** The other direction. */
   reverse!: HalfConnection;
+  olderSocket: Socket | null = null;
   isAlive = true;
   /** When the connection came to be for the sender. */
   establishedAt: Time;

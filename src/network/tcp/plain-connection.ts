@@ -47,7 +47,7 @@ export class PlainConnection extends Connection {
     super.streamEnded(stream);
     const first = this.#firstClosed;
     if (first === null || this.#areBothClosed || !this.from(other(first)).isAlive) this.#forget();
-    else this.transmit(other(first), this.#network.overhead.endStream, () => this.#forget());
+    else this.transmit(other(first), this.#network.overhead.endStream, this.#forget.bind(this));
   }
 
   override fail(side: Side, reason: string): void {

@@ -26,6 +26,8 @@ export class MemberList {
   // By id:
   readonly #standings: Uint8Array;
   readonly #incarnations: Uint32Array;
+  /** A bit for each id, set if it is listed. In a mass join these stay in the cache, and the incarnations do not. */
+  readonly #listed: Int32Array;
   readonly #goneSince = new Map<number, Time>();
   readonly #purged = new Set<number>();
 
@@ -36,6 +38,7 @@ export class MemberList {
     this.#keepsDead = options.gossipToTheDeadTime;
     this.#order = new Uint32Array(host.nodes);
     this.#standings = new Uint8Array(host.nodes + 1);
+    this.#listed = new Int32Array((host.nodes >> 5) + 1);
     this.#incarnations = new Uint32Array(host.nodes + 1);
   }
 
@@ -50,6 +53,12 @@ export class MemberList {
   /** 0 for one that is unknown. */
   incarnationOf(id: number): number {
     return this.#incarnations[id]!;
+  }
+
+  /** Whether it lists the member with this incarnation or a later one. The first is 1. */
+  knows(id: number, incarnation: number): boolean {
+    if ((this.#listed[id >> 5]! & (1 << id)) === 0) return false;
+    return incarnation === 1 || incarnation <= this.#incarnations[id]!;
   }
 
   isLiving(id: number): boolean {
@@ -131,6 +140,7 @@ export class MemberList {
   /** A newcomer takes a random place, so that not all nodes probe it at the same time. */
   #insert(id: number): void {
     if (this.everListed === this.length || !this.#purged.delete(id)) this.everListed++;
+    this.#listed[id >> 5]! |= 1 << id;
     const place = this.#below(this.length);
     this.#order[this.length++] = this.#order[place]!;
     this.#order[place] = id;
@@ -148,6 +158,7 @@ export class MemberList {
 
   #forget(id: number): void {
     this.#purged.add(id);
+    this.#listed[id >> 5]! &= ~(1 << id);
     this.#standings[id] = standing.unknown;
     this.#incarnations[id] = 0;
     this.#goneSince.delete(id);

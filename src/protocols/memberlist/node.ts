@@ -92,12 +92,7 @@ export class MemberlistNode implements Node<MemberlistMessage> {
 
   /** A connection carries one request. */
   accept(stream: Stream<MemberlistMessage>): StreamListener<MemberlistMessage> {
-    return {
-      receive: (message) => {
-        this.#serve(stream, message);
-        stream.close();
-      },
-    };
+    return { receive: this.#serve.bind(this, stream) };
   }
 
   leave(): void {
@@ -135,5 +130,6 @@ export class MemberlistNode implements Node<MemberlistMessage> {
       const ack = this.context.codec.ack(message.sequence, null);
       stream.send(ack, this.context.envelopes.tcpProbe(ack));
     }
+    stream.close();
   }
 }

@@ -1,3 +1,4 @@
+import type { Time } from "../../kernel/time.ts";
 import type { Cancellable, Size, Stream, StreamListener } from "../protocol.ts";
 import type { Blocked } from "./blocked.ts";
 import type { MemberContext } from "./context.ts";
@@ -17,6 +18,7 @@ export class TcpPackets {
   readonly #context: MemberContext;
   readonly #framing: number;
   #writers = 0;
+  #deadline: DialDeadline | null = null;
   readonly #waiting: { readonly write: PacketWrite; readonly timer: Cancellable }[] = [];
 
   constructor(context: MemberContext) {
@@ -31,12 +33,18 @@ export class TcpPackets {
     const write = new PacketWrite(to, packet, size);
     if (this.#writers < options.maxConcurrentWrites) {
       this.#writers++;
-      write.start(this.#context, this.#takeNext);
+      this.#start(write, this.#takeNext);
       return null;
     }
-    if (options.maxConcurrentWrites === 0) write.start(this.#context, resumeSender);
+    if (options.maxConcurrentWrites === 0) this.#start(write, resumeSender);
     else this.#waiting.push({ write, timer: host.after(options.acquireWriterTimeout, this.#dropOldest) });
     return write;
+  }
+
+  #start(write: PacketWrite, done: (write: Blocked) => void): void {
+    const { host } = this.#context;
+    if (!this.#deadline?.isFor(host.now())) this.#deadline = new DialDeadline(this.#context);
+    write.start(host, this.#deadline, done);
   }
 
   readonly #takeNext = (): void => {
@@ -46,7 +54,7 @@ export class TcpPackets {
       return;
     }
     next.timer.cancel();
-    next.write.start(this.#context, this.#takeNext);
+    this.#start(next.write, this.#takeNext);
     next.write.resume?.();
   };
 
@@ -61,6 +69,39 @@ function resumeSender(write: Blocked): void {
   write.resume?.();
 }
 
+/** One timer for the dials that begin at the same moment, as those of a gossip round do. */
+class DialDeadline {
+  readonly #since: Time;
+  readonly #timer: Cancellable;
+  /** Null once none is dialling, so that it keeps no connection from the garbage collector. */
+  #writes: PacketWrite[] | null = [];
+  #dialling = 0;
+
+  constructor({ host, options }: MemberContext) {
+    this.#since = host.now();
+    this.#timer = host.after(options.packetDialTimeout, () => {
+      const writes = this.#writes ?? [];
+      this.#writes = null;
+      for (const write of writes) write.closed();
+    });
+  }
+
+  isFor(now: Time): boolean {
+    return this.#writes !== null && now === this.#since;
+  }
+
+  add(write: PacketWrite): void {
+    this.#writes?.push(write);
+    this.#dialling++;
+  }
+
+  dialEnded(): void {
+    if (--this.#dialling > 0) return;
+    this.#timer.cancel();
+    this.#writes = null;
+  }
+}
+
 /** Dials, writes one packet, and closes. */
 class PacketWrite implements Blocked, StreamListener<MemberlistMessage> {
   resume: (() => void) | null = null;
@@ -69,7 +110,7 @@ class PacketWrite implements Blocked, StreamListener<MemberlistMessage> {
   readonly #size: Size;
   // Null until it starts:
   #stream: Stream<MemberlistMessage> | null = null;
-  #timer: Cancellable | null = null;
+  #deadline: DialDeadline | null = null;
   #done: ((write: Blocked) => void) | null = null;
 
   constructor(to: number, packet: MemberlistPacket, size: Size) {
@@ -78,9 +119,10 @@ class PacketWrite implements Blocked, StreamListener<MemberlistMessage> {
     this.#size = size;
   }
 
-  start({ host, options }: MemberContext, done: (write: Blocked) => void): void {
+  start(host: MemberContext["host"], deadline: DialDeadline, done: (write: Blocked) => void): void {
     this.#done = done;
-    this.#timer = host.after(options.packetDialTimeout, () => this.closed());
+    this.#deadline = deadline;
+    deadline.add(this);
     this.#stream = host.connect(this.#to, this);
   }
 
@@ -93,7 +135,9 @@ class PacketWrite implements Blocked, StreamListener<MemberlistMessage> {
   receive(): void {}
 
   closed(): void {
-    this.#timer?.cancel();
+    if (this.#deadline === null) return;
+    this.#deadline.dialEnded();
+    this.#deadline = null;
     this.#stream?.abort();
     this.#done?.(this);
   }

@@ -105,11 +105,16 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
       const { newest } = tier;
       const each = tier.length + compound.perMessage;
       let count = 0;
-      for (; each <= left && tier.newest !== none; left -= each, count++) {
-        packet.push(this.#messages[tier.newest]!);
-        this.#unlink(tier.newest, tier);
+      let entry = newest;
+      for (; each <= left && entry !== none; left -= each, count++) {
+        packet.push(this.#messages[entry]!);
+        if (tier.recent === entry) tier.recent = none;
+        entry = this.#olderThan(entry);
       }
-      if (count > 0) batches.push({ tier, newest, count });
+      if (count === 0) continue;
+      this.#link(tier, none, entry);
+      this.size -= count;
+      batches.push({ tier, newest, count });
       if (tier.newest === none) this.#tiers.splice(place--, 1);
     }
     for (const batch of batches) this.#requeue(batch, limit);
@@ -196,7 +201,6 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     this.#release(entry);
   }
 
-  /** The entry keeps its own link to the next older one. */
   #unlink(entry: number, tier: Tier): void {
     this.#link(tier, this.#records[entry * stride + newerAt]!, this.#olderThan(entry));
     if (tier.recent === entry) tier.recent = none;
@@ -215,7 +219,10 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     const found = place < this.#tiers.length ? this.#tiers[place]! : null;
     if (found?.transmits === transmits && found.length === length) return found;
     const tier = { transmits, length, newest: none, oldest: none, recent: none };
-    this.#tiers.splice(place, 0, tier);
+    // `splice` would allocate its result, and is not inlined.
+    const tiers = this.#tiers;
+    for (let at = tiers.push(tier) - 1; at > place; at--) tiers[at] = tiers[at - 1]!;
+    tiers[place] = tier;
     return tier;
   }
 

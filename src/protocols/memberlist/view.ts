@@ -28,9 +28,12 @@ export class MemberView {
   }
 
   alive(news: MemberNews): void {
+    if (!this.#context.members.knows(news.subject, news.incarnation)) this.#takeAlive(news);
+  }
+
+  #takeAlive(news: MemberNews): void {
     const { host, members } = this.#context;
     const { subject, incarnation } = news;
-    if (incarnation <= members.incarnationOf(subject)) return;
     if (subject === host.id) {
       this.#refute(incarnation);
       return;
@@ -92,7 +95,7 @@ export class MemberView {
       const incarnation = table[at + 2]!;
       if (state === standing.left) this.dead(codec.accusation("dead", id, incarnation, id));
       else if (state !== standing.alive) this.accuse(id, incarnation);
-      else if (incarnation > members.incarnationOf(id)) this.alive(codec.alive(id, incarnation));
+      else if (!members.knows(id, incarnation)) this.#takeAlive(codec.alive(id, incarnation));
     }
   }
 

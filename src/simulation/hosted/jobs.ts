@@ -66,3 +66,10 @@ export class TransferJob implements Job {
     }
   }
 }
+
+/** A run never yields, so what follows an `await` would happen after it. */
+export function refusePromise(result: unknown): void {
+  if (result === undefined || typeof Object(result).then !== "function") return;
+  Promise.resolve(result).catch(() => {});
+  throw new TypeError("a function of the protocol is async, and would resume only after the run; use host.after");
+}

@@ -3,7 +3,6 @@ import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
-import type { StreamEnd } from "../../network/tcp/stream.ts";
 import { maxDatagramBytes } from "../../network/udp/headers.ts";
 import type { Cancellable, Item, Node, PeerState, Size, Stream, StreamListener } from "../../protocols/protocol.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -13,10 +12,10 @@ import type { TracedNode } from "../traced.ts";
 import type { Publication } from "../workload/publishers.ts";
 import type { HostedCode } from "./code.ts";
 import { HeldItem, type ItemMaker, type ItemRecord, PublishedItem } from "./items.ts";
-import { type Channel, TransferJob } from "./jobs.ts";
+import { type Channel, refusePromise, TransferJob } from "./jobs.ts";
 import { HostedMessage } from "./message.ts";
 import { type SizeReader, undeclared } from "./size.ts";
-import { checkListener, HostedStream, type StreamProcess } from "./stream.ts";
+import { checkListener, StreamChannel, type StreamProcess } from "./stream-channel.ts";
 import type { TimerPool } from "./timers.ts";
 
 /** What the processes of a run share. */
@@ -90,11 +89,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
   #openSockets(): void {
     this.endpoint.receiver = this;
-    this.endpoint.listen(this.#accept.bind(this));
-  }
-
-  #accept(end: StreamEnd): HostedStream {
-    return HostedStream.accepted(this, end, (stream) => (this.#node?.accept ? this.#node.accept(stream) : null));
+    this.endpoint.listen((end) => StreamChannel.accept(this, end));
   }
 
   start(): void {
@@ -135,7 +130,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     try {
       refusePromise(code());
     } catch (error) {
-      throw this.#failure(error);
+      throw this.failure(error);
     }
   }
 
@@ -145,7 +140,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     else this.call(code);
   }
 
-  #failure(error: unknown): unknown {
+  failure(error: unknown): unknown {
     const run = this.#run;
     return run.isObserved ? error : run.code.failure(error, { node: this.id, time: this.scheduler.now });
   }
@@ -181,7 +176,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     try {
       refusePromise(this.#node?.receive?.(nodeId, payload));
     } catch (error) {
-      throw this.#failure(error);
+      throw this.failure(error);
     }
   }
 
@@ -250,7 +245,7 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
     const run = this.#run;
     checkListener("connect", listener);
     run.isObserved = true;
-    const stream = HostedStream.dialled(this, assertDefined(run.endpoints[to - 1]), listener);
+    const stream = StreamChannel.dial(this, assertDefined(run.endpoints[to - 1]), listener);
     run.isObserved = false;
     return stream;
   }
@@ -307,11 +302,4 @@ export class HostedProcess extends Process implements SystemHost, StreamProcess,
 
 function shown(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
-}
-
-/** A run never yields, so what follows an `await` would happen after it. */
-function refusePromise(result: unknown): void {
-  if (result === undefined || typeof Object(result).then !== "function") return;
-  Promise.resolve(result).catch(() => {});
-  throw new TypeError("a function of the protocol is async, and would resume only after the run; use host.after");
 }

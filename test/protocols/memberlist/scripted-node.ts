@@ -71,5 +71,6 @@ export function ringEntry(ring: string, slot: number, bytes: number, version = 1
     bytes: new Uint8Array(1 + bytes),
     slot,
     ring,
+    seenBy: new Uint32Array(2),
   } as const;
 }

@@ -45,6 +45,7 @@ export class RingStore implements Delegate {
       bytes: noise(version, 1 + item.bytes),
       slot,
       ring,
+      seenBy: new Uint32Array(this.#context.host.nodes + 1),
     } as const;
     this.#hold(entry);
     if (this.#context.envelopes.hasRoomFor(entry)) this.#queues.put("first", 2 * slot, entry);
@@ -80,9 +81,12 @@ export class RingStore implements Delegate {
 
   /** False unless the entry is news. */
   #accept(entry: RingEntry, from: number): boolean {
+    const { host } = this.#context;
+    if (entry.seenBy[host.id] === host.life) return false;
+    entry.seenBy[host.id] = host.life;
     const held = this.#held[entry.slot];
     if (held === entry || (held && held.clock > entry.clock)) return false;
-    this.#context.host.deliver(entry.item, from);
+    host.deliver(entry.item, from);
     this.#hold(entry);
     return true;
   }

@@ -42,6 +42,8 @@ export interface RingEntry extends UserMessage {
   readonly ring: string;
   /** The number of its key. */
   readonly slot: number;
+  /** By node id: the last of its lives that has seen this entry. Most copies are duplicates, and this is in the cache. */
+  readonly seenBy: Uint32Array;
 }
 
 export type PacketPart = ProbeMessage | MemberNews | UserMessage;
