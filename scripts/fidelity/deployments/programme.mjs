@@ -70,17 +70,15 @@ export function simulateDeployment(simulator, recording, seed) {
  * @typedef {{ changes: object, steady: Span, updates: Span, afterEvents: Span, faultAt: number, survivors: number }} Plan
  */
 
-/** @type {(recording: Recording, imported: { cluster: { nodes?: number }, workload: object[] }) => Plan} */
+/** @type {(recording: Recording, imported: { cluster: { nodes?: number, start: object }, workload: object[] }) => Plan} */
 function dskitPlan({ nodes, ring, off }, { cluster, workload }) {
+  // A configuration cannot say that some nodes are in no ring, nor when they start.
+  const hasOthers = cluster.nodes === ring && ring < nodes;
   const changes = {
     duration: off > 0 ? "300 s" : "150 s",
     faults: off > 0 ? [{ at: "150 s", powerOff: ids(nodes - off + 1, nodes) }] : [],
-    // A configuration cannot say that some nodes are in no ring.
-    ...(cluster.nodes === ring &&
-      ring < nodes && {
-        cluster: { ...cluster, nodes },
-        workload: workload.map((item) => ({ ...item, from: ids(1, ring) })),
-      }),
+    cluster: { ...cluster, ...(hasOthers && { nodes }), start: { ...cluster.start, within: "15 s" } },
+    workload: hasOthers ? workload.map((item) => ({ ...item, from: ids(1, ring) })) : workload,
   };
   return {
     changes,

@@ -27,3 +27,13 @@ export function afterSend(blocked: Blocked | null, next: () => void): void {
   if (blocked === null) next();
   else blocked.resume = next;
 }
+
+/** Does `next` when the send returns, before the caller resumes. */
+export function followedBy(blocked: Blocked, next: () => void): Blocked {
+  const whole: Blocked = { resume: null };
+  blocked.resume = () => {
+    next();
+    whole.resume?.();
+  };
+  return whole;
+}

@@ -1,6 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
 import type { Cancellable } from "../protocol.ts";
-import { type Blocked, inTurn } from "./blocked.ts";
+import { type Blocked, followedBy, inTurn } from "./blocked.ts";
 import type { MemberContext } from "./context.ts";
 import type { Disseminator } from "./disseminator.ts";
 import { tickAfter } from "./scaling.ts";
@@ -64,19 +64,32 @@ export class Prober {
   }
 
   nack({ sequence }: ProbeMessage): void {
-    if (this.#probe?.ping.sequence === sequence) this.#probe.nacks++;
+    const probe = this.#probe;
+    if (probe?.ping.sequence !== sequence) return;
+    if (!probe.isBlocked || this.#context.host.now() <= probe.deadline) probe.nacks++;
   }
 
   /** Pings for another node. The nack tells that node that its own network works. */
   help(requester: number, { target, sequence }: ProbeMessage): Blocked | null {
     const { codec, host, options } = this.#context;
     const own = ++this.#sequence;
-    const timer = this.#context.host.after(options.probeTimeout, () => {
+    const began = host.now();
+    let sent: Time | null = began;
+    const nack = () => this.#disseminator.sendProbe(requester, codec.nack(sequence));
+    // The wait for the ack starts now, but the wait before the nack only when the ping's send returns.
+    const timer = host.after(options.probeTimeout, () => {
       this.#relays.delete(own);
-      this.#disseminator.sendProbe(requester, codec.nack(sequence));
+      if (sent === began) nack();
+      else if (sent !== null) host.after(sent - began, nack);
     });
     this.#relays.set(own, { requester, sequence, timer });
-    return this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
+    const blocked = this.#disseminator.sendProbe(target, codec.ping(host.id, target, own));
+    if (blocked === null) return null;
+    sent = null;
+    return followedBy(blocked, () => {
+      sent = host.now();
+      if (!this.#relays.has(own)) host.after(options.probeTimeout, nack);
+    });
   }
 
   /** Waits for the next tick. If ticks fell during a probe, one of them runs right after it. */

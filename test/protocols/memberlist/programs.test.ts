@@ -25,6 +25,17 @@ describe("dskit", () => {
     expect(seen).toEqual(["550: 30 alive"]);
   });
 
+  test.each([
+    [2000, 3000],
+    [500, 1500],
+  ])("the %i ms before a nack start when a blocked ping has left", (timeout, expected) => {
+    const options = { ...quiet, maxConcurrentWrites: 0, probeTimeout: timeout * ms, packetDialTimeout: 1000 * ms };
+    const { codec, hear, until, dials } = scripted(5, { ...dskit, ...options });
+    hear(2, codec.indirectPing(2, 3, 7));
+    until(9000);
+    expect(dials.map((dial) => `${dial.ms}: ${dial.to}`)).toEqual(["0: 3", `${expected}: 2`]);
+  });
+
   test("without a pool of writers, each dial blocks the round", () => {
     const { node, until, dials } = scripted(20, { ...dskit, maxConcurrentWrites: 0 });
     node.publish(item("a", 100));
