@@ -10,7 +10,7 @@ const slabLength = 2048;
  *
  * A record is never freed or given out again: the garbage collector takes a slab when all its owners are gone.
  */
-export class Slabs<Cells extends Float64Array | Int32Array> {
+export class Slabs<Cells extends Float64Array | Int32Array | Uint8Array> {
   /** Holds the record that was taken last. */
   current: Cells;
   readonly #type: new (

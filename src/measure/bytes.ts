@@ -56,6 +56,10 @@ export function bytesProbe(options: {
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
   const wire = noWireBytes();
   const moments: { time: Time; total: number; wire: number }[] = [];
+  let lastMoment: Time = -1;
+  const addLate = (time: Time, bytes: number) => {
+    for (const moment of moments) if (time <= moment.time) moment.wire += bytes;
+  };
   const received = new NodeSums(nodes);
   const links = new LinkBytes(nodes);
   const sites = Int32Array.from(places, ({ site }) => site);
@@ -126,7 +130,7 @@ export function bytesProbe(options: {
       else if (component === "handshake") wire.handshake += bytes;
       else wire[component] += bytes;
       addWire(time, node, to, bytes);
-      for (const moment of moments) if (time <= moment.time) moment.wire += bytes;
+      if (time <= lastMoment) addLate(time, bytes);
     },
     ended(time) {
       const length = Math.max(0, Math.min(time, end) - start);
@@ -139,6 +143,7 @@ export function bytesProbe(options: {
     soFar(now) {
       const moment = { time: now, total: total(), wire: wireTotal() - backlog.waitingAt(now - start).wire };
       moments.push(moment);
+      lastMoment = Math.max(lastMoment, now);
       return moment;
     },
     between(from, to) {

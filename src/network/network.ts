@@ -102,7 +102,12 @@ export class Network extends Fabric implements Transport {
   /** The limited links that a packet from host to host would pass now. */
   limitsBetween(from: number, to: number): readonly RateLimit[] {
     const { links, rules } = this;
-    if (from === to || !(this.#hasHostLimits || links?.hasLimits || rules.limiting.length > 0)) return noLimits;
+    const hasLimits = this.#hasHostLimits || links?.hasLimits || rules.limiting.length > 0;
+    return hasLimits && from !== to ? this.#findLimits(from, to) : noLimits;
+  }
+
+  #findLimits(from: number, to: number): RateLimit[] {
+    const { links, rules } = this;
     const sender = assertDefined(this.#endpoints[from - 1]);
     const receiver = assertDefined(this.#endpoints[to - 1]);
     const limits = links?.hasLimits ? links.limitsBetween(sender.site, receiver.site).slice() : [];

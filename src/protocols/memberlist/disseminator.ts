@@ -61,8 +61,8 @@ export class Disseminator {
   }
 
   send(to: number, parts: readonly PacketPart[], hasChecksum: boolean): Blocked | null {
-    const mayHaveLong = this.#context.envelopes.room > compound.maxLength;
-    const isOnePacket = parts.length <= compound.maxMessages && (!mayHaveLong || parts.every(fitsCompound));
+    let isOnePacket = parts.length <= compound.maxMessages;
+    if (this.#context.envelopes.room > compound.maxLength) for (const part of parts) isOnePacket &&= fitsCompound(part);
     return isOnePacket ? this.#sendPacket(to, parts, hasChecksum) : this.#sendSplit(to, parts, hasChecksum);
   }
 

@@ -18,6 +18,7 @@ export class SharedByNodes {
   private constructor(host: Pick<Host, "nodes" | "placeOf">, options: MemberlistOptions) {
     const { zoneAwareRouting, bridgesPerZone } = { ...routingDefaults, ...options };
     this.codec = new MemberlistCodec(options);
+    this.codec.prepare(host.nodes);
     this.envelopes = new Envelopes(this.codec, options);
     this.zones = zoneAwareRouting ? new ZoneRouting(host, bridgesPerZone) : null;
   }

@@ -3,39 +3,36 @@
 import { compound } from "./wire/envelopes.ts";
 
 /**
- * Each queued message has an entry of numbers, because while 2,000 nodes join, each of them queues a message about
- * every other. Entries are given out in the order of queueing, so that those which leave together are neighbours in
- * memory.
+ * A queue consists of records of numbers, because while 2,000 nodes join, each of them queues a message about every
+ * other. An entry stands for one message. A tier lists the entries of one length that were transmitted equally often,
+ * from newest to oldest. Records are given out in the order of queueing, so that those which leave together are
+ * neighbours in memory.
  *
- *     | offset | meaning                                                        |
- *     | 0      | serial number: higher is newer                                 |
- *     | 1      | transmissions so far                                           |
- *     | 2      | the next older entry of its tier, or the next free one; `none` |
- *     | 3      | the next newer one                                             |
- *     | 4      | its slot                                                       |
+ *     | offset | in an entry                    | in a tier                                                   |
+ *     | 0      | the next older entry           | the next tier, in the order in which they are sent          |
+ *     | 1      | the next newer entry           | its newest entry                                            |
+ *     | 2      | serial number: higher is newer | the entry inserted last, mostly next to the following one   |
+ *     | 3      | its slot                       | transmissions so far                                        |
+ *     | 4      | its tier                       | the room that each message takes                            |
+ *
+ * Free records are linked at offset 0. The newest entry of a tier has the oldest at offset 1.
  */
 const stride = 5;
-const serialAt = 0;
-const transmitsAt = 1;
-const olderAt = 2;
-const newerAt = 3;
-const slotAt = 4;
-/** Entry 0 is never given out. */
+const nextAt = 0;
+const newerAt = 1;
+const serialAt = 2;
+const slotAt = 3;
+const tierAt = 4;
+const newestAt = 1;
+const recentAt = 2;
+const transmitsAt = 3;
+const eachAt = 4;
+/** Record 0 is never given out. It comes before the first tier. */
 const none = 0;
-
-/** The messages of one length that were transmitted equally often, as a list from newest to oldest. */
-interface Tier {
-  transmits: number;
-  readonly length: number;
-  newest: number;
-  oldest: number;
-  /** Inserted last, and mostly next to where the following one belongs. */
-  recent: number;
-}
 
 /** Messages that left a tier together, and are still linked from the newest on. */
 interface Batch {
-  readonly tier: Tier;
+  readonly tier: number;
   readonly newest: number;
   readonly count: number;
 }
@@ -54,11 +51,9 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   /** By slot. */
   #entries: Int32Array;
   #records: Int32Array = noNumbers;
-  /** By entry. */
+  /** By record. */
   readonly #messages: (Message | null)[] = [null];
   #free = none;
-  /** In the order in which they are sent; none is empty. */
-  readonly #tiers: Tier[] = [];
   #serial = 0;
   /** The room that all its messages would take. */
   #bytes = 0;
@@ -82,13 +77,15 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     if (slot >= this.#entries.length) this.#entries = grown(this.#entries, slot + 1);
     const serial = ++this.#serial;
     this.delete(slot);
-    const entry = this.#newEntry();
+    const each = message.bytes.length + compound.perMessage;
+    const entry = this.#newRecord();
     this.#entries[slot] = entry;
     this.#messages[entry] = message;
-    this.#bytes += message.bytes.length + compound.perMessage;
+    this.#bytes += each;
+    this.size++;
     this.#records[entry * stride + serialAt] = serial;
     this.#records[entry * stride + slotAt] = slot;
-    this.#insert(entry, this.#tierFor(0, message.bytes.length));
+    this.#insert(entry, this.#tierFor(0, each, none));
   }
 
   /**
@@ -97,25 +94,27 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
    */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
-    if (this.#bytes <= room) return this.#fillWithAll(packet, room, limit);
+    return this.#bytes <= room ? this.#fillWithAll(packet, room, limit) : this.#fillWithSome(packet, room, limit);
+  }
+
+  #fillWithSome(packet: { push(message: Message): unknown }, room: number, limit: number): number {
+    const records = this.#records;
     const batches: Batch[] = [];
     let left = room;
-    for (let place = 0; place < this.#tiers.length; place++) {
-      const tier = this.#tiers[place]!;
-      const { newest } = tier;
-      const each = tier.length + compound.perMessage;
+    for (let tier = this.#tierAfter(none); tier !== none; tier = this.#tierAfter(tier)) {
+      const newest = records[tier * stride + newestAt]!;
+      const each = records[tier * stride + eachAt]!;
+      if (each > left) continue;
       let count = 0;
       let entry = newest;
       for (; each <= left && entry !== none; left -= each, count++) {
         packet.push(this.#messages[entry]!);
-        if (tier.recent === entry) tier.recent = none;
-        entry = this.#olderThan(entry);
+        if (records[tier * stride + recentAt] === entry) records[tier * stride + recentAt] = none;
+        entry = records[entry * stride + nextAt]!;
       }
-      if (count === 0) continue;
-      this.#link(tier, none, entry);
-      this.size -= count;
+      records[tier * stride + newestAt] = entry;
+      records[entry * stride + newerAt] = records[newest * stride + newerAt]!;
       batches.push({ tier, newest, count });
-      if (tier.newest === none) this.#tiers.splice(place--, 1);
     }
     for (const batch of batches) this.#requeue(batch, limit);
     return left;
@@ -123,32 +122,31 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
 
   /** When all messages leave together they keep their order, so each tier moves up as it is. */
   #fillWithAll(packet: { push(message: Message): unknown }, room: number, limit: number): number {
+    const records = this.#records;
     const left = room - this.#bytes;
-    const tiers = this.#tiers;
-    for (const tier of tiers) {
-      const transmits = ++tier.transmits;
-      for (let entry = tier.newest, older = none; entry !== none; entry = older) {
-        older = this.#olderThan(entry);
+    for (let tier = this.#tierAfter(none); tier !== none; tier = this.#tierAfter(tier)) {
+      const isLast = ++records[tier * stride + transmitsAt]! >= limit;
+      for (let entry = records[tier * stride + newestAt]!, older = none; entry !== none; entry = older) {
+        older = records[entry * stride + nextAt]!;
         packet.push(this.#messages[entry]!);
-        this.#records[entry * stride + transmitsAt] = transmits;
-        if (transmits < limit) continue;
-        this.#release(entry);
-        this.size--;
+        if (isLast) this.#release(entry, tier);
       }
+      if (isLast) records[tier * stride + newestAt] = records[tier * stride + recentAt] = none;
     }
-    while (tiers.length > 0 && tiers[tiers.length - 1]!.transmits >= limit) tiers.pop();
     if (this.#onEviction !== null) this.#serial = 0;
     return left;
   }
 
   /** What is wrong with its order, if anything. */
   disorder(): string | null {
+    const records = this.#records;
     let count = 0;
-    for (const tier of this.#tiers) {
+    for (let tier = records[nextAt] ?? none; tier !== none; tier = this.#next(tier)) {
+      const length = records[tier * stride + eachAt]! - compound.perMessage;
       let above = Number.POSITIVE_INFINITY;
-      for (let entry = tier.newest; entry !== none; entry = this.#olderThan(entry)) {
-        if (this.#serialOf(entry) >= above || this.#messages[entry]?.bytes.length !== tier.length)
-          return `slot ${this.#records[entry * stride + slotAt]} of its queue is out of order`;
+      for (let entry = records[tier * stride + newestAt]!; entry !== none; entry = this.#next(entry)) {
+        if (this.#serialOf(entry) >= above || this.#messages[entry]?.bytes.length !== length)
+          return `slot ${records[entry * stride + slotAt]} of its queue is out of order`;
         above = this.#serialOf(entry);
         count++;
       }
@@ -156,114 +154,126 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     return count === this.size ? null : `its queue holds ${count} messages, and counts ${this.size}`;
   }
 
-  #requeue({ tier: { transmits, length }, newest, count }: Batch, limit: number): void {
-    const next = transmits + 1 < limit ? this.#tierFor(transmits + 1, length) : null;
+  #requeue({ tier, newest, count }: Batch, limit: number): void {
+    const transmits = this.#records[tier * stride + transmitsAt]! + 1;
+    const next = transmits < limit ? this.#tierFor(transmits, this.#records[tier * stride + eachAt]!, tier) : none;
     for (let entry = newest, left = count; left > 0; left--) {
-      const older = this.#olderThan(entry);
-      if (next === null) this.#release(entry);
+      const older = this.#next(entry);
+      if (next === none) this.#release(entry, tier);
       else this.#insert(entry, next);
       entry = older;
     }
   }
 
-  #insert(entry: number, tier: Tier): void {
-    const serial = this.#serialOf(entry);
+  #insert(entry: number, tier: number): void {
+    const records = this.#records;
+    const serial = records[entry * stride + serialAt]!;
+    const newest = records[tier * stride + newestAt]!;
     const newer = this.#nextNewer(tier, serial);
-    let older = newer === none ? tier.newest : this.#olderThan(newer);
-    if (older !== none && this.#serialOf(older) === serial) {
-      const evicted = older;
-      older = this.#olderThan(evicted);
-      this.#release(evicted);
-      this.size--;
-      this.#onEviction?.();
-    }
-    this.#link(tier, newer, entry);
-    this.#link(tier, entry, older);
-    tier.recent = entry;
-    this.#records[entry * stride + transmitsAt] = tier.transmits;
-    this.size++;
+    const link = newer === none ? tier * stride + newestAt : newer * stride + nextAt;
+    const older = records[link]!;
+    const backLink = (older || newest || entry) * stride + newerAt;
+    records[link] = entry;
+    records[entry * stride + nextAt] = older;
+    records[entry * stride + newerAt] = records[backLink]!;
+    records[backLink] = entry;
+    records[entry * stride + tierAt] = tier;
+    records[tier * stride + recentAt] = entry;
+    if (older === none || records[older * stride + serialAt] !== serial) return;
+    this.#remove(older);
+    this.#onEviction?.();
   }
 
   /** The oldest entry of the tier with a higher serial number. */
-  #nextNewer({ newest, oldest, recent }: Tier, serial: number): number {
+  #nextNewer(tier: number, serial: number): number {
+    const records = this.#records;
+    const newest = records[tier * stride + newestAt]!;
     if (newest === none || this.#serialOf(newest) <= serial) return none;
+    const oldest = records[newest * stride + newerAt]!;
     if (this.#serialOf(oldest) > serial) return oldest;
+    const recent = records[tier * stride + recentAt]!;
     let entry = recent !== none && this.#serialOf(recent) > serial ? recent : newest;
-    while (this.#serialOf(this.#olderThan(entry)) > serial) entry = this.#olderThan(entry);
+    while (this.#serialOf(this.#next(entry)) > serial) entry = this.#next(entry);
     return entry;
   }
 
   #remove(entry: number): void {
-    const place = this.#placeOf(this.#records[entry * stride + transmitsAt]!, this.#messages[entry]!.bytes.length);
-    const tier = this.#tiers[place]!;
-    this.#unlink(entry, tier);
-    if (tier.newest === none) this.#tiers.splice(place, 1);
-    this.#release(entry);
+    const records = this.#records;
+    const tier = records[entry * stride + tierAt]!;
+    const newest = records[tier * stride + newestAt]!;
+    const newer = records[entry * stride + newerAt]!;
+    const older = this.#next(entry);
+    records[entry === newest ? tier * stride + newestAt : newer * stride + nextAt] = older;
+    records[(older || newest) * stride + newerAt] = newer;
+    if (records[tier * stride + recentAt] === entry) records[tier * stride + recentAt] = none;
+    this.#release(entry, tier);
+    if (this.size === 0 && this.#onEviction !== null) this.#serial = 0;
   }
 
-  #unlink(entry: number, tier: Tier): void {
-    this.#link(tier, this.#records[entry * stride + newerAt]!, this.#olderThan(entry));
-    if (tier.recent === entry) tier.recent = none;
-    if (--this.size === 0 && this.#onEviction !== null) this.#serial = 0;
-  }
-
-  #link(tier: Tier, newer: number, older: number): void {
-    if (newer === none) tier.newest = older;
-    else this.#records[newer * stride + olderAt] = older;
-    if (older === none) tier.oldest = newer;
-    else this.#records[older * stride + newerAt] = newer;
-  }
-
-  #tierFor(transmits: number, length: number): Tier {
-    const place = this.#placeOf(transmits, length);
-    const found = place < this.#tiers.length ? this.#tiers[place]! : null;
-    if (found?.transmits === transmits && found.length === length) return found;
-    const tier = { transmits, length, newest: none, oldest: none, recent: none };
-    // `splice` would allocate its result, and is not inlined.
-    const tiers = this.#tiers;
-    for (let at = tiers.push(tier) - 1; at > place; at--) tiers[at] = tiers[at - 1]!;
-    tiers[place] = tier;
+  /** The next tier that is not empty. It frees the empty ones on the way. */
+  #tierAfter(before: number): number {
+    let tier = this.#next(before);
+    while (tier !== none && this.#records[tier * stride + newestAt] === none) {
+      this.#records[before * stride + nextAt] = this.#next(tier);
+      this.#freeRecord(tier);
+      tier = this.#next(before);
+    }
     return tier;
   }
 
-  /** Where that tier is, or belongs. */
-  #placeOf(transmits: number, length: number): number {
-    let low = 0;
-    let high = this.#tiers.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const tier = this.#tiers[middle]!;
-      if (tier.transmits < transmits || (tier.transmits === transmits && tier.length > length)) low = middle + 1;
-      else high = middle;
+  /** Finds or adds a tier, which belongs somewhere after `from`. */
+  #tierFor(transmits: number, each: number, from: number): number {
+    const records = this.#records;
+    let before = from;
+    for (let tier = this.#next(before); tier !== none; before = tier, tier = this.#next(tier)) {
+      const order = records[tier * stride + transmitsAt]! - transmits || each - records[tier * stride + eachAt]!;
+      if (order === 0) return tier;
+      if (order > 0) break;
     }
-    return low;
+    return this.#addTier(transmits, each, before);
   }
 
-  #newEntry(): number {
-    const entry = this.#free;
-    if (entry !== none) {
-      this.#free = this.#olderThan(entry);
-      return entry;
+  #addTier(transmits: number, each: number, before: number): number {
+    const tier = this.#newRecord();
+    const records = this.#records;
+    records[tier * stride + nextAt] = this.#next(before);
+    records[tier * stride + newestAt] = records[tier * stride + recentAt] = none;
+    records[tier * stride + transmitsAt] = transmits;
+    records[tier * stride + eachAt] = each;
+    records[before * stride + nextAt] = tier;
+    return tier;
+  }
+
+  #newRecord(): number {
+    const record = this.#free;
+    if (record !== none) {
+      this.#free = this.#next(record);
+      return record;
     }
     const count = this.#messages.push(null);
     if (count * stride > this.#records.length) this.#records = grown(this.#records, count * stride);
     return count - 1;
   }
 
-  #release(entry: number): void {
-    this.#bytes -= this.#messages[entry]!.bytes.length + compound.perMessage;
+  #release(entry: number, tier: number): void {
+    this.size--;
+    this.#bytes -= this.#records[tier * stride + eachAt]!;
     this.#entries[this.#records[entry * stride + slotAt]!] = none;
     this.#messages[entry] = null;
-    this.#records[entry * stride + olderAt] = this.#free;
-    this.#free = entry;
+    this.#freeRecord(entry);
+  }
+
+  #freeRecord(record: number): void {
+    this.#records[record * stride + nextAt] = this.#free;
+    this.#free = record;
   }
 
   #serialOf(entry: number): number {
     return this.#records[entry * stride + serialAt]!;
   }
 
-  #olderThan(entry: number): number {
-    return this.#records[entry * stride + olderAt]!;
+  #next(record: number): number {
+    return this.#records[record * stride + nextAt]!;
   }
 }
 

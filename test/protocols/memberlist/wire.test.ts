@@ -4,6 +4,7 @@ import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts"
 import { MemberlistCodec } from "../../../src/protocols/memberlist/wire/codec.ts";
 import { Envelopes } from "../../../src/protocols/memberlist/wire/envelopes.ts";
 import { fillerBytes } from "../../../src/protocols/memberlist/wire/filler.ts";
+import { KnownPackets } from "../../../src/protocols/memberlist/wire/known-packets.ts";
 import { LzwLength } from "../../../src/protocols/memberlist/wire/lzw.ts";
 import { standing } from "../../../src/protocols/memberlist/wire/messages.ts";
 
@@ -100,4 +101,18 @@ test("LZW's length is that of a plain implementation, also when the dictionary f
     counter.write(bytes.subarray(100));
     expect(counter.finish()).toBe(expected(bytes));
   }
+});
+
+test("the cache of packets gives each its own length, through collisions and growth", () => {
+  const lengthOf = (messages) => messages.reduce((sum, one) => 17 * sum + 2 * one.subject + one.incarnation, 0);
+  let computed = 0;
+  const known = new KnownPackets((messages) => {
+    computed++;
+    return lengthOf(messages);
+  });
+  const packets = Array.from({ length: 3000 }, (_, index) =>
+    Array.from(fillerBytes(`${index}`, 1 + (index % 3)), (byte) => codec.alive(1 + (byte % 7), byte < 240 ? 1 : 2)),
+  );
+  expect(packets.map((packet) => known.compressedLength(packet))).toEqual(packets.map(lengthOf));
+  expect(computed).toBeLessThan(packets.length / 2);
 });

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { fillerText } from "./filler.ts";
-import type { MemberNews, ProbeMessage, PushPullMessage } from "./messages.ts";
+import { type MemberNews, type ProbeMessage, type PushPullMessage, standing as standings } from "./messages.ts";
 import { type IdentityOptions, metadataOf } from "./metadata.ts";
 import { MessagePackWriter } from "./msgpack.ts";
 
@@ -45,6 +45,12 @@ export class MemberlistCodec {
 
   constructor(sizes: IdentityOptions) {
     this.#sizes = sizes;
+  }
+
+  /** Encodes what a mass join sends most, all at once, so that it lies together in memory. */
+  prepare(nodes: number): void {
+    for (let id = 1; id <= nodes; id++) this.alive(id, 1);
+    for (let id = 1; id <= nodes; id++) this.pushPullEntry(id, standings.alive, 1);
   }
 
   nameOf(id: number): string {

@@ -1,8 +1,10 @@
 // biome-ignore-all lint/style/noNonNullAssertion: a member table has three numbers for each member.
 
+import { notNull } from "../../../kernel/assert.ts";
 import type { Item, Size } from "../../protocol.ts";
 import { isDskit, type MemberlistOptions } from "../options.ts";
 import { type MemberlistCodec, typeByte } from "./codec.ts";
+import { KnownPackets } from "./known-packets.ts";
 import { LzwLength } from "./lzw.ts";
 import type { PacketPart, ProbeMessage, PushPullMessage } from "./messages.ts";
 import { rawLength } from "./msgpack.ts";
@@ -52,6 +54,7 @@ export class Envelopes {
   readonly #label: number;
   readonly #aroundPacket: number;
   readonly #aroundStream: number;
+  readonly #known = new KnownPackets((messages) => this.#compress(notNull(this.#lzw), messages));
   readonly #header = new Uint8Array(compound.header + compound.perMessage * compound.maxMessages);
 
   constructor(codec: MemberlistCodec, options: MemberlistOptions) {
@@ -97,8 +100,8 @@ export class Envelopes {
     }
     const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
     const values = plain - framing - parts.probes - parts.membership - parts.delegate;
-    const lzw = plain <= longestBareAck || isIncompressible(values, plain) ? null : this.#lzw;
-    const packed = lzw === null ? plain : Math.min(plain, this.#compress(lzw, messages));
+    const staysPlain = this.#lzw === null || plain <= longestBareAck || isIncompressible(values, plain);
+    const packed = staysPlain ? plain : Math.min(plain, this.#known.compressedLength(messages));
     return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts };
   }
 

@@ -1,3 +1,5 @@
+import { Slabs } from "../../../kernel/slabs.ts";
+
 /**
  * Writes MessagePack in its first version, as the library does: strings and bytes are one type, which has no 8-bit
  * length.
@@ -5,10 +7,14 @@
 export class MessagePackWriter {
   #buffer = new Uint8Array(1024);
   #length = 0;
+  /** A buffer of its own for each message would be slow to allocate, and far from the others in memory. */
+  readonly #slabs = new Slabs<Uint8Array>(Uint8Array);
 
   /** What was written; the writer is empty again. */
   take(): Uint8Array {
-    const bytes = this.#buffer.slice(0, this.#length);
+    const start = this.#slabs.take(this.#length);
+    const bytes = this.#slabs.current.subarray(start, start + this.#length);
+    for (let at = 0; at < bytes.length; at++) bytes[at] = this.#buffer[at] ?? 0;
     this.#length = 0;
     return bytes;
   }
