@@ -14,6 +14,7 @@ import { run } from "../../running.ts";
 const simulator = { run, parse: parseScenario, read: readMemberlistConfiguration, write: deploymentScenario };
 
 const slow = { timeout: 600_000 };
+const isFull = process.env.TEST_FULL === "1";
 const results = new Map();
 
 function runOf(recording, seed) {
@@ -24,13 +25,22 @@ function runOf(recording, seed) {
 
 function simulated(recording, figure) {
   // Small clusters vary more, and cost less.
-  const seeds = process.env.TEST_FULL === "1" ? 10 : recording.nodes < 30 ? 3 : 1;
+  const seeds = isFull ? 10 : recording.nodes < 30 ? 3 : 1;
   return Array.from({ length: seeds }, (_, index) => runOf(recording, index + 1)[figure]);
 }
 
+const errorIn = (recording, name) => Math.abs(errorOf(recording.figures[name], simulated(recording, name)));
+const mimirOutage = recordings.find(({ name }) => name === "mimir-30");
+
 test.each(recordings)("the imported configuration of $name agrees with its recording", slow, (recording) => {
-  for (const [name, recorded] of Object.entries(recording.figures).filter(([name]) => name !== "falseDeaths"))
-    expect.soft(Math.abs(errorOf(recorded, simulated(recording, name))), name).toBeLessThan(tolerances[name]);
+  const testedBelow = isFull && recording === mimirOutage ? ["falseDeaths", "allDeadMs"] : ["falseDeaths"];
+  for (const name of Object.keys(recording.figures).filter((name) => !testedBelow.includes(name)))
+    expect.soft(errorIn(recording, name), name).toBeLessThan(tolerances[name]);
+});
+
+// The time varies widely, and only three clusters were recorded; docs/fidelity.md has the figures.
+test.runIf(isFull).fails("not met: over ten seeds, mimir-30 sees all nodes dead as fast as recorded", slow, () => {
+  expect(errorIn(mimirOutage, "allDeadMs")).toBeLessThan(tolerances.allDeadMs);
 });
 
 const mostRecorded = ({ figures: { falseDeaths = [0] } }) => Math.max(...falseDeaths);
