@@ -31,6 +31,8 @@ const rollingRestart = [1, 2, 3].map((id) => ({ crash: id, at: `${30 + 10 * id} 
 test.each([
   ["keeps running", []],
   ["restarts too", rollingRestart],
+  ["sets its clock back", [{ clock: { node: 4, offset: "-20 min" }, at: "20 min" }]],
+  ["does both", [{ clock: { node: 4, offset: "-20 min" }, at: "20 min" }, ...rollingRestart]],
 ])("a writer that restarts on the other side, which %s, loses nothing and brings nothing back", (_, more) => {
   const faults = [cutOff([4, 5], 2, 20), cutOff([5], 19, 270), { crash: 4, at: "15 min", restart: "10 min" }, ...more];
   const values = valuesAfter(faults, (node, host) => {
@@ -56,6 +58,19 @@ test("a removed value does not return when it is adopted in its last hour", () =
   const values = valuesAfter(faults, (node, host) => {
     if (node.id === 5) node.addInfo("removed", 1, { ttl: "310 min" });
     if (node.id === 2) host.after("10 min", () => node.removeInfo("removed"));
+  });
+  expect(values).toEqual(Array(4).fill({}));
+});
+
+test("an adopted value with a short ttl does not return to a side whose tombstones went early", () => {
+  const faults = [cutOff([3, 5], 271, 288), { crash: 5, at: "275 min", restart: "1 s" }];
+  const values = valuesAfter(faults, (node, host) => {
+    if (node.id === 5) host.after("270 min", () => node.addInfo("removed", 1, { ttl: "50 min" }));
+    if (node.id !== 1) return;
+    host.after("272 min", () => {
+      node.removeInfo("removed");
+      for (let index = 0; index < 10; index++) node.addInfo(`large:${index}`, new Uint8Array(1e6), { ttl: "1 s" });
+    });
   });
   expect(values).toEqual(Array(4).fill({}));
 });

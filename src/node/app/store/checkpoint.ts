@@ -1,3 +1,4 @@
+import { lifeOf } from "../../../gossip/extension/life.ts";
 import { nanosecondsSince1970, type Stamp, stampOf } from "../../../gossip/stamp.ts";
 import { parseOnce } from "../../../gossip/wire/parse-once.ts";
 
@@ -6,6 +7,12 @@ export interface Lifespan {
   readonly origin: number;
   readonly from: Stamp;
   readonly to: Stamp;
+  /** Tells apart processes whose stamps overlap because the clock went back. Null where stamps name no process. */
+  readonly life: number | null;
+}
+
+export function isOfLife({ life }: Pick<Lifespan, "life">, stamp: Stamp): boolean {
+  return life === null || life === lifeOf(stamp);
 }
 
 /** The origin of a lifespan that applies to all nodes. */
@@ -37,12 +44,12 @@ export function keyHash(key: string): number {
 }
 
 const two32 = 0x1_0000_0000;
-const version = 1;
-const lengths = { head: 17, origin: 12, lifespan: 20, key: 6 };
+const version = 2;
+const lengths = { head: 17, origin: 12, lifespan: 22, key: 6 };
 
 /**
  * Big-endian: version (1 byte) | from (8) | number of origins (4) and of lifespans (4) | each origin's id (4) and
- * stamp (8) | each lifespan's origin (4), from (8) and to (8) | each key's hash (6).
+ * stamp (8) | each lifespan's origin (4), from (8), to (8) and life (2, -1 for none) | each key's hash (6).
  */
 export function encodeCheckpoint({ from, covered, lifespans, keys }: Checkpoint): Uint8Array {
   const body = lengths.origin * covered.size + lengths.lifespan * lifespans.length + lengths.key * keys.size;
@@ -61,6 +68,7 @@ export function encodeCheckpoint({ from, covered, lifespans, keys }: Checkpoint)
     view.setInt32(at, span.origin);
     view.setBigInt64(at + 4, nanosecondsSince1970(span.from));
     view.setBigInt64(at + 12, nanosecondsSince1970(span.to));
+    view.setInt16(at + 20, span.life ?? -1);
     at += lengths.lifespan;
   }
   for (const hash of keys) {
@@ -76,13 +84,14 @@ export const parseCheckpoint = parseOnce((data): Checkpoint | null => {
   if (data[0] !== version) return null;
   const view = new DataView(data.buffer, data.byteOffset, data.length);
   const stampAt = (offset: number) => stampOf(view.getBigInt64(offset));
+  const lifeAt = (offset: number) => (view.getInt16(offset) < 0 ? null : view.getInt16(offset));
   const [covered, keys] = [new Map<number, Stamp>(), new Set<number>()];
   let at = lengths.head;
   for (let left = view.getUint32(9); left > 0; left--, at += lengths.origin)
     covered.set(view.getInt32(at), stampAt(at + 4));
   const lifespans: Lifespan[] = [];
   for (let left = view.getUint32(13); left > 0; left--, at += lengths.lifespan)
-    lifespans.push({ origin: view.getInt32(at), from: stampAt(at + 4), to: stampAt(at + 12) });
+    lifespans.push({ origin: view.getInt32(at), from: stampAt(at + 4), to: stampAt(at + 12), life: lifeAt(at + 20) });
   for (; at < data.length; at += lengths.key) keys.add(view.getUint16(at) * two32 + view.getUint32(at + 2));
   return { from: stampAt(1), covered, lifespans, keys };
 });

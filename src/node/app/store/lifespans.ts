@@ -5,10 +5,11 @@ import { lifespanPrefix, memberPrefix } from "../keys.ts";
 import { parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
 import { stampOfUnixTime } from "../time.ts";
-import { anyOrigin, type Lifespan } from "./checkpoint.ts";
+import { anyOrigin, isOfLife, type Lifespan } from "./checkpoint.ts";
 import { randomWait } from "./orphans.ts";
 
 const maxLifespans = 5000;
+const everyProcess = { origin: anyOrigin, from: stampOfUnixTime(0), life: null };
 
 interface Process {
   readonly origin: number;
@@ -22,8 +23,8 @@ interface Process {
  * Records how much of each process this side of the cluster has seen. An origin's highest stamp does not tell: an
  * earlier process may have written more behind a partition, and a checkpoint must not rule that out.
  *
- * When a process ends, its last stamp becomes the time of the marker `gossip-lifespan:ID:START`, so that nodes that
- * join later know it too.
+ * When a process ends, its last stamp becomes the time of the marker `gossip-lifespan:ID:START:LIFE`, so that nodes
+ * that join later know it too.
  */
 export class Lifespans {
   readonly #parts: NodeParts;
@@ -64,8 +65,8 @@ export class Lifespans {
   /** Publishes the markers that no other node has published yet. */
   flush(): void {
     const { platform, replica } = this.#parts;
-    for (const { origin, startedAt, to } of this.#ended)
-      replica.writeMarker(`${lifespanPrefix}${origin}:${startedAt}`, to);
+    for (const { origin, startedAt, life, to } of this.#ended)
+      replica.writeMarker(`${lifespanPrefix}${origin}:${startedAt}:${life ?? ""}`, to);
     this.#ended.clear();
     for (const origin of this.#latest.keys())
       if (platform.gossip.store.highWater.get(origin) === unset) this.#latest.delete(origin);
@@ -76,11 +77,11 @@ export class Lifespans {
     const { store } = this.#parts.platform.gossip;
     for (const incarnation of this.#latest.values()) extend(incarnation, store.highWater.get(incarnation.origin));
     const known = [...this.#latest.values(), ...this.#ended, ...store.held().flatMap(parseMarker)];
-    const spans = known.map(({ origin, startedAt, to }) => ({ origin, from: stampOfUnixTime(startedAt), to }));
+    const spans = known.map(({ startedAt, ...rest }) => ({ ...rest, from: stampOfUnixTime(startedAt) }));
     const merged = new Map<string, Lifespan>();
     for (const span of [...spans, ...earlier].sort((a, b) => (a.to < b.to ? 1 : -1))) {
-      const kept = merged.size < maxLifespans ? span : { origin: anyOrigin, from: stampOfUnixTime(0), to: span.to };
-      const name = `${kept.origin}:${kept.from}`;
+      const kept = merged.size < maxLifespans ? span : { ...everyProcess, to: span.to };
+      const name = `${kept.origin}:${kept.from}:${kept.life}`;
       if (!merged.has(name)) merged.set(name, kept);
     }
     return [...merged.values()];
@@ -88,11 +89,12 @@ export class Lifespans {
 }
 
 function extend(incarnation: Process, stamp: Stamp): void {
-  if (stamp > incarnation.to && (incarnation.life === null || incarnation.life === lifeOf(stamp)))
-    incarnation.to = stamp;
+  if (stamp > incarnation.to && isOfLife(incarnation, stamp)) incarnation.to = stamp;
 }
 
-function parseMarker({ key, value }: Info): Omit<Process, "life">[] {
-  const match = key.startsWith(lifespanPrefix) ? /:([1-9]\d{0,9}):(\d{1,13})$/.exec(key) : null;
-  return match === null ? [] : [{ origin: Number(match[1]), startedAt: Number(match[2]), to: value.time }];
+function parseMarker({ key, value }: Info): Process[] {
+  const match = key.startsWith(lifespanPrefix) ? /:([1-9]\d{0,9}):(\d{1,13}):(\d{0,4})$/.exec(key) : null;
+  if (match === null) return [];
+  const [, origin, startedAt, life] = match;
+  return [{ origin: Number(origin), startedAt: Number(startedAt), life: life ? Number(life) : null, to: value.time }];
 }

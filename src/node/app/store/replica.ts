@@ -109,10 +109,9 @@ export class Replica {
     // Not 1, which would tie with a retraction of the original.
     const time = later(info.value.time, 2);
     const { gossip, timing } = this.#platform;
-    const outlivesTombstones = timeBetween(info.value.time, info.ttlStamp) > longestTombstone;
     // Peers refuse a store that is much larger than a provenance for every key.
     const hasRoom = gossip.store.size < 2 * limits.keys;
-    if (outlivesTombstones && !info.isEmpty && !isProtocolKey(info.key) && hasRoom)
+    if (this.live(info.key) !== undefined && !isProtocolKey(info.key) && hasRoom)
       this.write(provenanceKey(info.key), encodeProvenance({ ...this.originalOf(info), time }), timing.failureTimeout);
     this.#put(info.key, { value: { bytes: info.value.bytes, time }, ttlStamp: info.ttlStamp });
   }

@@ -6,7 +6,15 @@ import { type Duration, hour, minute } from "../../../kernel/time.ts";
 import { checkpointPrefix, idAfter, lifespanPrefix, memberPrefix, provenancePrefix, rollCallKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
 import { earliest, latest, stampOfUnixTime, timeBetween } from "../time.ts";
-import { anyOrigin, type Checkpoint, encodeCheckpoint, keyHash, type Lifespan, parseCheckpoint } from "./checkpoint.ts";
+import {
+  anyOrigin,
+  type Checkpoint,
+  encodeCheckpoint,
+  isOfLife,
+  keyHash,
+  type Lifespan,
+  parseCheckpoint,
+} from "./checkpoint.ts";
 import type { Lifespans } from "./lifespans.ts";
 import { type Provenance, parseProvenance } from "./provenance.ts";
 import { isRetained, isShared } from "./retention.ts";
@@ -171,8 +179,8 @@ function rulesOut({ covered, keys }: Checkpoint, { key, nodeId, originStamp }: I
 }
 
 function hasSeen(checkpoint: Checkpoint, { nodeId, originStamp: stamp }: Provenance): boolean {
-  const includes = ({ origin, from, to }: Lifespan) =>
-    (origin === nodeId || origin === anyOrigin) && from <= stamp && stamp <= to;
+  const includes = (span: Lifespan) =>
+    [nodeId, anyOrigin].includes(span.origin) && span.from <= stamp && stamp <= span.to && isOfLife(span, stamp);
   return stamp >= checkpoint.from && checkpoint.lifespans.some(includes);
 }
 
