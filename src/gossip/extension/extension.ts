@@ -1,5 +1,4 @@
 import type { InfoRecord } from "../info.ts";
-import type { Peer } from "../policy/policy.ts";
 import type { Stamp } from "../stamp.ts";
 
 /** How a library node's store differs from CockroachDB's. Its expiry also follows a wall clock that is set back. */
@@ -57,19 +56,6 @@ export class Extension {
   isLinked(peerId: number): boolean {
     for (const link of this.links) if (link.peerId === peerId) return true;
     return false;
-  }
-
-  /**
-   * Draws one of the nearest of these peers, to forward a caller to. That keeps the inner nodes of the tree close
-   * together, so that a path has two long links at most.
-   */
-  nearby(peers: readonly Peer[], uniform: number): Peer | undefined {
-    const times = new Map([...this.links].map(({ peerId, responseTime }) => [peerId, responseTime]));
-    const timeOf = ({ peerId }: Peer) => times.get(peerId) ?? Number.POSITIVE_INFINITY;
-    // At least three, or the tree would become a chain.
-    const limit = 1.5 * (Float64Array.from(peers, timeOf).sort()[2] ?? Number.POSITIVE_INFINITY);
-    const near = peers.filter((peer) => timeOf(peer) <= limit);
-    return near[Math.floor(uniform * near.length)];
   }
 
   /** Whether a large transfer is under way, or was at that time or later. */

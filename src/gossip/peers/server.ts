@@ -1,5 +1,7 @@
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "../environment.ts";
 import type { LinkOwner } from "../extension/extended-link.ts";
+import { admitWhenFull } from "../extension/forwarding.ts";
+import type { Admission, Peer } from "../policy/policy.ts";
 import type { GossipOptions } from "../releases/options.ts";
 import { sameBytes } from "../same-bytes.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
@@ -57,6 +59,15 @@ export class Server implements Sleeper {
 
   isConnected(address: string): boolean {
     return this.#connected.some((node) => node.address === address);
+  }
+
+  /** The policy's answer to a caller. Under the shipped policy, a library node forwards to a nearby peer instead. */
+  admission(caller: Peer): Admission {
+    const { policy, extension, environment } = this.node;
+    const admission = policy.admit(caller);
+    if (typeof admission === "string" || extension === null || policy.name !== undefined) return admission;
+    const server = { peers: this.#connected, limit: this.incoming.maxSize, links: extension.links };
+    return admitWhenFull(server, environment.uniform());
   }
 
   admit(node: ConnectedNode): void {
@@ -234,7 +245,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, Link
       this.#end(`${duplicateConnection} from node at ${address}`);
       return false;
     }
-    const admission = node.policy.admit({ peerId, address });
+    const admission = this.#server.admission({ peerId, address });
     if (admission === "reject") {
       this.#end(`node at ${address} is ${notAdmitted}`);
       return false;
@@ -246,9 +257,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, Link
       this.#link.establish(this.#stream, this.#admitted, "response-delta");
       return true;
     }
-    const extension = node.policy.name === undefined ? node.extension : null;
-    const alternate =
-      extension?.nearby(this.#server.connectedNodes(), node.environment.uniform()) ?? admission.forwardTo;
+    const alternate = admission.forwardTo;
     this.#server.metrics.connectionsRefused++;
     observer?.connection({ type: "refused", peerId, alternateId: alternate.peerId });
     const forward = makeResponse({

@@ -37,6 +37,8 @@ export const histories = fc.record({
   variant: fc.constantFrom("shipped", "shipped", "shipped", "regional", "hours"),
   seeds: fc.integer({ min: 1, max: 3 }),
   lateStart: time,
+  // Without slack a server takes three callers and forwards the rest, so even these few nodes form a deep tree.
+  incomingSlack: fc.constantFrom(16, 0),
   endsWithRollingRestart: fc.boolean(),
   writes: fc.array(write, { maxLength: 25, size: "max" }),
   faults: fc.array(fault, { maxLength: 7, size: "max" }),
@@ -84,6 +86,7 @@ function scenarioOf(history: History, more: object = {}) {
       stallInterval: ms(10),
       bootstrapInterval: ms(10),
       cullInterval: ms(600),
+      incomingSlack: history.incomingSlack ?? 16,
     },
     workload: [{ appKeys: ["*"], failureTimeout: ms(120) }],
     faults,

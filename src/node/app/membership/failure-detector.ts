@@ -62,7 +62,8 @@ export class FailureDetector {
     const now = platform.elapsed();
     // After a brief visit, such as a forward, the node that got the peer's record first-hand is still watching it.
     const wasVisit = now - since < Math.min(tick, second) && replica.stored(memberKey(id))?.hops !== 1;
-    if (id === 0 || wasVisit || platform.isGuest()) return;
+    // A server that forwards a caller has other neighbours to watch it.
+    if (id === 0 || wasVisit || reason?.startsWith("forwarded") || platform.isGuest()) return;
     timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
       // A newer link may lead to another process with that id, which is waiting for this suspicion.
       const isLinked = [...extension.links].some((link) => link.peerId === id && link.since <= now);

@@ -1,0 +1,25 @@
+import type { Admission, Peer } from "../policy/policy.ts";
+import type { Neighbour } from "./extension.ts";
+
+/** Nanoseconds. A peer that responds within this, its batch delay included, counts as local. */
+const localResponse = 15_000_000;
+
+/**
+ * What a library node whose `peers` have reached the `limit` does with one more caller. It forwards to one of its
+ * nearest peers, which keeps the tree's inner nodes close together, so that a path has two long links at most. While it
+ * knows no local peer, it takes up to twice as many callers itself.
+ */
+export function admitWhenFull(
+  server: { readonly peers: readonly Peer[]; readonly limit: number; readonly links: Iterable<Neighbour> },
+  uniform: number,
+): Admission {
+  const { peers, limit, links } = server;
+  const times = new Map([...links].map(({ peerId, responseTime }) => [peerId, responseTime]));
+  const timeOf = ({ peerId }: Peer) => times.get(peerId) ?? Number.POSITIVE_INFINITY;
+  const [nearest = 0, , third = Number.POSITIVE_INFINITY] = Float64Array.from(peers, timeOf).sort();
+  if (nearest > localResponse && peers.length < 2 * limit) return "accept";
+  // Three candidates keep the tree from becoming a chain, but a few short hops still beat a long one.
+  const near = peers.filter((peer) => timeOf(peer) <= Math.min(1.5 * third, 4 * nearest));
+  const forwardTo = near[Math.floor(uniform * near.length)];
+  return forwardTo === undefined ? "accept" : { forwardTo };
+}
