@@ -38,7 +38,7 @@ export function checkKey(key: string): void {
   if (isProtocolKey(key) || key.includes(systemConfigKey)) throw new RangeError(`the key ${quoted(key)} ${reserved}`);
 }
 
-const reserved = `is reserved, as are "sentinel", "cluster-id", and all that begin with "node:" or "gossip-" or contain "${systemConfigKey}"`;
+const reserved = `is reserved: the protocol owns "sentinel", "cluster-id", and all keys that begin with "node:" or "gossip-" or contain "${systemConfigKey}"`;
 
 /** Whether the text has a UTF-8 form. */
 export function isWellFormed(text: string): boolean {

@@ -96,9 +96,10 @@ export class RealNode extends AppNode {
 /** Points from a failed dial to the option that usually causes it. */
 function withHint(reason: string): string {
   if (reason.includes("is not that of this cluster")) return `${reason} (the nodes have different cluster names)`;
+  if (reason.includes("cluster id mismatch")) return `${reason} (the cluster has no name, or a different one)`;
   if (reason.includes("altnames")) return `${reason.trim()} (tlsServerName sets the name to expect)`;
   if (/connection lost|wrong version number/.test(reason))
-    return `${reason.trim()} (do both nodes use TLS, or neither?)`;
+    return `${reason.trim()} (do both nodes use TLS with the same CA, or neither?)`;
   return reason;
 }
 

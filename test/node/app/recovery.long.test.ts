@@ -158,3 +158,15 @@ test("large values on fast links do not delay the detection of a partition", () 
   });
   expect(leaves).toHaveLength(12);
 });
+
+test("when all dial a late seed at once, a write still crosses two long links at most", () => {
+  const network = { sites: { names: ["a", "b", "c"], latency: "40 ms", within: "0.5 ms" } };
+  const delays: number[] = [];
+  const app: App = (node, host) => {
+    if (node.id === 200) host.after("3 s", () => node.addInfo("at", host.now()));
+    node.subscribe<number>("at", (_, at) => delays.push(host.now() - at!));
+  };
+  watch({ duration: "5 s", cluster: { nodes: 200 }, network }, app, 2);
+  expect(delays).toHaveLength(200);
+  expect(Math.max(...delays)).toBeLessThan(3 * 40);
+});

@@ -26,6 +26,8 @@ export class FailureDetector {
   /** Renews this node's own record. */
   readonly #answer: () => void;
   #expectsHeartbeats = false;
+  /** Until then, as `Platform.elapsed`, some member's uplink may be too full to carry pings. */
+  #congestedUntil = 0;
 
   constructor(parts: NodeParts, answer: () => void) {
     this.#parts = parts;
@@ -49,7 +51,7 @@ export class FailureDetector {
     const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
     if (member !== null && member !== platform.id) this.#recordArrived(member, info);
     if (suspect !== null) this.#challenge(suspect, suspicion);
-    if (info.key === busyKey) this.#waitForTransfer(parseIds(info.value.bytes) ?? []);
+    if (info.key === busyKey) this.#busyArrived(info);
     if (info.key !== rollCallKey) return;
     this.rollCall.arrived();
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
@@ -79,11 +81,13 @@ export class FailureDetector {
     const { heartbeat, failureTimeout, tick } = platform.timing;
     this.#deadlines.tick();
     this.#followRoster();
+    if (platform.isGuest()) return;
     const late = this.#deadlines.dueWithin(heartbeat);
-    if (late.length === 0 || platform.isGuest()) return;
+    if (platform.elapsed() < this.#congestedUntil) for (const id of late) this.#deadlines.extend(id, heartbeat);
     const slow = [...extension.links]
       .filter(({ busySince }) => platform.elapsed() - busySince > tick)
       .map(({ peerId }) => peerId);
+    if (late.length === 0 && slow.length < 2) return;
     if (slow.length > 0) {
       const behind = late.filter((id) => slow.includes(replica.stored(memberKey(id))?.peerId ?? -1));
       this.#waitForTransfer([...slow, ...behind]);
@@ -91,6 +95,14 @@ export class FailureDetector {
     } else if (holdsSentinel) {
       this.#dial(late[Math.floor(platform.random() * late.length)] ?? 0);
     }
+  }
+
+  /** Several slow links at one node point to its own uplink, which then delays its other links too. */
+  #busyArrived({ value }: Info): void {
+    const { platform } = this.#parts;
+    const slow = parseIds(value.bytes) ?? [];
+    if (slow.length > 1) this.#congestedUntil = platform.elapsed() + platform.timing.failureTimeout;
+    this.#waitForTransfer(slow);
   }
 
   /** Gives everybody more time for a roll call, but of the suspects only these. */
