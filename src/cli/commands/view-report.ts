@@ -4,9 +4,8 @@ import { UserError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
 import { renderPage } from "../../report/html/page.ts";
 import { runPage } from "../../report/html/run-page.ts";
-import type { Report } from "../../report/run/report.ts";
 import { pageTemplate } from "../../runner/files/page-template.ts";
-import { damagedReport, readReport } from "../../runner/files/read-report.ts";
+import { presentStored, readReport } from "../../runner/files/read-report.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
 import type { Io } from "../../runner/io.ts";
@@ -33,20 +32,11 @@ export async function viewReport({ report: shown, open, quiet }: ViewRequest, io
   const page = join(folder, "report.html");
   const shownPage = join(shown.endsWith(".json") ? dirname(shown) : shown, "report.html");
   const options = { recording: readRecording(path, shown), pictures, command };
-  writeReportFile(page, shownPage, renderPage(pageTemplate(), pageOf(report, options, shown)));
+  const content = await presentStored([shown], () => runPage(report, options));
+  writeReportFile(page, shownPage, renderPage(pageTemplate(), content));
   if (!quiet) io.out(`${shownPage}\n`);
   if (open) await openFile(page, io);
   return 0;
-}
-
-/** The page shows all of a report, of which `readReport` checks only what is compared. */
-function pageOf(report: Report, options: Parameters<typeof runPage>[1], shown: string): ReturnType<typeof runPage> {
-  try {
-    return runPage(report, options);
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
-    throw damagedReport(shown, `: a part is missing or of the wrong type (${error.message.slice(0, 100)})`);
-  }
 }
 
 const otherReports = [

@@ -36,8 +36,24 @@ export function readReport(path: string, shown: string): Report {
 }
 
 /** `detail` continues the sentence that says so. */
-export function damagedReport(shown: string, detail: string): UserError {
+function damagedReport(shown: string, detail: string): UserError {
   return new UserError(`${shown}: the report is damaged${detail}; "gossipsim run" recreates it`);
+}
+
+/**
+ * Runs `present` on reports read from the files `shown`. Pages and summaries use all of a report, while `readReport`
+ * checks only what is compared, so damage elsewhere surfaces here.
+ */
+export async function presentStored<T>(shown: readonly string[], present: () => T | Promise<T>): Promise<T> {
+  try {
+    return await present();
+  } catch (error) {
+    if (!(error instanceof TypeError) || shown.length === 0) throw error;
+    throw damagedReport(
+      shown.join(" or "),
+      `: a part is missing or of the wrong type (${error.message.slice(0, 100)})`,
+    );
+  }
 }
 
 function textOf(path: string, shown: string): string {

@@ -36,9 +36,18 @@ export function readScenario({ hash, bytes }: ScenarioBody): Scenario {
   const text = unpacked(bytes);
   if (hashOf(text) !== hash) throw new UserError("the scenario in the queue does not match its hash");
   const value = parsed(text);
-  if (!outline.safeParse(value).success) throw new UserError("the scenario in the queue is malformed");
+  if (isDeeperThan(value, maxDepth) || !outline.safeParse(value).success)
+    throw new UserError("the scenario in the queue is malformed");
   // Not the parsed copy: the key of a run depends on the order of the members.
   return value as Scenario;
+}
+
+/** Far deeper than any scenario, and shallow enough for every function that recurses into one. */
+const maxDepth = 200;
+
+function isDeeperThan(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return depth === 0 || Object.values(value).some((member) => isDeeperThan(member, depth - 1));
 }
 
 function unpacked(bytes: Buffer): string {

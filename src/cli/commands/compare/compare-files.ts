@@ -9,6 +9,7 @@ import { recordOf } from "../../../report/run/record.ts";
 import { buildReport } from "../../../report/run/report.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
+import { presentStored } from "../../../runner/files/read-report.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import { runBatch } from "../../../runner/run-batch.ts";
@@ -40,7 +41,8 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
 
   const { code, reports, recordings } = await reportsOf(sides, request, simulator, io);
   if (!reports.every((report) => report !== null)) return code;
-  const table = sideBySide(reports);
+  const stored = sides.flatMap((side) => (side.kind === "report" ? side.file : []));
+  const table = await presentStored(stored, () => sideBySide(reports));
   // Failed runs, which have been reported, may have taken the last common seed.
   if (table.seeds.length === 0) return code;
   const [first, ...later] = table.sides;
@@ -48,9 +50,11 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   // Real-time runs are not reproducible.
   const isLocated = pairs.length === 1 && !request.isReal;
   const compared = { table, pairs: isLocated ? [await located(assertDefined(pairs[0]), sides, simulator)] : pairs };
-  if (folder !== null) await writeComparison(compared, { folder, recordings, sides }, request, io);
-  if (json) io.out(comparisonJson(compared));
-  else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth(), request.verbose)));
+  await presentStored(stored, async () => {
+    if (folder !== null) await writeComparison(compared, { folder, recordings, sides }, request, io);
+    if (json) io.out(comparisonJson(compared));
+    else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth(), request.verbose)));
+  });
   return code;
 }
 
