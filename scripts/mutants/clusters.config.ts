@@ -4,7 +4,7 @@ import { defineConfig } from "vitest/config";
 export default defineConfig({
   test: {
     tags: [{ name: "slow" }],
-    include: ["test/simulation/{every-release,callbacks}.test.ts"],
+    include: ["test/simulation/{every-release,callbacks}.test.ts", "test/node/app/{simulated,slow-links.long}.test.ts"],
     testTimeout: 600_000,
     isolate: false,
   },
