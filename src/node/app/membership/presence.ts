@@ -45,6 +45,7 @@ export class NodePresence implements ExtensionHooks {
   readonly #lifespans: Lifespans;
   readonly #tombstones: Tombstones;
   readonly #enterSoon: () => void;
+  readonly #enterAfterCallbacks: () => void;
 
   constructor(given: Omit<NodeParts, "roster" | "extension">, events: PresenceEvents) {
     const { platform, timers } = given;
@@ -62,6 +63,7 @@ export class NodePresence implements ExtensionHooks {
     this.#lifespans = new Lifespans(parts);
     this.#tombstones = new Tombstones(parts, this.#lifespans);
     this.#enterSoon = timers.debounced(() => this.#tryToEnter());
+    this.#enterAfterCallbacks = timers.debounced(this.#enterSoon, () => entryPollInterval);
     parts.extension.hooks = this;
     // Infos with stamps from before the start count as those of an earlier process.
     gossip.store.stampAfter(platform.wallTime());
@@ -145,9 +147,10 @@ export class NodePresence implements ExtensionHooks {
 
   #tryToEnter(): void {
     const { platform, extension, replica } = this.#parts;
+    if (!replica.isHolding) return;
     // The roster has to be up to date with the store.
-    if (!replica.isHolding || (extension.phase === "complete" && platform.gossip.hasCallbacksWaiting)) return;
-    if (this.#seeds.isSettled() && this.#idGuard.isFree(this.#detector.isChallenged(platform.id))) this.#enter();
+    if (extension.phase === "complete" && platform.gossip.hasCallbacksWaiting) this.#enterAfterCallbacks();
+    else if (this.#seeds.isSettled() && this.#idGuard.isFree(this.#detector.isChallenged(platform.id))) this.#enter();
   }
 
   #enter(): void {
