@@ -11,6 +11,14 @@ const long = "test/**/*.long.test.ts";
 /** These start servers and processes that the hooks of their modules must end, or measure their own heap. */
 const isolated = "test/{cli,gossip,node,package,report/web,runner/queue,studies/explore}/**/*.long.test.ts";
 
+/** Stress tests, which .ci/release finds by their use of TEST_FULL. They do not fit into CI's budget. */
+const stress = [
+  "test/cli/{memory,write-errors,sweep/kills}.long.test.ts",
+  "test/report/sensitivity/sensitivity.long.test.ts",
+  "test/runner/queue/cluster-page.long.test.ts",
+];
+const leftOut = process.env.TEST_STRESS === "0" ? stress : [];
+
 const common = {
   tags: [{ name: "slow", description: "Takes more than a tenth of a second of processor time." }],
   // What is built runs as it is, without Vite in between.
@@ -34,11 +42,11 @@ export default defineConfig({
           ...common,
           name: "shared",
           include: ["test/**/*.test.ts"],
-          exclude: [runsLong ? isolated : long],
+          exclude: [runsLong ? isolated : long, ...leftOut],
           isolate: false,
         },
       },
-      { test: { ...common, name: "isolated", include: runsLong ? [isolated] : [] } },
+      { test: { ...common, name: "isolated", include: runsLong ? [isolated] : [], exclude: leftOut } },
     ],
   },
 });

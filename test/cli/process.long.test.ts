@@ -76,7 +76,7 @@ describe("the gossipsim process", () => {
     expect({ code, err }).toEqual({ code: 0, err: "" });
   });
 
-  test("makes large exports in a thread of their own, with the same bytes", async () => {
+  test.runIf(isRelease)("makes large exports in a thread of their own, with the same bytes", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const formats = ["jsonl", "parquet", "pcapng", "perfetto-trace"];
     const args = (name: string) => [

@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { isRelease } from "../machine.ts";
 import { namedBlocks, run } from "./support.ts";
 
 /** Tests `Simulation` and the gossipsub example in `project`, where the package is installed. */
@@ -11,7 +12,7 @@ export function describePrograms(project: string): void {
       expect(await run(project, "node", ["crash.test.mjs"])).toMatchObject({ code: 0, err: "" });
     });
 
-    test("the gate catches a larger D in js-libp2p's gossipsub", async () => {
+    test.runIf(isRelease)("the gate catches a larger D in js-libp2p's gossipsub", async () => {
       const example = join(project, "gossipsub");
       cpSync(join(project, "node_modules/gossipsim/examples/gossipsub"), example, { recursive: true });
       const npm = (...args: string[]) => run(example, "npm", args);

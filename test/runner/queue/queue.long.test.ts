@@ -85,25 +85,28 @@ describe.skipIf(!isWanted)("runs in a queue (needs redis-server or valkey-server
     await queue.disconnect();
   });
 
-  test("fail with the worker's error, are retried when requested again, and do not stop the others", async () => {
-    const server = await Server.start();
-    const runner = await coordinator(server.url);
-    const large = scenario({ nodes: 40_000 });
-    const small = scenario();
-    new Worker(["--queue", server.url, "--jobs", "1"], { NODE_OPTIONS: "--max-old-space-size=64" });
-    const key = (await keysOf(large))(1);
-    const ask = () => runner.run({ key, scenario: large, seed: 1 }, () => {});
-    const outOfMemory = { name: "UserError", message: expect.stringMatching(/^out of memory with 40000 nodes; /) };
-    const first = ask();
-    await Promise.all([expect(first).rejects.toMatchObject(outOfMemory), runAll(runner, small, [1, 2])]);
-    await expect(ask()).rejects.toMatchObject(outOfMemory);
-    const broken = { ...small, network: { ...small.network, latency: [] } };
-    const defect = runner.run({ key: (await keysOf(broken))(1), scenario: broken, seed: 1 }, () => {});
-    await expect(defect).rejects.toMatchObject({
-      name: "Error",
-      stack: expect.stringMatching(/\/(?:simulation|measure|network)\//),
-    });
-  });
+  test.runIf(isRelease)(
+    "fail with the worker's error, are retried when requested again, and do not stop the others",
+    async () => {
+      const server = await Server.start();
+      const runner = await coordinator(server.url);
+      const large = scenario({ nodes: 40_000 });
+      const small = scenario();
+      new Worker(["--queue", server.url, "--jobs", "1"], { NODE_OPTIONS: "--max-old-space-size=64" });
+      const key = (await keysOf(large))(1);
+      const ask = () => runner.run({ key, scenario: large, seed: 1 }, () => {});
+      const outOfMemory = { name: "UserError", message: expect.stringMatching(/^out of memory with 40000 nodes; /) };
+      const first = ask();
+      await Promise.all([expect(first).rejects.toMatchObject(outOfMemory), runAll(runner, small, [1, 2])]);
+      await expect(ask()).rejects.toMatchObject(outOfMemory);
+      const broken = { ...small, network: { ...small.network, latency: [] } };
+      const defect = runner.run({ key: (await keysOf(broken))(1), scenario: broken, seed: 1 }, () => {});
+      await expect(defect).rejects.toMatchObject({
+        name: "Error",
+        stack: expect.stringMatching(/\/(?:simulation|measure|network)\//),
+      });
+    },
+  );
 });
 
 /** A request as anybody who can write to the server may send it. */
