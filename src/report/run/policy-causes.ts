@@ -18,7 +18,7 @@ export function policyAtWork(run: Measurements, scenario: ReportedScenario, isAp
     return `the policy dials ${show(misdialled.address)}, which is no node's address (\`peers\`, \`shortcut\`); \`node.nodes()\` has the addresses`;
   // Nodes that are apart miss it whatever their links do.
   if (!isApart && goesOn(missedSentinel))
-    return "the sentinel expires before the next one arrives, so nodes take themselves for cut off; the policy holds it back (`dueAt`) or leaves no path for it (`keeps`)";
+    return "the sentinel expires before the next one arrives, so nodes assume that they are cut off; the policy holds it back (`dueAt`) or leaves no path for it (`keeps`)";
   const isTurnedAway = goesOn(forwarded) && goesOn(named);
   if (goesOn(dropped) && !(isTurnedAway && forwarded.count > dropped.count))
     return `the policy closed ${countOf(dropped.count, "connection")} (\`keeps\`, \`cull\`)`;

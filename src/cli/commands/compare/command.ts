@@ -10,7 +10,7 @@ import type { CompareRequest } from "./compare-files.ts";
 /** `compare`: two to eight reports or scenarios, seed by seed. */
 export const compare: Command = {
   usage: "compare [files..]",
-  summary: "Compare two reports or two scenarios, metric by metric and seed by seed",
+  summary: "Compare two to eight reports or scenarios, metric by metric and seed by seed",
   positional: {
     name: "files",
     describe: "Two to eight scenario files or reports (folder or report.json); or one scenario with a sweep",
