@@ -23,9 +23,9 @@ export class Problems {
   }
 
   /** Reports that two mutually exclusive keys were both given. */
-  addBoth(parent: FieldPath, one: string, other: string): void {
+  addBoth(parent: FieldPath, one: string, other: string, advice = ""): void {
     const hint = inheritedHint(this.#tree, parent, one) || inheritedHint(this.#tree, parent, other);
-    this.add([...parent, other], `expected either ${show(one)} or ${show(other)}, found both${hint}`);
+    this.add([...parent, other], `expected either ${show(one)} or ${show(other)}, found both${hint || advice}`);
   }
 
   /** A key that the mapping at `parent` does not know. */

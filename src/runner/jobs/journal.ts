@@ -253,7 +253,7 @@ function firstLineOf(file: number): string {
 
 function checkFormat(found: string, shown: string, name: string): void {
   if (found === name) return;
-  throw new UserError(`${shown}: ${newerFormat(found, name) ?? "not a journal of this version of gossipsim"}`);
+  throw new UserError(`${shown}: ${newerFormat(found, name) ?? `not a journal of this command (${name})`}`);
 }
 
 /** Completely or not at all: half of it would make the file that of another program. */

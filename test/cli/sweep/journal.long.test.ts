@@ -111,7 +111,7 @@ describe("a journal", () => {
   });
 
   test.each([
-    ["something else", "name: tiny\n", "not a journal of this version of gossipsim"],
+    ["something else", "name: tiny\n", "not a journal of this command (gossipsim-journal/2)"],
     [
       "of a newer format",
       "gossipsim-journal/3\n",

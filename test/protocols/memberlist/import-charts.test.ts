@@ -84,3 +84,10 @@ test("another release's components do not override the product's", () => {
   expect(podsOf(text)).toEqual({ ...mimir, ingester: 6 });
   expect(read(text).unused).toMatchObject([{ line: 5, reason: expect.stringContaining("another chart") }]);
 });
+
+test.each(["server {\n bootstrap_expect = 3\n}", 'client {\n servers = ["a"]\n}'])(
+  "Nomad is not taken for Consul: %j",
+  (block) => {
+    expect(() => read(`datacenter = "dc1"\ndata_dir = "/opt/data"\n${block}\n`)).toThrow("looks like Nomad");
+  },
+);

@@ -24,6 +24,9 @@ const marks: readonly (readonly [ProductName, ...RegExp[]])[] = [
 const consulKey =
   /\b(?:gossip_[lw]an|gossipEncryption|retry_join|bootstrap_expect|bootstrapExpect|(?:server|client)\.extraConfig)\b|^(?:global\.|data\..*\.(?:json|hcl)\.)?(?:datacenter|data_dir|encrypt|retry_interval|reconnect_timeout)$/;
 
+/** Nomad shares many of Consul's keys, but has them in blocks. */
+const nomadKey = /^(?:server\.(?:bootstrap_expect|encrypt)|client\.servers|(?:server|client)\.server_join)\b/;
+
 /** Which product the files configure, and the part of them that does. "dskit" is any program built on it. */
 export function chooseProduct(
   documents: readonly ConfigurationDocument[],
@@ -33,6 +36,9 @@ export function chooseProduct(
   const entries = documents.flat();
   const found = productsIn(entries);
   const chosen = productNames.find((name) => name === asked);
+  const nomad = found.has("consul") && chosen === undefined && entries.find(({ name }) => nomadKey.test(name));
+  if (nomad)
+    throw new ConfigurationError(nomad, "this looks like Nomad, which is not modelled; --as consul overrides that");
   const [first, second] = found;
   if (second === undefined) {
     if (chosen && first && first[0] !== chosen && first[0] !== "dskit")
