@@ -13,4 +13,4 @@ faults:
 expect:
   dissemination.t99: { keys: "service:*", max: 2 s }
   bytes.infos: { keys: "service:*", max: 10 MiB }
-  bytes.perSecond.p99: { from: 7 s, to: 10 s, max: 100 KiB/s } # idle, between the start-up and the crashes
+  bytes.perSecond.p99: { from: 4 s, to: 10 s, max: 100 KiB/s } # idle, between the start-up and the crashes
