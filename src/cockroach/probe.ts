@@ -34,5 +34,6 @@ export interface TracedGossip extends OverlayNode {
   readonly store: {
     readonly highWater: { get(nodeId: number): Stamp };
     peek(key: string, now: Stamp): Info | undefined;
+    held(): readonly Info[];
   };
 }

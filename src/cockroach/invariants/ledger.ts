@@ -209,8 +209,8 @@ export class StreamDirection {
   readonly told = new Map<number, number>();
   /** What the sender knows of the receiver's infos, by its stamps and by what it sent itself (V2, L2). */
   readonly view = new Map<number, number>();
-  /** Each info sent: key and origin stamp. */
-  readonly infos = new Set<string>();
+  /** When each info was sent, by key and origin stamp. */
+  readonly infos = new Map<string, number>();
   /** The stamp by which the first message named the sender's policy (P1). */
   announced: number | null = null;
 }

@@ -252,8 +252,11 @@ export class StreamChecks {
         () => `${info.key} in a ${where()} (S6)`,
       );
       const name = nameOf(info);
-      must(!ratchet || !direction.infos.has(name), "ratchet", () => `${info.key} twice in a ${where()} (V3, L4)`);
-      direction.infos.add(name);
+      const sentAt = direction.infos.get(name);
+      // A library node may have discarded the info and received it again.
+      const isNew = sentAt === undefined || (node.isLibrary && assertDefined(node.storedAt.get(info.key)) > sentAt);
+      must(!ratchet || isNew, "ratchet", () => `${info.key} twice in a ${where()} (V3, L4)`);
+      direction.infos.set(name, time);
     }
     // A library node may split a delta, so only the end of the run shows whether it has sent everything.
     for (const info of node.isLibrary ? [] : node.infos.values()) {
@@ -279,14 +282,16 @@ export class StreamChecks {
     const where = () => `a ${message.kind} over ${stream}`;
     for (const [nodeId, stamp] of stamps) {
       must(
-        stamp >= (told.get(nodeId) ?? never),
+        stamp >= (told.get(nodeId) ?? never) || isRelearned(node, nodeId, stamp),
         "stamps never decrease",
         () => `for node ${nodeId} in ${where()} (S8)`,
       );
       told.set(nodeId, stamp);
     }
     if (node.isLibrary || (stream.isShared(side) && node.state.pacesLinks)) {
-      const areOwn = stamps.every(([nodeId, stamp]) => node.stamps.get(nodeId) === stamp);
+      const areOwn = stamps.every(
+        ([nodeId, stamp]) => node.stamps.get(nodeId) === stamp || isRelearned(node, nodeId, stamp),
+      );
       must(areOwn, "own stamps", () => `${where()} tells others than node ${node.id} has (P4)`);
       return;
     }
@@ -325,6 +330,12 @@ export class StreamChecks {
     const isMutual = node.state.server.incoming.ids().includes(listener);
     return isMutual && nodeId > listener ? "the mutual connection of the higher id" : null;
   }
+}
+
+/** A library node forgets an origin whose infos are gone. An old info from a peer then gives it a lower stamp. */
+function isRelearned(node: NodeRecord, origin: number, stamp: number): boolean {
+  if (!node.isLibrary || stamp >= (node.stamps.get(origin) ?? never)) return false;
+  return node.state.store.held().every(({ nodeId, originStamp }) => nodeId !== origin || originStamp <= stamp);
 }
 
 function isRequest(message: Message): message is Request {

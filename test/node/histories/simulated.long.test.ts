@@ -45,3 +45,18 @@ test("a node that wakes after hours does not remove a checkpoint that it has not
     problemsOf({ nodes: 6, seed: 157, variant: "hours", seeds: 2, lateStart: 162, writes, faults } as never),
   ).toEqual([]);
 });
+
+test.each([
+  { nodes: 3, at: 101, span: 139, side: 0 },
+  { nodes: 4, at: 61, span: 147, side: 84 },
+])(
+  "the invariants hold when $nodes nodes hear again of a dead node that they had forgotten",
+  ({ nodes, at, span, side }) => {
+    const faults = [
+      { kind: "gone", at, span: 30, node: 1 },
+      { kind: "partition", at, span, node: 0, side },
+    ];
+    const history = { nodes, seed: 1, variant: "hours", seeds: 1, lateStart: 0, writes: [], faults };
+    expect(problemsOf(history as never, true)).toEqual([]);
+  },
+);
