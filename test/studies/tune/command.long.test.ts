@@ -302,7 +302,7 @@ describe("tune", () => {
     const [{ subject, finding }] = JSON.parse(run.out).verdicts;
     expect([run.code, subject]).toEqual([1, "dissemination.t100 within 2 s from 5 s to 15 s"]);
     const confirm = /confirm: (\d+)/.exec(readFileSync(join(folder, "scenario.yaml"), "utf8"))![1];
-    expect(Number(/of (\d+) versions.*99\.9 %/.exec(finding)![1]) * Number(confirm)).toBeGreaterThanOrEqual(4603);
+    expect(Number(/of (\d+) updates.*99\.9 %/.exec(finding)![1]) * Number(confirm)).toBeGreaterThanOrEqual(4603);
   });
 });
 
