@@ -111,8 +111,7 @@ export interface SettledMeasurement {
 export type ExpectedValue = {
   /** What a reader must know about the value, or why exactly there is none. */
   readonly note?: string;
-} & // With an expectation's `share`, the value is the share of `count` updates that arrived in time.
-(
+} & ( // With an expectation's `share`, the value is the share of `count` updates that arrived in time.
   | { readonly value: number; readonly censored?: true; readonly count?: number }
   | { readonly value: null; readonly why: "ended" | "nothing" | "never" }
 );
