@@ -15,7 +15,8 @@ const isolated = "test/{cli,gossip,node,package,report/web,runner/queue,studies/
 const stress = [
   "test/cli/{memory,write-errors,sweep/kills}.long.test.ts",
   "test/report/sensitivity/sensitivity.long.test.ts",
-  "test/runner/queue/cluster-page.long.test.ts",
+  "test/runner/queue/{cluster-page,queue}.long.test.ts",
+  "test/{gossip/hostile,node/app/twenty-nodes,scenario/fuzz,studies/explore/defects}.long.test.ts",
 ];
 const leftOut = process.env.TEST_STRESS === "0" ? stress : [];
 
