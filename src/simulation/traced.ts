@@ -19,6 +19,8 @@ export interface TracedVersion {
   readonly time: ClockTime;
   /** Its origin. */
   readonly nodeId: number;
+  /** Where a value travels in fragments, the last one names the whole version. */
+  readonly completes?: TracedVersion | null;
 }
 
 /** A version as one node holds it. */

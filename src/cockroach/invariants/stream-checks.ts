@@ -1,3 +1,4 @@
+import { flagBits, flagId, flags } from "../../gossip/extension/flags.ts";
 import type { Info } from "../../gossip/info.ts";
 import type { Request, Response } from "../../gossip/wire/messages.ts";
 import { assertDefined } from "../../kernel/assert.ts";
@@ -118,13 +119,17 @@ export class StreamChecks {
   /** After a while, each end knows every info of the other (V3, L4): no wake-up was lost. */
   #checkUnsaid(time: number, stream: StreamRecord): void {
     const { firstRequestTaken: taken } = stream;
+    // A library node may be waiting for a receipt, or be about to act on one.
+    const isActive = stream.directions.some(
+      ({ inFlight, receivedAt }) => inFlight.length > 0 || time - receivedAt < second / 100,
+    );
     for (const side of [0, 1] as const) {
       const { inFlight, infos, view } = stream.directions[side];
       const node = assertDefined(this.#ledger.nodes.get(side === 0 ? stream.dialler : stream.listener));
       const since = time - node.grace - node.state.options.batchDelay - node.state.longestWait;
       // A client may take a second before it begins (L3).
       if (taken === null || taken > since - second || stream.mustEnd !== null) return;
-      if ((inFlight[0]?.time ?? since) < since || (node.isLibrary && inFlight.length > 0)) continue;
+      if ((inFlight[0]?.time ?? since) < since || (node.isLibrary && isActive)) continue;
       for (const info of node.infos.values()) {
         if (info.ttlStamp <= time + node.lead || assertDefined(node.storedAt.get(info.key)) > since) continue;
         if (node.isLibrary && node.state.store.peek(info.key, never) === undefined) continue;
@@ -235,6 +240,13 @@ export class StreamChecks {
     if (message.kind === "request-first" || message.kind === "response-ack" || message.kind === "response-forward")
       return;
     const direction = stream.directions[side];
+    const bits = node.isLibrary ? flagBits(message.stamps.entries().find(([id]) => id === flagId)?.[1]) : 0;
+    // Fragments and advance copies are not what the store holds; a value counts as sent with its last fragment.
+    if (bits & flags.lastFragment) {
+      for (const info of message.delta) direction.infos.set(nameOf(info), time);
+      raise(direction.view, stampsOf(message.delta));
+    }
+    if (bits & (flags.fragment | flags.inAdvance)) return;
     const isFirst = side === 1 ? message.kind === "response-first" : direction.deltas === 0;
     const marks = isFirst && node.state.options.startMarkers;
     const where = () => `${message.kind} over ${stream} at ${seconds(time)}`;
@@ -245,7 +257,9 @@ export class StreamChecks {
     for (const info of message.delta) {
       const held = node.infos.get(info.key);
       const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
-      must(isHeld, "sends what it holds", () => `${info.key} in a ${where()}`);
+      // A library node also sends a version that was replaced while it waited.
+      const hasWaited = node.isLibrary && (node.newest.get(info.key) ?? never) >= info.value.time;
+      must(isHeld || hasWaited, "sends what it holds", () => `${info.key} in a ${where()}`);
       must(
         node.isLibrary || info.ttlStamp > time - node.skew(),
         "sends nothing expired",

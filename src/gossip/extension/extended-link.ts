@@ -1,52 +1,37 @@
-import type { Activity, ClientStream, Loops, ServerStream } from "../environment.ts";
+import type { Info } from "../info.ts";
 import { sentinelKey } from "../keys.ts";
 import { type Stamp, unset } from "../stamp.ts";
 import type { LinkNode } from "../store/policy-link.ts";
-import { type Delta, emptyDelta } from "../store/records/info-table.ts";
-import { noInfo } from "../store/records/infos.ts";
-import type { MessageId } from "../store/records/message-records.ts";
-import type { StampEntries } from "../wire/message-stamps.ts";
-import { DeltaBacklog } from "./backlog.ts";
-import type { Extension, Neighbour } from "./extension.ts";
+import type { Delta } from "../store/records/info-table.ts";
+import { type InfoId, noInfo } from "../store/records/infos.ts";
+import type { MessageId, MessageRecords } from "../store/records/message-records.ts";
+import type { Extension, LinkOwner, Neighbour } from "./extension.ts";
+import { flagBits, flagId, flags } from "./flags.ts";
+import { Reassembly } from "./fragments.ts";
+import { PacedSender } from "./paced-sender.ts";
 
-/** A flag travels as the stamp of this node id. No info has that origin, so other programs ignore it. */
-export const flagId = -1;
+/** The bytes of incomplete values that all links of a node may hold together. */
+const maxIncomplete = 256 * 1024 * 1024;
 
-const flags = { none: 0, moreFollows: 1, catchingUp: 2, wantsReceipt: 3, receipt: 4 } as const;
-
-/** Nanoseconds. Other programs send no receipts. */
-const receiptTimeout = 15_000_000_000;
-
-/** The client or the server's stream that a link belongs to. */
-export interface LinkOwner extends Pick<Neighbour, "dialled" | "hangUp"> {
-  readonly stream: ClientStream | ServerStream | null;
-}
-
-/** One end of a library node's stream: splits large deltas, and confirms their arrival or a goodbye. */
-export class ExtendedLink implements Neighbour, Loops {
+/** One end of a library node's stream. It reads the peer's flags, and undoes what the peer's `PacedSender` did. */
+export class ExtendedLink implements Neighbour {
   peerId = 0;
   since = -1;
   responseTime = Number.POSITIVE_INFINITY;
   confirmed: Stamp = unset;
+  readonly sender: PacedSender;
   readonly #node: LinkNode;
   readonly #extension: Extension;
   readonly #owner: LinkOwner;
-  readonly #send: (delta: Delta) => void;
-  readonly #backlog: DeltaBacklog;
-  #sender: Activity | null = null;
-  #peersFlag: Stamp = flags.none;
-  #owesReceipt = false;
-  /** When the last part left, while its receipt is missing. Megabytes may still wait in the transport's buffers. */
-  #unconfirmedAt = Number.NEGATIVE_INFINITY;
-  #asksForReceipt = false;
-  #beganAt = 0;
+  readonly #reassembly = new Reassembly();
+  /** The flags of the peer's latest message. */
+  #flags = 0;
 
   constructor(node: LinkNode, extension: Extension, owner: LinkOwner, send: (delta: Delta) => void) {
     this.#node = node;
     this.#extension = extension;
     this.#owner = owner;
-    this.#send = send;
-    this.#backlog = new DeltaBacklog(node.store, node.records.infos);
+    this.sender = new PacedSender(node, extension, owner, send);
     extension.links.add(this);
   }
 
@@ -55,16 +40,15 @@ export class ExtendedLink implements Neighbour, Loops {
   }
 
   get isSending(): boolean {
-    return !this.#backlog.isEmpty;
+    return this.sender.isSending;
   }
 
   get isTransferring(): boolean {
-    return this.isSending || this.#peersFlag === flags.moreFollows;
+    return !this.sender.backlog.isEmpty || this.#has(flags.moreFollows);
   }
 
-  get busySince(): number {
-    const awaitsReceipt = this.#node.environment.elapsed() - this.#unconfirmedAt < receiptTimeout;
-    return this.isTransferring || awaitsReceipt ? this.#beganAt : Number.POSITIVE_INFINITY;
+  sendInAdvance(info: Info): void {
+    this.sender.sendInAdvance(info);
   }
 
   hangUp(reason: string): void {
@@ -72,88 +56,90 @@ export class ExtendedLink implements Neighbour, Loops {
   }
 
   close(reason: string | null): void {
-    this.#sender?.stop();
-    if (this.#extension.links.delete(this)) this.#extension.hooks?.closed(this, reason);
+    this.sender.stop();
+    if (!this.#extension.links.delete(this)) return;
+    this.#extension.incompleteBytes -= this.#reassembly.weight;
+    this.#extension.hooks?.closed(this, reason);
   }
 
-  /** The part of a delta that leaves now. It is small, so the peer soon learns that more follows. */
-  firstPart(delta: Delta): Delta {
-    // Releases that repeat unconfirmed infos would fill the backlog with copies.
-    if (delta.length === 0 || this.#node.options.resend === "replace" || this.#backlog.passes(delta)) return delta;
-    this.#beganAt = Math.min(this.busySince, this.#node.environment.elapsed());
-    this.#backlog.add(delta);
-    return this.#nextPart(false);
+  /** A server may send its first delta before it handles the first Request, and has to know by then whether to pace. */
+  preview(message: MessageId): void {
+    this.sender.heard(flagsOf(this.#node.records.messages, message));
   }
 
-  pass(): void {
-    if (!this.#backlog.isEmpty) this.#send(this.#nextPart(true));
-    else if (this.#owesReceipt) this.#send(emptyDelta);
-  }
-
-  #nextPart(mayOverflow: boolean): Delta {
-    this.#extension.transferredAt = this.#node.environment.elapsed();
-    this.#unconfirmedAt = this.#extension.transferredAt;
-    this.#asksForReceipt = true;
-    this.#sendSoon();
-    return this.#backlog.take(mayOverflow);
-  }
-
-  #sendSoon(): void {
-    this.#sender ??= this.#node.environment.activity(this, this.#owner.stream);
-    this.#sender.signal();
-  }
-
-  /** The flag for the message that leaves now, if it needs one. A flagged message leaves out no changed stamp. */
-  takeFlag(): StampEntries | null {
-    const flag = this.#flag();
-    if (flag === flags.receipt) this.#owesReceipt = false;
-    if (flag === flags.wantsReceipt) this.#asksForReceipt = false;
-    return flag === flags.none ? null : [[flagId, flag]];
-  }
-
-  #flag(): number {
-    const { phase } = this.#extension;
-    if (!this.#backlog.isEmpty) return flags.moreFollows;
-    if (phase === "catching up") return flags.catchingUp;
-    if (phase === "leaving" || this.#asksForReceipt) return flags.wantsReceipt;
-    return this.#owesReceipt ? flags.receipt : flags.none;
-  }
-
-  /** Looks at a message before its infos are stored. */
-  receive(message: MessageId): void {
-    const extension = this.#extension;
-    if (!extension.links.has(this)) return;
+  /** Passes a message on to `handler`, with only those infos that belong in the store. */
+  receive(message: MessageId, handler: { handle(message: MessageId): void }): void {
     const { messages } = this.#node.records;
-    const isDelta = messages.infoCountOf(message) > 0 || this.#peersFlag === flags.moreFollows;
+    if (!this.#extension.links.has(this)) return;
     const now = this.#node.environment.elapsed();
     if (this.since < 0) this.since = now;
     else this.responseTime = Math.min(this.responseTime, now - this.since);
     this.peerId ||= messages.nodeIdOf(message);
-    // A forward has no stamps, and so no flag.
-    if (messages.addressesOf(message).alternate !== null) return;
-    this.#beganAt = Math.min(this.busySince, now);
-    this.#readStamps(message);
-    if (this.#peersFlag === flags.receipt) this.#unconfirmedAt = Number.NEGATIVE_INFINITY;
-    this.#readInfos(message);
-    const isPartial = this.#peersFlag === flags.moreFollows || (isDelta && this.#peersFlag === flags.catchingUp);
-    if (isPartial) extension.transferredAt = now;
-    if ((isDelta || isPartial) && (extension.phase === "empty" || extension.phase === "catching up"))
-      extension.phase = isPartial ? "catching up" : "complete";
-    if (isDelta && this.#peersFlag === flags.wantsReceipt) {
-      this.#owesReceipt = true;
-      this.#sendSoon();
+    // A forward has no stamps, and so no flags.
+    const plain = messages.addressesOf(message).alternate === null ? this.#read(message) : message;
+    try {
+      if (this.#reassembly.weight > 0 && this.#extension.incompleteBytes > maxIncomplete)
+        this.hangUp(`more than ${maxIncomplete} bytes of incomplete values`);
+      else handler.handle(plain);
+    } finally {
+      if (plain !== message) messages.release(plain);
     }
+  }
+
+  #has(flag: number): boolean {
+    return (this.#flags & flag) !== 0;
+  }
+
+  /** Returns the message itself, or a new one without its fragment or advance copies. */
+  #read(message: MessageId): MessageId {
+    const { messages } = this.#node.records;
+    const wasPromised = this.#has(flags.moreFollows);
+    this.#readStamps(message);
+    this.#flags = flagsOf(messages, message);
+    this.sender.heard(this.#flags);
+    if (this.#has(flags.wantsReceipt)) this.sender.oweReceipt();
+    if (this.#flags >= flags.receipt) this.sender.confirmed(Math.floor(this.#flags / flags.receipt));
+    const isPlain = !this.#has(flags.inAdvance | flags.fragment);
+    const plain = isPlain ? message : messages.withInfos(message, this.#unwrap(message));
+    this.#readInfos(plain);
+    this.#followTransfer(wasPromised || messages.infoCountOf(plain) > 0);
+    return plain;
+  }
+
+  #followTransfer(isDelta: boolean): void {
+    const extension = this.#extension;
+    const [isPartial, isIncomplete] = [this.#has(flags.moreFollows), this.#has(flags.incomplete)];
+    if (!isDelta && !isPartial) return;
+    if (isPartial || isIncomplete) extension.transferredAt = this.#node.environment.elapsed();
+    if (extension.phase === "empty" || extension.phase === "catching up")
+      extension.phase = isIncomplete ? "catching up" : "complete";
+  }
+
+  /** Takes in advance copies or a fragment. Returns the info that is now whole, if any. */
+  #unwrap(message: MessageId): InfoId[] {
+    const { messages, infos } = this.#node.records;
+    const list = Array.from({ length: messages.infoCountOf(message) }, (_, at) =>
+      infos.read(messages.infoAt(message, at), 0),
+    );
+    const [first] = list;
+    if (this.#has(flags.inAdvance) || first === undefined) {
+      for (const info of list) this.#extension.pacing?.arrivedInAdvance(info.relayed(this.peerId), this);
+      return [];
+    }
+    const before = this.#reassembly.weight;
+    const whole = this.#reassembly.add(first.record, this.#has(flags.lastFragment));
+    this.#extension.incompleteBytes += this.#reassembly.weight - before;
+    return whole === null ? [] : [infos.create(whole, first.hops)];
   }
 
   #readStamps(message: MessageId): void {
     const { records, store } = this.#node;
-    this.#peersFlag = flags.none;
     for (let place = records.messages.changeCountOf(message) - 1; place >= 0; place--) {
       const origin = records.messages.changedNodeAt(message, place);
       const stamp = records.messages.changedStampAt(message, place);
-      if (origin === flagId) this.#peersFlag = stamp;
       if (origin <= 0) continue;
       if (origin === store.nodeId) this.confirmed = stamp;
+      this.sender.backlog.cover(origin, stamp);
       this.#extension.hooks?.heard(origin, stamp);
     }
   }
@@ -169,4 +155,10 @@ export class ExtendedLink implements Neighbour, Loops {
       if (held !== noInfo && infos.timeOf(held) === time) hooks?.repeatedSentinel(this);
     }
   }
+}
+
+function flagsOf(messages: MessageRecords, message: MessageId): number {
+  for (let place = 0; place < messages.changeCountOf(message); place++)
+    if (messages.changedNodeAt(message, place) === flagId) return flagBits(messages.changedStampAt(message, place));
+  return 0;
 }

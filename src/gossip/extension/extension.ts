@@ -1,4 +1,5 @@
-import type { InfoRecord } from "../info.ts";
+import type { ClientStream, ServerStream } from "../environment.ts";
+import type { Info, InfoRecord } from "../info.ts";
 import type { Stamp } from "../stamp.ts";
 
 /** How a library node's store differs from CockroachDB's. Its expiry also follows a wall clock that is set back. */
@@ -21,13 +22,30 @@ export interface Neighbour {
   readonly responseTime: number;
   /** The highest stamp of this node that the peer has reported. */
   readonly confirmed: Stamp;
-  /** Whether this node has parts of a split delta left to send. */
+  /** Whether infos that waited when the node entered its present phase are still unsent or unconfirmed. */
   readonly isSending: boolean;
   /** Whether parts of a split delta are still to come, in either direction. */
   readonly isTransferring: boolean;
-  /** Since when it has been transferring, or waiting for the receipt of its last part; infinite if it is not. */
-  readonly busySince: number;
+  /** Sends a copy of an urgent info ahead of all that waits, if the peer understands that. */
+  sendInAdvance(info: Info): void;
   hangUp(reason: string): void;
+}
+
+/** The client or the server's stream that a link belongs to. */
+export interface LinkOwner extends Pick<Neighbour, "dialled" | "hangUp"> {
+  readonly stream: ClientStream | ServerStream | null;
+}
+
+/** What a link needs to keep large transfers from delaying membership (paced-sender.ts). */
+export interface Pacing {
+  /** Nanoseconds for which a message may queue behind a transfer. */
+  readonly targetDelay: number;
+  /** Whether an info must not wait for a transfer. */
+  isUrgent(info: InfoRecord): boolean;
+  /** The copies of urgent infos that the store still lacks. */
+  advanceCopies(): Iterable<Info>;
+  /** Runs in the middle of a message, like the hooks. */
+  arrivedInAdvance(copy: Info, from: Neighbour): void;
 }
 
 /** These run in the middle of a message, so they must neither publish nor hang up. */
@@ -47,6 +65,10 @@ export interface ExtensionHooks {
  */
 export class Extension {
   hooks: ExtensionHooks | null = null;
+  /** Null for a node that imitates CockroachDB. */
+  pacing: Pacing | null = null;
+  /** The memory that fragments take on all links. */
+  incompleteBytes = 0;
   readonly links = new Set<Neighbour>();
   /** `catching up`: the node has only a part of its first peer's infos. `leaving`: it asks peers for receipts. */
   phase: "empty" | "catching up" | "complete" | "leaving" = "empty";

@@ -1,5 +1,5 @@
 import type { Activity, ClientStream, ClientStreamHandler, Loops } from "../environment.ts";
-import type { LinkOwner } from "../extension/extended-link.ts";
+import type { LinkOwner } from "../extension/extension.ts";
 import type { LinkFacts } from "../policy/link-policy.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";

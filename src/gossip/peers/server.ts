@@ -1,5 +1,5 @@
 import type { Activity, Loops, ServerStream, ServerStreamHandler } from "../environment.ts";
-import type { LinkOwner } from "../extension/extended-link.ts";
+import type { LinkOwner } from "../extension/extension.ts";
 import { admitWhenFull } from "../extension/forwarding.ts";
 import type { Admission, Peer } from "../policy/policy.ts";
 import type { GossipOptions } from "../releases/options.ts";

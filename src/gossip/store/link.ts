@@ -1,5 +1,6 @@
 import type { ClientStream, ServerStream } from "../environment.ts";
-import { ExtendedLink, type LinkOwner } from "../extension/extended-link.ts";
+import { ExtendedLink } from "../extension/extended-link.ts";
+import type { LinkOwner } from "../extension/extension.ts";
 import type { Metrics } from "../peers/metrics.ts";
 import type { LinkFacts } from "../policy/link-policy.ts";
 import type { Peer } from "../policy/policy.ts";
@@ -101,7 +102,8 @@ export class PeerLink<Outbound extends Request | Response> {
   }
 
   #send(sink: Sink<Outbound> | null, kind: Outbound["kind"], delta: Delta): void {
-    this.#transmit(sink, kind, this.#extended === null ? delta : this.#extended.firstPart(delta));
+    const part = this.#extended === null ? delta : this.#extended.sender.firstPart(delta);
+    if (part !== null) this.#transmit(sink, kind, part);
   }
 
   #sendPart({ stream, dialled }: LinkOwner, part: Delta): void {
@@ -109,7 +111,7 @@ export class PeerLink<Outbound extends Request | Response> {
   }
 
   #compose(kind: Outbound["kind"], delta: Delta): MessageId {
-    const flags = this.#extended === null ? null : this.#extended.takeFlag();
+    const flags = this.#extended === null ? null : this.#extended.sender.takeFlags(delta);
     if (this.#policyLink !== null) return this.#policyLink.compose(kind, delta, flags);
     if (flags !== null) return this.#views.composeFlagged(this.#view, flags, kind, delta);
     return this.#views.compose(this.#view, kind, delta);
@@ -132,6 +134,7 @@ export class PeerLink<Outbound extends Request | Response> {
     const kept = this.#records.keep(message);
     this.#queued ??= [];
     this.#queued.push(kept);
+    this.#extended?.preview(kept);
     return kept;
   }
 
@@ -143,8 +146,8 @@ export class PeerLink<Outbound extends Request | Response> {
 
   #handOver(message: Inbound, handler: InboundHandler): void {
     try {
-      this.#extended?.receive(message);
-      handler.handle(message);
+      if (this.#extended === null) handler.handle(message);
+      else this.#extended.receive(message, handler);
     } finally {
       this.#records.messages.release(message);
     }

@@ -171,7 +171,8 @@ export function spreadProbe(
     },
     messageSent(time, node, message, to, end) {
       paths.messageSent?.(time, node, message, to, end);
-      if (version === null || !message.delta.some(({ record }) => record === version?.record)) return;
+      if (version === null || !message.delta.some(({ record }) => (record.completes ?? record) === version?.record))
+        return;
       const storedAt = version.arrivals.get(node)?.time ?? time;
       const waypoints: CopyOnItsWay["waypoints"] = [];
       const connectedAt = end === null ? storedAt : (heardAt.get(end) ?? time);

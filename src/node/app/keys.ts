@@ -9,8 +9,6 @@ export const checkpointPrefix = "gossip-checkpoint:";
 export const provenancePrefix = "gossip-origin:";
 export const lifespanPrefix = "gossip-lifespan:";
 export const rollCallKey = "gossip-roll-call";
-/** Says that answers to a roll call may be held up by a slow transfer, and lists the peers at its other end. */
-export const busyKey = "gossip-busy";
 
 /** The node id in a key with that prefix; null for any other key. */
 export function idAfter(prefix: string, key: string): number | null {

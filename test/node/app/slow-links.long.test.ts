@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import type { App } from "../../../src/node/app/interface.ts";
+import fc from "../../property.ts";
 import { watch } from "./watch.ts";
 
 /** Node 5 is behind a slow link, which twelve values of 1 MB have to cross. */
@@ -51,4 +53,80 @@ test.each([1, 2, 3])("restarts that fill the uplinks make no other member fail, 
   );
   expect(leaves.filter(({ what }) => what === "failed")).toEqual([]);
   expect([...nodes.values()].map((node) => node.getInfos("k").size)).toEqual(Array(6).fill(8));
+});
+
+const congested = fc.record({
+  seed: fc.integer({ min: 1, max: 1000 }),
+  nodes: fc.integer({ min: 3, max: 9 }),
+  megabits: fc.constantFrom(1, 2, 5),
+  direction: fc.constantFrom("up", "down"),
+  latency: fc.constantFrom("1 ms", "40 ms", "100 ms"),
+  policy: fc.constantFrom("shipped", "regional"),
+  incomingSlack: fc.constantFrom(16, 0),
+  size: fc.constantFrom(3000, 50_000, 1 << 20),
+  /** Milliseconds for which the writes go on. */
+  spread: fc.constantFrom(0, 5000),
+  writer: fc.nat(8),
+  victim: fc.nat(8),
+  fault: fc.constantFrom("powerOff", "partition", "restart"),
+  at: fc.integer({ min: 21, max: 35 }),
+});
+
+test("full links neither delay the detection of a failure nor cause a false one", () => {
+  const property = fc.property(congested, ({ nodes: count, size, at, policy, incomingSlack, ...given }) => {
+    const ids = Array.from({ length: count }, (_, index) => index + 1);
+    const [writer, victim] = [1 + (given.writer % count), 1 + (given.victim % count)];
+    const others = ids.filter((id) => id !== victim);
+    const fault = {
+      powerOff: { powerOff: victim },
+      partition: { partition: [[victim], others], for: "30 s" },
+      restart: { crash: victim, restart: "1 s" },
+    }[given.fault];
+    const scenario = {
+      duration: "10 min",
+      cluster: { nodes: count, join: { first: 3 }, start: { within: "10 ms" } },
+      protocol: { policy, incomingSlack },
+      network: { sites: { latency: given.latency }, host: { [given.direction]: `${given.megabits} Mbit/s` } },
+      faults: [{ at: `${at} s`, ...fault }],
+    };
+    // Sixteen seconds' worth for a single link.
+    const values = Math.ceil((2e6 * given.megabits) / size);
+    let hasWritten = false;
+    const app: App = (node, host) => {
+      if (node.id !== writer || hasWritten) return;
+      hasWritten = true;
+      for (let index = 0; index < values; index++)
+        host.after(20_000 + (given.spread * index) / values, () => node.addInfo(`k${index}`, new Uint8Array(size)));
+    };
+    const { leaves, nodes } = watch(scenario, app, given.seed);
+    const seen = leaves.filter(({ node }) => node !== victim);
+    expect(seen.map(({ member }) => member)).toEqual(others.map(() => victim));
+    expect(Math.max(...seen.map(({ second }) => second)) - at).toBeLessThanOrEqual(12);
+    const held = (given.fault === "powerOff" ? others : ids).map((id) => nodes.get(id)!.getInfos("k").size);
+    expect(new Set(held)).toEqual(new Set([writer === victim && given.fault !== "partition" ? held[0] : values]));
+  });
+  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (process.env.TEST_FULL === "1" ? 60 : 8)) });
+});
+
+test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {
+  const groups = [
+    { name: "early", nodes: 2 },
+    { name: "late", nodes: 1, startDelay: "10 s" },
+  ];
+  const network = { sites: { latency: "20 ms" }, host: { down: "5 Mbit/s" } };
+  let [atReady, hasStopped] = [0, false];
+  const { nodes, leaves } = watch({ duration: "1 min", cluster: { groups }, network }, (node, host) => {
+    let second = 0;
+    if (node.id === 3) node.ready().then(() => (atReady = node.getInfos("k").size));
+    if (node.id === 1) host.after("30 s", () => void node.stop().then(() => (hasStopped = true)));
+    if (node.id !== 2) return;
+    host.every("1 s", () => {
+      second++;
+      for (let index = 0; index < 10; index++) node.addInfo(`k${index}`, new Uint8Array(200_000).fill(second));
+    });
+  });
+  expect([atReady, hasStopped]).toEqual([10, true]);
+  expect(leaves.map(({ what, member }) => `${member} ${what}`)).toEqual(["1 left", "1 left"]);
+  // All ten values take 3.4 s.
+  for (const [second] of nodes.get(3)!.getInfos<Uint8Array>("k").values()) expect(second).toBeGreaterThan(50);
 });

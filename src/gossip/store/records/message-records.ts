@@ -99,6 +99,19 @@ export class MessageRecords {
     return message;
   }
 
+  /**
+   * A new record with the sender and stamps of a received message, but other infos, whose references it takes over. It
+   * has no lengths. The caller has to release it.
+   */
+  withInfos(original: MessageId, infos: readonly InfoId[]): MessageId {
+    const changes = this.changeCountOf(original);
+    const message = this.create(this.kindOf(original), this.nodeIdOf(original), infos.length, changes);
+    for (const [place, info] of infos.entries()) this.setInfo(message, place, info, 0);
+    for (let place = 0; place < changes; place++)
+      this.setChange(message, place, this.changedNodeAt(original, place), this.changedStampAt(original, place));
+    return message;
+  }
+
   /** Takes over a reference to the info. Returns the encoded length of its entry. */
   setInfo(message: MessageId, place: number, info: InfoId, peerId: number): number {
     this.#arena.setInt(message, infoRow(place), info);

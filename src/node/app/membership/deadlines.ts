@@ -2,17 +2,12 @@ import type { Duration } from "../../../kernel/time.ts";
 import type { Cancel } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 
-/** By default five minutes, in which 2 Mbit/s carry all that a cluster may hold. */
-const mostTimeouts = 25;
-
 /** By when each member has to be heard. The time for which this process is suspended does not count. */
 export class Deadlines {
   readonly #parts: NodeParts;
   readonly #missed: (id: number) => void;
   /** As `Platform.elapsed`. */
   readonly #due = new Map<number, number>();
-  /** No extension goes beyond this: a cluster may be busy for ever. */
-  readonly #limits = new Map<number, number>();
   #awakeAt: number;
   #timer: { readonly at: number; readonly cancel: Cancel } | null = null;
 
@@ -25,21 +20,12 @@ export class Deadlines {
   /** An earlier deadline stays. */
   set(id: number, within: Duration): void {
     const at = this.#parts.platform.elapsed() + within;
-    if (!this.#due.has(id)) this.#limits.set(id, at + mostTimeouts * this.#parts.platform.timing.failureTimeout);
     this.#due.set(id, Math.min(at, this.#due.get(id) ?? at));
     this.#arm(at);
   }
 
   clear(id: number): void {
     this.#due.delete(id);
-    this.#limits.delete(id);
-  }
-
-  /** Leaves a member that has a deadline at least this long. */
-  extend(id: number, least: Duration): void {
-    const at = this.#due.get(id);
-    const until = Math.min(this.#parts.platform.elapsed() + least, this.#limits.get(id) ?? 0);
-    if (at !== undefined) this.#due.set(id, Math.max(at, until));
   }
 
   dueWithin(span: Duration): number[] {
@@ -55,10 +41,7 @@ export class Deadlines {
     const gap = now - this.#awakeAt;
     this.#awakeAt = now;
     if (gap <= 2 * tick) return;
-    for (const [id, limit] of this.#limits) {
-      this.#limits.set(id, limit + gap);
-      this.extend(id, Math.min(2 * gap, failureTimeout));
-    }
+    for (const [id, at] of this.#due) this.#due.set(id, Math.max(at, now + Math.min(2 * gap, failureTimeout)));
   }
 
   #arm(at: number): void {

@@ -1,13 +1,11 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
-import { parseOnce } from "../../../gossip/wire/parse-once.ts";
 import { second } from "../../../kernel/time.ts";
-import { busyKey, idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
+import { idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
 import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
 import { latest, timeBetween } from "../time.ts";
-import { dataOf, valueFrom } from "../values.ts";
 import { Deadlines } from "./deadlines.ts";
 import { RollCall } from "./roll-call.ts";
 
@@ -25,9 +23,8 @@ export class FailureDetector {
   readonly #deadlines: Deadlines;
   /** Renews this node's own record. */
   readonly #answer: () => void;
+  readonly #leaving = new Set<number>();
   #expectsHeartbeats = false;
-  /** Until then, as `Platform.elapsed`, some member's uplink may be too full to carry pings. */
-  #congestedUntil = 0;
 
   constructor(parts: NodeParts, answer: () => void) {
     this.#parts = parts;
@@ -51,10 +48,15 @@ export class FailureDetector {
     const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
     if (member !== null && member !== platform.id) this.#recordArrived(member, info);
     if (suspect !== null) this.#challenge(suspect, suspicion);
-    if (info.key === busyKey) this.#busyArrived(info);
     if (info.key !== rollCallKey) return;
     this.rollCall.arrived();
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
+  }
+
+  /** A goodbye has overtaken the member's last writes. It stays until they are here, or until it misses a deadline. */
+  expectGoodbye({ key }: Info): void {
+    const id = idAfter(memberPrefix, key);
+    if (id !== null && this.#parts.roster.get(id) !== undefined) this.#leaving.add(id);
   }
 
   /** A connection has ended. Unless it timed out, the peer first gets as long as a timeout would have taken. */
@@ -63,7 +65,7 @@ export class FailureDetector {
     const { failureTimeout, tick } = platform.timing;
     const now = platform.elapsed();
     // After a brief visit, such as a forward, the node that got the peer's record first-hand is still watching it.
-    const wasVisit = now - since < Math.min(tick, second) && replica.stored(memberKey(id))?.hops !== 1;
+    const wasVisit = now - since < Math.min(tick, second) && replica.known(memberKey(id))?.hops !== 1;
     // A server that forwards a caller has other neighbours to watch it.
     if (id === 0 || wasVisit || reason?.startsWith("forwarded") || platform.isGuest()) return;
     timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
@@ -75,41 +77,13 @@ export class FailureDetector {
     });
   }
 
-  /** Once a tick. A member whose answer is late may be behind a slow transfer, or in another part of the overlay. */
+  /** Once a tick. A member whose answer is late may be in another part of the overlay. */
   tick(holdsSentinel: boolean): void {
-    const { platform, extension, replica } = this.#parts;
-    const { heartbeat, failureTimeout, tick } = platform.timing;
+    const { platform } = this.#parts;
     this.#deadlines.tick();
     this.#followRoster();
-    if (platform.isGuest()) return;
-    const late = this.#deadlines.dueWithin(heartbeat);
-    if (platform.elapsed() < this.#congestedUntil) for (const id of late) this.#deadlines.extend(id, heartbeat);
-    const slow = [...extension.links]
-      .filter(({ busySince }) => platform.elapsed() - busySince > tick)
-      .map(({ peerId }) => peerId);
-    if (late.length === 0 && slow.length < 2) return;
-    if (slow.length > 0) {
-      const behind = late.filter((id) => slow.includes(replica.stored(memberKey(id))?.peerId ?? -1));
-      this.#waitForTransfer([...slow, ...behind]);
-      replica.write(busyKey, dataOf(busyKey, slow.join()), failureTimeout);
-    } else if (holdsSentinel) {
-      this.#dial(late[Math.floor(platform.random() * late.length)] ?? 0);
-    }
-  }
-
-  /** Several slow links at one node point to its own uplink, which then delays its other links too. */
-  #busyArrived({ value }: Info): void {
-    const { platform } = this.#parts;
-    const slow = parseIds(value.bytes) ?? [];
-    if (slow.length > 1) this.#congestedUntil = platform.elapsed() + platform.timing.failureTimeout;
-    this.#waitForTransfer(slow);
-  }
-
-  /** Gives everybody more time for a roll call, but of the suspects only these. */
-  #waitForTransfer(excused: readonly number[]): void {
-    const { rollCall } = this.#parts.platform.timing;
-    for (const id of this.#deadlines.dueWithin(rollCall))
-      if (excused.includes(id) || !this.#isSuspected(id)) this.#deadlines.extend(id, rollCall);
+    const late = holdsSentinel && !platform.isGuest() ? this.#deadlines.dueWithin(platform.timing.heartbeat) : [];
+    if (late.length > 0) this.#dial(late[Math.floor(platform.random() * late.length)] ?? 0);
   }
 
   #recordArrived(id: number, info: Info): void {
@@ -119,7 +93,7 @@ export class FailureDetector {
     this.#deadlines.clear(id);
     if (known !== undefined && (known.startedAt !== record?.startedAt || known.address !== record.address)) {
       this.rollCall.request(info.value.time);
-      roster.remove(id, info.isEmpty ? "left" : "failed");
+      this.#remove(id, info.isEmpty);
     }
     if (record !== null) {
       roster.foundedAt = Math.min(roster.foundedAt, record.foundedAt ?? record.startedAt);
@@ -165,8 +139,12 @@ export class FailureDetector {
 
   #missed(id: number): void {
     this.rollCall.request(latest(this.#timeOf(memberKey(id)), this.#timeOf(suspectKey(id))));
-    this.#parts.roster.remove(id, "failed");
+    this.#remove(id, false);
     this.#followRoster();
+  }
+
+  #remove(id: number, saidGoodbye: boolean): void {
+    this.#parts.roster.remove(id, this.#leaving.delete(id) || saidGoodbye ? "left" : "failed");
   }
 
   #isSuspected(id: number): boolean {
@@ -179,8 +157,6 @@ export class FailureDetector {
   }
 
   #timeOf(key: string): Stamp {
-    return this.#parts.replica.stored(key)?.value.time ?? unset;
+    return this.#parts.replica.known(key)?.value.time ?? unset;
   }
 }
-
-const parseIds = parseOnce((data) => String(valueFrom(busyKey, data)).split(",").map(Number));

@@ -18,7 +18,7 @@ export function handOver({ platform, extension, replica, roster }: NodeParts, do
   const { failureTimeout } = platform.timing;
   const began = platform.elapsed();
   const goodbye = platform.gossip.store.highWater.get(platform.id);
-  const stays = (id: number) => id !== platform.id && replica.stored(memberKey(id))?.isEmpty !== true;
+  const stays = (id: number) => id !== platform.id && replica.known(memberKey(id))?.isEmpty !== true;
   const hasAll = ({ confirmed, isSending }: Neighbour) => confirmed >= goodbye && !isSending;
   let candidates = [...shuffled(roster.others(), { uniform: () => platform.random() })];
   let dials = 0;

@@ -12,6 +12,7 @@ import type { NodeParts } from "../parts.ts";
 import { Lifespans } from "../store/lifespans.ts";
 import { Orphans } from "../store/orphans.ts";
 import { Tombstones } from "../store/tombstones.ts";
+import { AdvanceCopies } from "./advance-copies.ts";
 import { FailureDetector } from "./failure-detector.ts";
 import { handOver } from "./handover.ts";
 import { IdGuard } from "./id-guard.ts";
@@ -38,6 +39,7 @@ export class NodePresence implements ExtensionHooks {
   readonly #events: PresenceEvents;
   readonly #detector: FailureDetector;
   readonly #sentinel: Sentinel;
+  readonly #advance: AdvanceCopies;
   readonly #search: PeerSearch;
   readonly #seeds: Seeds;
   readonly #idGuard: IdGuard;
@@ -56,6 +58,9 @@ export class NodePresence implements ExtensionHooks {
     this.#events = events;
     this.#detector = new FailureDetector(parts, timers.debounced(this.#renew.bind(this)));
     this.#sentinel = new Sentinel(parts, this.#detector.rollCall);
+    this.#advance = new AdvanceCopies(parts, (copy) =>
+      isGoodbye(copy) ? this.#detector.expectGoodbye(copy) : this.#observe(copy),
+    );
     this.#search = new PeerSearch(parts);
     this.#seeds = new Seeds(parts);
     this.#idGuard = new IdGuard(parts, events.collided);
@@ -65,6 +70,7 @@ export class NodePresence implements ExtensionHooks {
     this.#enterSoon = timers.debounced(() => this.#tryToEnter());
     this.#enterAfterCallbacks = timers.debounced(this.#enterSoon, () => entryPollInterval);
     parts.extension.hooks = this;
+    parts.extension.pacing = platform.isLegacy ? null : this.#advance;
     // Infos with stamps from before the start count as those of an earlier process.
     gossip.store.stampAfter(platform.wallTime());
     // The descriptors of dead nodes stay for a while, and the most distant of them would be dialled again and again.
@@ -89,8 +95,8 @@ export class NodePresence implements ExtensionHooks {
   arrived(info: Info): void {
     const { platform, replica, roster } = this.#parts;
     const { key, nodeId, hops } = info;
-    if (key === sentinelKey) this.#sentinel.arrived(info);
-    this.#detector.arrived(info);
+    const news = this.#advance.settle(info);
+    if (news === "new" || (news === "announced" && isGoodbye(info))) this.#observe(info);
     this.#orphans.arrived(info);
     this.#lifespans.arrived(info);
     this.#tombstones.arrived(info);
@@ -145,6 +151,11 @@ export class NodePresence implements ExtensionHooks {
     this.#detector.lost(link, reason);
   }
 
+  #observe(info: Info): void {
+    if (info.key === sentinelKey) this.#sentinel.arrived(info);
+    this.#detector.arrived(info);
+  }
+
   #tryToEnter(): void {
     const { platform, extension, replica } = this.#parts;
     if (!replica.isHolding) return;
@@ -197,4 +208,8 @@ export class NodePresence implements ExtensionHooks {
     if (reason === "left") this.#sentinel.memberLeft(member.id);
     this.#events.leave(member, reason);
   }
+}
+
+function isGoodbye({ key, isEmpty }: Info): boolean {
+  return isEmpty && key.startsWith(memberPrefix);
 }

@@ -24,7 +24,7 @@ export class RollCall {
 
   /** Records up to this time have not answered the latest call. */
   get time(): Stamp {
-    return this.#parts.replica.stored(rollCallKey)?.value.time ?? unset;
+    return this.#parts.replica.known(rollCallKey)?.value.time ?? unset;
   }
 
   arrived(): void {
@@ -49,7 +49,8 @@ export class RollCall {
     const { replica } = this.#parts;
     if (this.time > this.#neededAfter) return;
     let after = this.#neededAfter;
-    for (const key of replica.keys(memberPrefix)) after = latest(after, replica.stored(key)?.value.time);
+    for (const key of [...replica.keys(memberPrefix), ...replica.ahead.keys()])
+      after = latest(after, replica.known(key)?.value.time);
     replica.write(rollCallKey, new Uint8Array(), 0, after);
   }
 }

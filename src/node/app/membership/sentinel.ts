@@ -46,19 +46,7 @@ export class Sentinel {
 
   get isPresent(): boolean {
     const { platform, extension } = this.#parts;
-    return (
-      platform.elapsed() - this.#seenAt < platform.timing.sentinelTtl ||
-      extension.phase === "leaving" ||
-      this.#isDelayed()
-    );
-  }
-
-  /** Behind a large transfer it is merely late, and more links would make that worse. */
-  #isDelayed(): boolean {
-    const { from } = this.#last;
-    return [...this.#parts.extension.links].some(
-      ({ peerId, isTransferring }) => isTransferring && (from === 0 || peerId === from),
-    );
+    return platform.elapsed() - this.#seenAt < platform.timing.sentinelTtl || extension.phase === "leaving";
   }
 
   start(): void {
@@ -68,7 +56,7 @@ export class Sentinel {
     this.#check();
   }
 
-  /** A sentinel has entered the store. */
+  /** A sentinel has arrived, perhaps as an advance copy. */
   arrived({ nodeId, peerId, value }: Info): void {
     if (value.time === this.#last.time) return;
     this.#last = { time: value.time, from: peerId };
@@ -124,7 +112,7 @@ export class Sentinel {
       const overdue = Math.round(0.75 * sentinelTtl);
       if (age < overdue) return overdue - age;
       const rank = roster.rank(this.#holder);
-      if (this.#isDelayed() || (rank > 0 && age < sentinelTtl + (2 + rank) * tick)) return tick;
+      if (rank > 0 && age < sentinelTtl + (2 + rank) * tick) return tick;
       this.#takeOver();
     }
     const prunes = ++this.#inARow % pruneEvery === 0 && this.#shapesOverlay();

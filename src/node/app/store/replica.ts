@@ -23,6 +23,8 @@ const longestTombstone: Duration = hour;
  * replaces, whatever the clocks say, and no two writes have the same time, since nodes would then keep different ones.
  */
 export class Replica {
+  /** By key: membership infos that have overtaken a transfer, and are not in the store yet (advance-copies.ts). */
+  readonly ahead = new Map<string, Info>();
   readonly #platform: Platform;
   /** What is read beside the store: writes that wait for `release`, and after `freeze` everything. */
   #own = new Map<string, KeyVersion>();
@@ -49,6 +51,12 @@ export class Replica {
     return this.#platform.gossip.store.peek(key, Number.NEGATIVE_INFINITY);
   }
 
+  /** The newer of the stored info and its advance copy. */
+  known(key: string): Info | undefined {
+    const [stored, copy] = [this.stored(key), this.ahead.get(key)];
+    return copy !== undefined && copy.value.time > latest(stored?.value.time) ? copy : stored;
+  }
+
   /** The newest version that has not expired, which may be a tombstone. */
   version(key: string): KeyVersion | undefined {
     const newest = this.#newest(key);
@@ -71,7 +79,7 @@ export class Replica {
   write(key: string, data: Uint8Array, ttl: Duration, after?: Stamp): void {
     const now = this.#platform.wallTime();
     const bytes = encodeValue(key, data);
-    const base = latest(now, this.#newest(key)?.value.time, after);
+    const base = latest(now, this.#newest(key)?.value.time, this.ahead.get(key)?.value.time, after);
     // Nodes that replace the same version from the future start from the same time, however fine their clocks are.
     const slot = base > now ? this.#platform.id % 65_521 : this.#platform.tieBreaker;
     // The checksum takes part, so that a run's fingerprint, which has the times of values, depends on their content.

@@ -1,0 +1,26 @@
+import type { Stamp } from "../stamp.ts";
+
+/** Flags travel as the stamp of this node id. No info has that origin, so other programs ignore it. */
+export const flagId = -1;
+
+/** The bits by which library nodes describe a message to each other. */
+export const flags = {
+  /** The sender has a backlog for this link. */
+  moreFollows: 1,
+  /** The sender's first delta has not left in full, or the sender is still catching up itself. */
+  incomplete: 2,
+  /** Sent once: the sender understands fragments and advance copies. */
+  paces: 4,
+  wantsReceipt: 8,
+  /** The infos are advance copies, which must not enter the store. */
+  inAdvance: 16,
+  /** The only info has a slice of its value. */
+  fragment: 32,
+  lastFragment: 64,
+  /** This bit and the higher ones count the receipts that the message gives. */
+  receipt: 128,
+} as const;
+
+export function flagBits(stamp: Stamp | undefined): number {
+  return typeof stamp === "number" && stamp > 0 ? stamp : 0;
+}

@@ -1,0 +1,83 @@
+const kibibyte = 1024;
+
+/** The most bytes of infos in one part of a split delta. */
+export const partLength = 128 * kibibyte;
+
+const leastWindow = 4 * kibibyte;
+/** TCP's initial window, so that a single write is no slower than it would be without pacing. */
+const initialWindow = 16 * kibibyte;
+/** The window of HTTP/2, beyond which nothing leaves anyway. */
+const largestWindow = 2048 * kibibyte;
+/** Nanoseconds. A link that opens during a transfer mistakes the queue for latency, and would lengthen it further. */
+const longestRoundTrip = 1_000_000_000;
+
+interface Unconfirmed {
+  readonly sentAt: number;
+  readonly bytes: number;
+  /** The bytes that were in flight when these had left. */
+  readonly inFlight: number;
+}
+
+/**
+ * Limits the unconfirmed bytes on a link to what it delivers in a round trip plus a target delay. TCP alone fills every
+ * buffer on the way, and pings and refutations would then wait for many seconds. This is delay-based congestion control
+ * as in FAST TCP: links that share an uplink see the same queue, and a constant term gives each its share.
+ */
+export class SendWindow {
+  readonly #targetDelay: number;
+  readonly #unconfirmed: Unconfirmed[] = [];
+  #size = initialWindow;
+  #inFlight = 0;
+  /** Bytes that have left since the last request for a receipt. */
+  #unasked = 0;
+  /** The shortest of this transfer. */
+  #roundTrip = longestRoundTrip;
+  #confirmedAt = Number.NEGATIVE_INFINITY;
+
+  /** All times are nanoseconds. */
+  constructor(targetDelay: number) {
+    this.#targetDelay = targetDelay;
+  }
+
+  get missingReceipts(): number {
+    return this.#unconfirmed.length;
+  }
+
+  /** The bytes that the next message may have. After a pause the window starts small, since all links may begin at once. */
+  room(now: number): number {
+    const free = Math.floor(this.#size - this.#inFlight);
+    if (this.#unconfirmed.length > 0) return free < this.#part() / 2 ? 0 : Math.min(free, this.#part());
+    if (now - this.#confirmedAt > this.#targetDelay) {
+      this.#size = initialWindow;
+      this.#roundTrip = Math.max(longestRoundTrip, 4 * this.#targetDelay);
+    }
+    return this.#part();
+  }
+
+  /** Counts a message, and returns whether it asks for a receipt: after each part's worth of bytes, or if it `must`. */
+  sent(now: number, bytes: number, must: boolean): boolean {
+    this.#inFlight += bytes;
+    this.#unasked += bytes;
+    if (!must && this.#unasked < this.#part()) return false;
+    this.#unconfirmed.push({ sentAt: now, bytes: this.#unasked, inFlight: this.#inFlight });
+    this.#unasked = 0;
+    return true;
+  }
+
+  confirmed(now: number, receipts: number): void {
+    for (const { sentAt, bytes, inFlight } of this.#unconfirmed.splice(0, receipts)) {
+      const delay = Math.max(1, now - sentAt);
+      this.#roundTrip = Math.min(this.#roundTrip, delay);
+      const fitting = leastWindow + (inFlight / delay) * (this.#roundTrip + this.#targetDelay);
+      // A prompt receipt for a few bytes is no sign of congestion, and a burst says little about the lasting rate.
+      const least = delay < this.#roundTrip + this.#targetDelay ? this.#size : 0;
+      this.#size = Math.min(Math.max(least, fitting), this.#size + 3 * bytes, largestWindow);
+      this.#inFlight -= bytes;
+      this.#confirmedAt = now;
+    }
+  }
+
+  #part(): number {
+    return Math.min(Math.max(leastWindow, Math.ceil(this.#size / 2)), partLength);
+  }
+}
