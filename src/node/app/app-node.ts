@@ -52,13 +52,19 @@ export class AppNode implements GossipNode {
     this.listeners = listeners;
     this.#platform = platform;
     this.#replica = replica;
-    this.#subscriptions = new Subscriptions(replica, platform, timers, () => this.#presence.reintroduce());
+    this.#subscriptions = new Subscriptions(replica, platform, timers, () => {
+      replica.expiries.clockStepped();
+      this.#presence.reintroduce();
+    });
     this.#ready = this.#newLatch();
     this.#stopped = this.#newLatch();
     this.#presence = new NodePresence(
       { platform, replica, timers },
       {
-        tick: () => this.#subscriptions.checkClock(),
+        tick: () => {
+          this.#subscriptions.checkClock();
+          for (const info of replica.expiries.takeOverdue()) replica.retract(info);
+        },
         join: (member) => listeners.emit("join", member),
         leave: (member, reason) => listeners.emit("leave", member, reason),
         ready: () => this.#ready.resolve(),

@@ -101,6 +101,32 @@ test.each(["1 h", "-1 h"])("a clock that was off by %s leaves no damage", (offse
   expect(leaves.map(({ member }) => member)).toEqual([2, 2, 2, 2]);
 });
 
+test.each([[[1]], [[2]], [upTo(5)]])(
+  "a clock that is set back at %j undoes no expiry, not even for a new process",
+  (ids) => {
+    const faults = [
+      ...ids.map((node) => ({ at: "10 s", clock: { node, offset: "-1 h" } })),
+      { at: "25 s", crash: 5, restart: "1 s" },
+    ];
+    const told: string[] = [];
+    const { nodes } = watch({ duration: "40 s", faults }, (node, host) => {
+      if (node.id === ids[0]) node.subscribe("", (key, value) => told.push(`${key}=${value}`));
+      if (node.id === 1) for (const ttl of [5, 15, 100]) node.addInfo(`k${ttl}`, 1, { ttl: `${ttl} s` });
+      if (node.id < 5) host.after("7 s", () => host.every("100 ms", () => expect(node.getInfo("k5")).toBeUndefined()));
+    });
+    expect(told.slice(3)).toEqual(["k5=undefined", "k15=undefined"]);
+    expect(valuesOf(nodes)).toEqual(Array(5).fill({ k100: 1 }));
+  },
+);
+
+test("fast clocks that are corrected one by one cut no ttl short", () => {
+  const faults = upTo(5).map((node) => ({ at: "0 s", for: `${5 * node} s`, clock: { node, offset: "30 s" } }));
+  const { nodes } = watch({ duration: "60 s", faults }, (node, host) => {
+    if (node.id === 1) for (const at of [2, 7]) host.after(`${at} s`, () => node.addInfo("k", at, { ttl: "1 min" }));
+  });
+  expect(valuesOf(nodes)).toEqual(Array(5).fill({ k: 7 }));
+});
+
 test("a seed that restarts alone with its clock put back delivers what it writes", () => {
   const faults = [
     { at: "0 s", for: "5 s", clock: { node: 1, offset: "10 min" } },

@@ -1,6 +1,7 @@
 import { invariantsProbe } from "../../../src/cockroach/invariants/invariants-probe.ts";
 import { defineScenario } from "../../../src/library/scenarios.ts";
 import type { App, AppHost, GossipNode } from "../../../src/node/app/interface.ts";
+import { unixTimeOf } from "../../../src/node/app/time.ts";
 import { driverOf } from "../../../src/runner/drivers.ts";
 import { begin } from "../../../src/simulation/run.ts";
 import fc from "../../property.ts";
@@ -17,7 +18,10 @@ const write = fc.record({
   node,
   key: fc.constantFrom(...keys),
   ttl: fc.constantFrom(null, null, null, 0, 1, 10, 100, 100_000),
-  size: fc.oneof({ arbitrary: fc.constant(0), weight: 60 }, { arbitrary: fc.constant(140_000), weight: 1 }),
+  size: fc.oneof(
+    { arbitrary: fc.constant(0), weight: 60 },
+    { arbitrary: fc.constantFrom(10_000, 10_000, 140_000), weight: 4 },
+  ),
 });
 
 const fault = fc.record({
@@ -117,7 +121,11 @@ export function problemsOf(history: History, withInvariants = false): string[] {
     runTo(at);
     const writer = live().find((own) => own.node.id === 1 + (node % history.nodes));
     if (writer !== undefined && world.machine(writer.node.id).silentSince === null)
-      model.write(writer.node, writer.host.now(), { ...rest, ttl: ttl && ttl * unit });
+      model.write(writer.node, writer.host.now(), {
+        ...rest,
+        ttl: ttl && ttl * unit,
+        lead: writer.host.now() - unixTimeOf(scheduler.now),
+      });
   }
   // Half a unit away from any expiry.
   runTo(Math.max(300, ...history.faults.map(({ at, span }) => at + span)) + settling + 0.5);

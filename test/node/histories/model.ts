@@ -8,6 +8,8 @@ interface Write {
   readonly highestClock: number;
   /** A removal has expired from the start. */
   readonly expiry: number;
+  /** The same by the true time. A value from a fast clock may go at any time between the two. */
+  readonly trueExpiry: number;
   /** The writes that its process had seen. */
   readonly follows: ReadonlySet<number>;
 }
@@ -44,13 +46,17 @@ export class Model {
     });
   }
 
-  /** `ttl` 0 removes the key, and null is for ever. */
-  write(node: GossipNode, clock: number, { key, ttl, size = 0 }: { key: string; ttl: number | null; size?: number }) {
+  /** `ttl` 0 removes the key, and null is for ever. `lead` is how far the clock is ahead. */
+  write(
+    node: GossipNode,
+    clock: number,
+    { key, ttl, size = 0, lead = 0 }: { key: string; ttl: number | null; size?: number; lead?: number },
+  ) {
     const seen = this.#seen.get(node)!;
     const value = this.#writes.length;
     const highestClock = Math.max(clock, ...this.#writes.filter((w) => w.key === key).map((w) => w.clock));
     const expiry = ttl === 0 ? 0 : clock + (ttl ?? Number.POSITIVE_INFINITY);
-    this.#writes.push({ key, clock, highestClock, expiry, follows: new Set(seen) });
+    this.#writes.push({ key, clock, highestClock, expiry, trueExpiry: expiry - lead, follows: new Set(seen) });
     seen.add(value);
     if (ttl === 0) node.removeInfo(key);
     else node.addInfo(key, String(value).padEnd(size), ttl === null ? {} : { ttl });
@@ -77,7 +83,8 @@ export class Model {
       const told = nodes.map((node) => this.#told.get(node)!.get(key));
       const allowed = this.#writes.flatMap((write, value) => {
         if (write.key !== key || durable.some((other) => this.#beats(other, value))) return [];
-        return write.expiry > now ? [value] : [undefined];
+        if (write.expiry <= now) return [undefined];
+        return write.trueExpiry > now ? [value] : [value, undefined];
       });
       if (!durable.some((value) => this.#writes[value]!.key === key)) allowed.push(undefined);
       if (new Set(values).size > 1) problems.push(`nodes ${ids} disagree on ${key}: ${values}`);

@@ -97,6 +97,7 @@ export class NodePresence implements ExtensionHooks {
     const { key, nodeId, hops } = info;
     const news = this.#advance.settle(info);
     if (news === "new" || (news === "announced" && isGoodbye(info))) this.#observe(info);
+    replica.expiries.arrived(info);
     this.#orphans.arrived(info);
     this.#lifespans.arrived(info);
     this.#tombstones.arrived(info);

@@ -1,5 +1,5 @@
 import type { Info } from "../../../gossip/info.ts";
-import { later, never, type Stamp } from "../../../gossip/stamp.ts";
+import { later, type Stamp } from "../../../gossip/stamp.ts";
 import { encodeValue, hasData, valueData } from "../../../gossip/wire/checksum.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import { type Duration, hour } from "../../../kernel/time.ts";
@@ -7,10 +7,8 @@ import { isProtocolKey, quoted } from "../keys.ts";
 import { limits } from "../limits.ts";
 import type { Platform } from "../platform.ts";
 import { latest, timeBetween } from "../time.ts";
+import { Expiries, expiryOf, type KeyVersion, writeSpacing } from "./expiries.ts";
 import { encodeProvenance, type Provenance, parseProvenance, provenanceKey } from "./provenance.ts";
-
-/** A version of a key. Without data it is a tombstone. */
-export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
 
 /** The longest time to live of a tombstone. Only legacy members drop it then; others wait for a checkpoint. */
 const longestTombstone: Duration = hour;
@@ -25,6 +23,7 @@ const longestTombstone: Duration = hour;
 export class Replica {
   /** By key: membership infos that have overtaken a transfer, and are not in the store yet (advance-copies.ts). */
   readonly ahead = new Map<string, Info>();
+  readonly expiries: Expiries;
   readonly #platform: Platform;
   /** What is read beside the store: writes that wait for `release`, and after `freeze` everything. */
   #own = new Map<string, KeyVersion>();
@@ -35,6 +34,7 @@ export class Replica {
 
   constructor(platform: Platform) {
     this.#platform = platform;
+    this.expiries = new Expiries(platform);
   }
 
   get isHolding(): boolean {
@@ -60,7 +60,7 @@ export class Replica {
   /** The newest version that has not expired, which may be a tombstone. */
   version(key: string): KeyVersion | undefined {
     const newest = this.#newest(key);
-    return newest !== undefined && newest.ttlStamp > this.#platform.wallTime() ? newest : undefined;
+    return newest !== undefined && !this.expiries.isOver(key, newest) ? newest : undefined;
   }
 
   /** The newest unexpired version, unless it is a tombstone. */
@@ -83,8 +83,8 @@ export class Replica {
     // Nodes that replace the same version from the future start from the same time, however fine their clocks are.
     const slot = base > now ? this.#platform.id % 65_521 : this.#platform.tieBreaker;
     // The checksum takes part, so that a run's fingerprint, which has the times of values, depends on their content.
-    const offset = contentSlots * (1 + slot) + ((bytes[0] ?? 0) % contentSlots);
-    this.#put(key, { value: { bytes, time: later(base, offset) }, ttlStamp: ttl === 0 ? never : later(now, ttl) });
+    const time = later(base, writeSpacing * (1 + slot) + ((bytes[0] ?? 0) % writeSpacing));
+    this.#put(key, { value: { bytes, time }, ttlStamp: expiryOf(now, time, ttl) });
     this.count(key, bytes);
   }
 
@@ -184,8 +184,6 @@ export class Replica {
     return own !== undefined && (stored === undefined || own.value.time > stored.value.time) ? own : stored;
   }
 }
-
-const contentSlots = 128;
 
 /** At least the bytes of an encoded info beside its key and value. */
 const entryOverhead = 80;

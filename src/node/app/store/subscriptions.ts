@@ -5,7 +5,8 @@ import type { Cancel } from "../interface.ts";
 import type { Platform } from "../platform.ts";
 import { timeBetween } from "../time.ts";
 import type { NodeTimers } from "../timers.ts";
-import type { KeyVersion, Replica } from "./replica.ts";
+import type { KeyVersion } from "./expiries.ts";
+import type { Replica } from "./replica.ts";
 
 /** Gets a key's new value with its header; undefined when it has been removed or has expired. It must not throw. */
 type OnChange = (key: string, rawBytes: Uint8Array | undefined) => void;

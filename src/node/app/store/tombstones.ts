@@ -96,7 +96,10 @@ export class Tombstones {
     const { platform } = this.#parts;
     const checkpoints = [...this.#checkpoints.values()];
     const gone = this.#dead().filter((info) => checkpoints.some((checkpoint) => rulesOut(checkpoint, info)));
-    for (const { key } of gone) this.#deaths.delete(key);
+    for (const { key } of gone) {
+      this.#deaths.delete(key);
+      this.#parts.replica.expiries.forget(key);
+    }
     platform.gossip.store.evict(gone);
     platform.gossip.forgetUnusedIds();
   }
