@@ -79,11 +79,16 @@ export class ExtendedLink implements Neighbour {
     const plain = messages.addressesOf(message).alternate === null ? this.#read(message) : message;
     try {
       if (this.#reassembly.weight > 0 && this.#extension.incompleteBytes > maxIncomplete)
-        this.hangUp(`more than ${maxIncomplete} bytes of incomplete values`);
+        this.#refuse(`more than ${maxIncomplete} bytes of incomplete values`);
       else handler.handle(plain);
     } finally {
       if (plain !== message) messages.release(plain);
     }
+  }
+
+  #refuse(reason: string): void {
+    this.#extension.hooks?.reachedLimit(this, reason);
+    this.hangUp(reason);
   }
 
   #has(flag: number): boolean {

@@ -56,6 +56,8 @@ export interface ExtensionHooks {
   heard(origin: number, stamp: Stamp): void;
   /** A peer has sent the sentinel that the node holds already. */
   repeatedSentinel(link: Neighbour): void;
+  /** The link is about to be closed for this reason. */
+  reachedLimit(link: Neighbour, reason: string): void;
   closed(link: Neighbour, reason: string | null): void;
 }
 

@@ -67,6 +67,7 @@ export class AppNode implements GossipNode {
         },
         join: (member) => listeners.emit("join", member),
         leave: (member, reason) => listeners.emit("leave", member, reason),
+        error: (error) => listeners.report(error),
         ready: () => this.#ready.resolve(),
         collided: (error) => this.#collided(error),
       },

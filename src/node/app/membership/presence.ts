@@ -21,7 +21,7 @@ import { Roster } from "./roster.ts";
 import { Seeds } from "./seeds.ts";
 import { Sentinel } from "./sentinel.ts";
 
-export interface PresenceEvents extends Pick<NodeEvents, "join" | "leave"> {
+export interface PresenceEvents extends Pick<NodeEvents, "join" | "leave" | "error"> {
   /** The node belongs to the cluster, and publishes. */
   readonly ready: () => void;
   readonly collided: (error: IdCollisionError) => void;
@@ -144,6 +144,10 @@ export class NodePresence implements ExtensionHooks {
 
   repeatedSentinel(link: Neighbour): void {
     this.#sentinel.repeated(link);
+  }
+
+  reachedLimit({ peerId }: Neighbour, reason: string): void {
+    this.#parts.timers.after(0, () => this.#events.error(new RangeError(`refused node ${peerId}: ${reason}`)));
   }
 
   closed(link: Neighbour, reason: string | null): void {
