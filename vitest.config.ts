@@ -1,5 +1,7 @@
+import { existsSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
 import { availableParallelism } from "node:os";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type Plugin } from "vitest/config";
 
 /** `npm test` leaves out slow files (`*.long.test.ts`) and tests with the tag `slow`; `npm run test:all` runs everything. */
 const runsAll = process.env.TEST_ALL === "1";
@@ -20,6 +22,18 @@ const stress = [
 ];
 const leftOut = process.env.TEST_STRESS === "0" ? stress : [];
 
+/** Gives long tests the compiled modules. Vite turns each use of an import into a getter's call, which slows simulations. */
+const compiled: Plugin = {
+  name: "compiled",
+  enforce: "pre",
+  resolveId(source, importer = "") {
+    if (!runsAll || !source.endsWith(".ts")) return null;
+    const path = relative(join(import.meta.dirname, "src"), resolve(dirname(importer), source));
+    const built = join(import.meta.dirname, "dist", path.replace(/ts$/, "js"));
+    return !path.startsWith("..") && existsSync(built) ? built : null;
+  },
+};
+
 const common = {
   tags: [{ name: "slow", description: "Takes more than a tenth of a second of processor time." }],
   // What is built runs as it is, without Vite in between.
@@ -39,6 +53,7 @@ export default defineConfig({
     projects: [
       // Most files take less time than loading and compiling the modules again for each.
       {
+        plugins: [compiled],
         test: {
           ...common,
           name: "shared",
@@ -47,7 +62,7 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { test: { ...common, name: "isolated", include: runsLong ? [isolated] : [], exclude: leftOut } },
+      { plugins: [compiled], test: { ...common, name: "isolated", include: runsLong ? [isolated] : [], exclude: leftOut } },
     ],
   },
 });
