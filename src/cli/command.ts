@@ -3,7 +3,7 @@ import type { Io } from "../runner/io.ts";
 
 /** A command of the program: its help, and the function that handles the parsed arguments. */
 export interface Command {
-  /** With its positional arguments, in yargs' notation. */
+  /** The command's name and positional arguments, in yargs' notation. */
   readonly usage: string;
   readonly summary: string;
   readonly positional: { readonly name: string; readonly describe: string } | null;

@@ -32,7 +32,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** They work in this order in an empty folder. */
+/** Example commands, which work in this order in an empty folder. */
 const examples = [
   "npx gossipsim init && npx gossipsim run scenario.yaml",
   "npx gossipsim compare scenario.yaml --set cluster.overlay=ring",

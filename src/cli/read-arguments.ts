@@ -63,7 +63,7 @@ function hidden(options: Command["options"]): Record<string, Options> {
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, { ...option, hidden: true }]));
 }
 
-/** As yargs shows them. */
+/** Converts a command's examples to yargs' format. */
 function lines(examples: Command["examples"]): [string, string][] {
   return examples.map(([example, effect]) => [`$0 ${example}`, effect]);
 }

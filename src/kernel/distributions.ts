@@ -50,7 +50,7 @@ export interface Quantile {
   readonly factor: number;
 }
 
-/** As the quantiles say, linear between one and the next; from share 0 to share 1, ascending. */
+/** Draws a factor by linear interpolation between quantiles, which ascend from share 0 to share 1. */
 export function quantileFactor(random: Random, quantiles: readonly Quantile[]): number {
   const share = random.uniform();
   let below = 0;

@@ -7,21 +7,19 @@ import { type Duration, noTime, type Time } from "./time.ts";
 // A hierarchical timing wheel, for times that are whole nanoseconds and never go back.
 //
 // 1. Later events are unsorted in the slots of a wheel with six levels. All slots of a level together span one slot of
-// the level above, the one that was
-//    opened last. So a push takes a subtraction and a multiplication, however many events wait.
+//    the level above, the one that was opened last. So a push takes a subtraction and a multiplication, however many
+//    events wait.
 // 2. When no sorted event is left, the first occupied slot of the lowest level is opened. A slot with many events is
-// spread over the slots of the level
-//    below. So an event moves once or twice, and five times at most. Distant events (two-hour expiries) are not touched until their time is near, and no
-//    slot width has to be estimated from the past.
+//    spread over the slots of the level below. So an event moves once or twice, and five times at most. Distant events
+//    (two-hour expiries) are not touched until their time is near, and no slot width has to be estimated from the past.
 // 3. A slot with few events is sorted in place: its entries are linked into 32 lists, one for each 32nd of its time. A
-// new event that is due before the end
-//    of that slot is linked in, too. If the slot grows too large that way, it is spread after all.
+//    new event that is due before the end of that slot is linked in, too. If the slot grows too large that way, it is
+//    spread after all.
 // 4. Ties are broken by node, then by the order of pushing, which is not stored: slots, spreading and sorting preserve
-// it. A slot of the lowest level is
-//    one moment and cannot be spread, so its events go into a heap instead of the lists.
+//    it. A slot of the lowest level is one moment and cannot be spread, so its events go into a heap instead of the
+//    lists.
 // 5. With a million events the cost is waiting for main memory. A slot is a chain of blocks, so that spreading reads
-// neighbouring entries, and
-//    the events of a slot are touched while it is sorted, ahead of their time.
+//    neighbouring entries, and the events of a slot are touched while it is sorted, ahead of their time.
 
 /** A row of equally wide slots. */
 class Level {
@@ -94,7 +92,7 @@ export class EventQueue {
   // The opened slot spans #start to before #limit. Its events are sorted, and earlier than all others.
   #start = noTime;
   #limit: Time = Number.NEGATIVE_INFINITY;
-  /** As in #ends. The entries of events that were popped stay until the next slot is opened. */
+  /** The entry after the open slot's last one. Entries of popped events stay until the next slot is opened. */
   #end = 0;
   /** The first entry of each list, and a bit for each list that is not empty. */
   readonly #firsts = new Int32Array(lists);

@@ -8,7 +8,7 @@ export const noNode = 0;
  * Something that happens at a moment. Where there are many of a kind, a derived class makes event and data one object.
  */
 export abstract class Event {
-  /** It waits for its time; set by the queue. */
+  /** Whether the event is waiting in the queue, which sets this flag. */
   isPosted = false;
   /** The node that posted it, which orders simultaneous events; set by the scheduler. */
   nodeId = noNode;

@@ -33,8 +33,7 @@ const maxAtOneMoment = 10_000_000;
  * A run is repeatable because of these rules, which hold for everything built on the scheduler:
  * 1. Time is a whole number of nanoseconds; a delay that is negative or not whole throws.
  * 2. The order of events is total: by time, then by the node that scheduled them, then in the order in which that node
- * did. So it does not depend on
- *    how the work of different nodes is interleaved.
+ *    did. So it does not depend on how the work of different nodes is interleaved.
  * 3. There is one seed, and every purpose draws from a stream of its own, forked by a label (random.ts).
  * 4. Only arrays, Map and Set are iterated, and output is sorted.
  * 5. log, exp, sin and cos are used in distributions.ts only, and pow nowhere: its last digit differs between engines.

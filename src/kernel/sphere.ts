@@ -9,7 +9,7 @@ export interface Coordinates {
   readonly z: number;
 }
 
-/** In degrees, north and east being positive. */
+/** The position at a latitude and longitude in degrees; north and east are positive. */
 export function positionOf(latitude: number, longitude: number): Coordinates {
   const [phi, lambda] = [latitude * radian, longitude * radian];
   return { x: Math.cos(phi) * Math.cos(lambda), y: Math.cos(phi) * Math.sin(lambda), z: Math.sin(phi) };

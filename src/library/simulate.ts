@@ -30,7 +30,7 @@ export interface AppSimulateOptions {
    * @experimental
    */
   readonly protocol?: AnyProtocol;
-  /** As a scenario would write them: `{ interval: "100 ms" }`. */
+  /** The protocol's options, in scenario notation: `{ interval: "100 ms" }`. */
   readonly protocolOptions?: Readonly<Record<string, OptionValue>>;
   /**
    * For the nodes whose policy is `custom`, in place of the scenario's module; if there are none, in place of the

@@ -9,14 +9,14 @@ import type { TuningResult } from "../studies/tune/report/result.ts";
 import { withOneLineErrors } from "./deprecated/definitions.ts";
 import type { LoadOptions } from "./scenarios.ts";
 
-/** As the options of `gossipsim tune`; what is left out is as in the scenario's `tune`. */
+/** The options of `gossipsim tune`. Omitted ones come from the scenario's `tune` section. */
 export interface TuneOptions extends LoadOptions {
-  /** Two metrics in all give a Pareto front. */
+  /** The metrics to minimize. Two objectives, counting those of `maximize`, give a Pareto front. */
   readonly minimize?: string | readonly string[];
   readonly maximize?: string | readonly string[];
-  /** The most runs. */
+  /** The maximum number of runs. */
   readonly runs?: number;
-  /** On how many new seeds the result is confirmed. */
+  /** The number of new seeds on which the result is confirmed. */
   readonly confirm?: number;
   /** The seed of the search itself; by default 1. */
   readonly seed?: number;

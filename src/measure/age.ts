@@ -26,7 +26,7 @@ interface Held {
   readonly at: number;
 }
 
-/** Over all infos held by live nodes at one moment. */
+/** The mean age of all infos held by live nodes at one moment. */
 export interface MeanAge {
   readonly time: Time;
   readonly mean: Duration;

@@ -19,7 +19,7 @@ export class ByKey<T> {
     this.#values.push(value);
   }
 
-  /** In the order in which they came. */
+  /** The values, in insertion order. */
   values(): readonly T[] {
     return this.#values;
   }

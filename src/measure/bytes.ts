@@ -42,7 +42,7 @@ export function bytesProbe(options: {
 }): Probe & {
   /** The bytes sent up to now. Acknowledgements that are reported late are added to the result afterwards. */
   soFar(now: Time): BytesSoFar;
-  /** Over [from, to), which must lie on bin boundaries. */
+  /** The traffic in [from, to). Both must lie on bin boundaries. */
   between(from: Time, to: Time): Traffic;
   measurement(): Measured;
 } {
@@ -268,12 +268,12 @@ class BinnedSums<Name extends string> {
     this.#to = this.#from + this.#bin;
   }
 
-  /** As many bins as it takes to reach `time`. */
+  /** Appends empty bins up to `time`. */
   extendTo(time: Time): void {
     while (this.#bins.length * this.#bin < time) this.#bins.push({ ...this.#zero });
   }
 
-  /** Over [from, to), both on bin boundaries. */
+  /** Sums a counter over [from, to). Both must lie on bin boundaries. */
   sum(name: Name, from: Time, to: Time): number {
     return sumBy(this.#bins.slice(from / this.#bin, to / this.#bin), (bin) => bin[name]);
   }

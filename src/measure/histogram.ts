@@ -51,7 +51,7 @@ export class Histogram {
     };
   }
 
-  /** From 1; rounded up like a quantile. */
+  /** The value at a 1-based rank, rounded up like a quantile. */
   atRank(rank: number): number {
     let sum = 0;
     const bin = this.#counts.findIndex((count) => {

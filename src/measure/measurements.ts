@@ -16,9 +16,9 @@ export interface Measurements {
   readonly nodes: number;
   /** Absent from reports of release 0.1.0. */
   readonly nodesAtEnd?: NodesAtEnd;
-  /** Only with an application. */
+  /** The application's errors; absent without an application. */
   readonly appErrors?: AppErrors;
-  /** Only under a user's policy. */
+  /** How the user's policy behaved; absent without one. */
   readonly policy?: PolicyConduct;
   readonly membership: MembershipMeasurement;
   readonly settled: SettledMeasurement;
@@ -121,7 +121,7 @@ export interface FaultMeasurement {
   readonly from: Time;
   /** Null: it lasted until the end of the run. */
   readonly to: Time | null;
-  /** As in `crash of node 3`. */
+  /** A description of the fault, such as `crash of node 3`. */
   readonly words: string;
   /** Null for a fault that did not end. */
   readonly recovery: RecoveryTimes | null;
@@ -166,7 +166,7 @@ export interface CallbackQueuesMeasurement {
   readonly length: Summary<number>;
 }
 
-/** Over the nodes that ever ran. */
+/** Processor load, summarized over the nodes that ever ran. */
 export interface ProcessorsMeasurement {
   /** Share of its time up that the node's processor worked. */
   readonly busy: Summary<number>;
@@ -284,7 +284,7 @@ export interface BytesMeasurement {
   /** Payload bytes in the measured window, by node. */
   readonly sentPerNode: readonly number[];
   readonly receivedPerNode: readonly number[];
-  /** Over the nodes: payload bytes sent, and received. */
+  /** Payload bytes sent per node; `perNodeDown` has those received. */
   readonly perNode: Summary<number>;
   readonly perNodeDown: Summary<number>;
   /** Over the directed pairs of nodes of which the one ever sent to the other: payload bytes sent. */
@@ -372,7 +372,7 @@ export interface BoundMeasurement {
    * that it reached.
    */
   readonly time: Duration | null;
-  /** Over versions: time to all nodes over that bound. */
+  /** Each update's time to reach all nodes, divided by its lower bound. */
   readonly stretch: Summary<number>;
   /**
    * Bytes if each delivery had taken the bare entry of a delta, once. A version that a newer one overtook was not

@@ -262,7 +262,7 @@ export function membershipShare(m: Pick<Measurements, "membership">): number | n
   return m.membership.series.at(-1)?.share ?? null;
 }
 
-/** Over arrivals; null without any. */
+/** The mean hop count of the arrivals; null if there are none. */
 export function meanHops(hops: readonly number[]): number | null {
   let arrivals = 0;
   let sum = 0;

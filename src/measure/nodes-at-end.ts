@@ -9,7 +9,7 @@ export interface NodesAtEnd {
   /** Running, but not yet members of the cluster. */
   readonly withoutId: number;
   readonly allStarted: boolean;
-  /** To how many clusters the nodes belong. */
+  /** The number of clusters that the nodes belong to. */
   readonly clusters: number;
   /**
    * When the last sentinel expired, in a scenario with faults; null: it did not. Without it nodes take themselves for

@@ -59,7 +59,7 @@ export class Sample {
     return { ...least, ...quantiles, censored: [...censored] };
   }
 
-  /** As if each value that is not known were the least that it can be. */
+  /** Summarizes the sample with each unknown value at its lower bound. */
   leastSummary(): Summary<number> {
     return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }

@@ -95,7 +95,7 @@ export class Endpoint implements AttachedHost {
     return this.#sockets().map(({ connection }) => connection);
   }
 
-  /** From the oldest on. */
+  /** The endpoint's sockets, oldest first. */
   #sockets(): Socket[] {
     const sockets: Socket[] = [];
     for (let socket = this.#newestSocket; socket !== null; socket = socket.olderSocket) sockets.push(socket);

@@ -59,7 +59,7 @@ export interface ReadOptions {
 
 export interface ReadSetting {
   readonly option: string;
-  /** As a scenario writes it. */
+  /** The option's value, in scenario notation. */
   readonly value: string;
   readonly from: ConfigurationPlace;
 }
@@ -90,7 +90,7 @@ export class ConfigurationError extends Error {
 }
 
 export interface ConfigurationReader {
-  /** For messages: what it reads. */
+  /** Describes what the reader accepts, for messages. */
   readonly reads: string;
   /** A quick look at a text, which may be of any kind and size. */
   recognises(text: string): boolean;

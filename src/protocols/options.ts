@@ -6,7 +6,7 @@ export type OptionSpecs<Options> = { readonly [Name in keyof Options]-?: OptionS
 
 export type OptionSpec = OptionType & {
   readonly description?: string;
-  /** As a scenario would write it, such as `"200 ms"`. A shipped protocol has presets instead. */
+  /** The default value in scenario notation, such as `"200 ms"`. A shipped protocol has presets instead. */
   readonly default?: string | number | boolean;
 };
 

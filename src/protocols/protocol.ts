@@ -169,7 +169,7 @@ export interface ShippedProtocol<Options = Record<string, unknown>> {
   readonly presets: Readonly<Record<string, Preset<Options>>>;
   /** How `import` reads the configuration files of programs that run it. */
   readonly configuration?: ConfigurationReader;
-  /** As `Protocol.tunable`, for one scenario. */
+  /** What `tune` may vary in the given scenario; see `Protocol.tunable`. */
   tunable?(context: TuningContext): Tunable;
   /** Its periods in a cluster of this size and workload. */
   timing?(options: Options, cluster: ClusterLoad): Timing;

@@ -17,7 +17,7 @@ export type TunableValues =
 /** What the ranges of a shipped protocol may depend on. */
 export interface TuningContext {
   readonly preset: string;
-  /** In base units. */
+  /** The protocol's options, in base units. */
   readonly options: Readonly<Record<string, unknown>>;
   /** The metrics that the scenario optimizes or limits. */
   readonly metrics: readonly string[];

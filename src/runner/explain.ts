@@ -31,7 +31,7 @@ export interface TrialQuestion {
 export interface EventsQuestion {
   readonly about: "events";
   readonly wire: NonNullable<RunOptions["wire"]>;
-  /** With everything that a report needs. */
+  /** Whether to measure everything that a report needs. */
   readonly isMeasured: boolean;
 }
 

@@ -19,7 +19,7 @@ import { type FileMaker, type FilePage, type FormattedFile, FormattedFiles } fro
 /** A file to write during a run; its extension tells the format. */
 export interface ExportFile extends Selection {
   readonly path: string;
-  /** As the user named it. */
+  /** The path as the user gave it, for messages. */
   readonly shown: string;
   /** Nanoseconds of virtual time. */
   readonly from: number;

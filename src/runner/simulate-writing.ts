@@ -4,7 +4,7 @@ import { exporting } from "./export-files.ts";
 import { simulateSeed } from "./simulate.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "./simulator.ts";
 
-/** As `simulateSeed`, with the files that the job asks for. */
+/** Simulates one seed and writes the files that the job asks for. */
 export function simulateWriting(job: SimulationJob, onProgress: OnProgress): SimulationResult {
   const statuses = statusesOf(job);
   const driver = driverOf(job.scenario, job.given);

@@ -40,7 +40,7 @@ export interface SimulationJob {
   readonly given?: GivenCode;
   readonly seed: number;
   readonly wire: "counted" | "encoded";
-  /** In real time, over gRPC on this machine. */
+  /** Whether to run in real time, over local gRPC connections. */
   readonly isReal?: boolean;
   /**
    * Whether to record what an interactive report shows. Costs a few percent of the run's time and changes nothing else.

@@ -1,6 +1,6 @@
 /** Lets other threads end the sleep of a run's thread when they have sent it a message. */
 export class Waker {
-  /** For other threads. */
+  /** The shared memory to pass to other threads. */
   readonly memory: SharedArrayBuffer;
   readonly #calls: Int32Array;
   #seen = 0;

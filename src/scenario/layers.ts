@@ -8,8 +8,10 @@ export interface ScenarioSource {
   /** Path of the scenario file, as messages shall name it. */
   readonly file: string;
   readonly text: string;
-  /** Reads another file that the scenario names. Gets a path resolved against the naming file; throws an `Error` when it cannot, named
-   * `SystemError` when the operating system is to blame. */
+  /**
+   * Reads another file that the scenario names, given a path resolved against the naming file. Throws an `Error` on
+   * failure, named `SystemError` when the operating system is to blame.
+   */
   readonly read: (path: string) => string;
   /** `--set` assignments such as `protocol.maxHops=4`, the value being YAML; applied last, in order. */
   readonly overrides?: readonly string[];

@@ -27,7 +27,7 @@ export type OutlineKind =
       readonly type: "value";
       /** Undefined for plain words and numbers. */
       readonly notation: Notation | undefined;
-      /** As JSON Schema has it. */
+      /** The value's JSON Schema. */
       readonly schema: Readonly<Record<string, unknown>>;
     };
 

@@ -167,7 +167,7 @@ function parts(node: Written, path: string): Written {
   return path === "workload[].use" ? writtenValue({ version: node.value }) : node;
 }
 
-/** As much of a value as tells which form it has. */
+/** Converts just enough of a value to tell which form it has. */
 function plainOf(node: Written): unknown {
   if (node.kind === "scalar") return node.value;
   return node.kind === "list"

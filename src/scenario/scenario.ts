@@ -62,6 +62,6 @@ export interface Scenario {
    * exactly the same.
    */
   readonly tolerances: readonly { readonly metrics: string; readonly tolerance: number }[];
-  /** Only with `baseline.threshold`. */
+  /** The settings of the threshold check; absent without `baseline.threshold`. */
   readonly gate?: Gate;
 }

@@ -23,7 +23,7 @@ export interface Job {
 /** A host as its processor sees it. */
 export interface Worker {
   readonly id: number;
-  /** It does no work: it is down or paused. */
+  /** Whether work is suspended because the node is down or paused. */
   readonly isSuspended: boolean;
   /** How many times as long its work takes. */
   readonly slowness: number;

@@ -62,7 +62,7 @@ export class Machine {
     this.isMember = own.isMember;
   }
 
-  /** To be forked by purpose. */
+  /** The machine's random stream. Fork it for each purpose. */
   get random(): Random {
     return this.#owner.random.fork(`node ${this.id}`);
   }

@@ -22,11 +22,11 @@ export interface ProcessorLoad {
 export interface Processor extends ProcessorLoad {
   /** Does the job when it is its turn. */
   submit(job: Job): void;
-  /** For a job that a timer has made ready. */
+  /** Submits a job that a timer has made ready. */
   submitTimed(job: Job): void;
-  /** For a message that has arrived on `stream`. */
+  /** Submits the job for a message that has arrived on `stream`. */
   submitMessage(job: Job, stream: object): void;
-  /** For a job started by the running job. */
+  /** Submits a job started by the running job. */
   submitNext(job: Job): void;
 }
 

@@ -62,9 +62,8 @@ export class ArrivalOrder implements RunQueue {
  * `findrunnable` in runtime/proc.go, `netpoll`): first come, first served, except that
  *
  * - of the messages that are there when the network is polled, those of the stream that became readable last are read
- * first, and the network is polled
- *   again when all of them are done;
- * - each 61st time the global queue goes first, which is where timers put their goroutines.
+ *   first, and the network is polled again when all of them are done;
+ * - every 61st time the global queue goes first, which is where timers put their goroutines.
  */
 export class GoOrder implements RunQueue {
   readonly #started = new LinkedQueue<Job>();

@@ -57,7 +57,7 @@ export interface BegunRun {
   readonly faults: RunFaults;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
-  /** To be called at the end. */
+  /** Ends the run and returns its result. */
   readonly finish: () => RunResult;
 }
 

@@ -17,7 +17,7 @@ export interface TracedVersion {
   readonly key: TracedKey;
   /** When it was published; of two versions of a key, the later one is newer. */
   readonly time: ClockTime;
-  /** Its origin. */
+  /** The id of the originating node. */
   readonly nodeId: number;
   /** Where a value travels in fragments, the last one names the whole version. */
   readonly completes?: TracedVersion | null;
@@ -28,7 +28,7 @@ export interface TracedInfo {
   readonly record: TracedVersion;
   readonly key: string;
   readonly keyIndex: number;
-  /** Its origin. */
+  /** The id of the originating node. */
   readonly nodeId: number;
   readonly hops: number;
   /** The node from which it came; 0 at the origin. */
@@ -45,7 +45,7 @@ export interface TracedInfo {
 export interface TracedMessage {
   readonly kind: string;
   readonly length: number;
-  /** They add up to `length`. */
+  /** The sizes of the message's parts, which add up to `length`. */
   readonly lengths: Readonly<Record<"infos" | "stamps" | "identity" | "envelope", number>>;
   /** The bytes of the envelope, split into the protocol's own parts. */
   readonly parts?: Readonly<Record<string, number>> | undefined;
@@ -115,7 +115,7 @@ export interface Traced {
 /** An invariant of the protocol that did not hold. */
 export interface BrokenInvariant {
   readonly invariant: string;
-  /** In words. */
+  /** A description of the violation. */
   readonly text: string;
   readonly time: number;
 }

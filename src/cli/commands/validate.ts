@@ -72,7 +72,7 @@ interface CheckedFile {
    * The first invalid point of its sweep or value of its `tune`, or the error of its module; null when there is none.
    */
   readonly error: string | null;
-  /** In words: nodes, sites, seeds, duration. */
+  /** A description of the scenario's size: nodes, sites, seeds, duration. */
   readonly size: string;
   /** What was read and assumed, and what else the scenario does. */
   readonly remarks: readonly string[];

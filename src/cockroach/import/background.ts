@@ -11,7 +11,7 @@ import { tidied } from "./tidied.ts";
 
 /** What nodes publish by themselves, as far as it differs from their release. */
 export interface ObservedBackground {
-  /** As a scenario has them. */
+  /** The background workload's options, in scenario notation. */
   readonly options: Options;
   readonly assumptions: readonly string[];
   /** Infos that the release does not publish by itself. */

@@ -62,7 +62,7 @@ function groupsOf(nodes: readonly ObservedNode[], { siteOf }: Places, builds: re
   return groups;
 }
 
-/** As a scenario takes it: characters that mean something there become hyphens, and a key counts once. */
+/** Formats a locality for a scenario: special characters become hyphens, and each key appears once. */
 function localityText(locality: readonly Tier[]): string {
   const word = (text: string) => text.slice(0, 200).replace(/[={},\s]/g, "-") || "-";
   return [...new Map(locality.map(({ key, value }) => [word(key), word(value)]))].map((tier) => tier.join("=")).join();

@@ -37,7 +37,7 @@ export class StatusLog {
     return this.#readStatus(text) || this.#readConnection(text) || this.#readEdges(text) || this.#readRefusal(text);
   }
 
-  /** To be called after the last line. */
+  /** Call this after the last line. */
   end(): void {
     if (this.#buildTag !== "") this.#observer.release(this.#own, this.#buildTag);
   }

@@ -55,8 +55,8 @@ export interface DisseminationOptions extends Pick<Conditions, "clusters" | "bou
 
 /**
  * How fast published versions spread, from arrivals alone: each is looked at once, and a key's open versions are few.
- * Of a part of a run: versions of its keys that were published in its window, among its nodes; hops are those of
- * arrivals in its window.
+ * When limited to part of a run, it follows the versions of that part's keys published in its window, among its nodes,
+ * and counts the hops of arrivals in that window.
  */
 export class DisseminationProbe implements Probe {
   readonly #options: DisseminationOptions;
@@ -119,7 +119,7 @@ export class DisseminationProbe implements Probe {
     return [...this.#hops];
   }
 
-  /** After the end of the run. */
+  /** The collected samples. Call this after the run. */
   samples(): SpreadSamples {
     if (this.#isFinished) return this.#samples;
     this.#isFinished = true;
@@ -140,7 +140,7 @@ export class DisseminationProbe implements Probe {
     return this.#samples;
   }
 
-  /** After the end of the run. */
+  /** The dissemination statistics. Call this after the run. */
   measurement(): DisseminationMeasurement {
     return this.samples().measurement(this.#deliveries.account());
   }

@@ -114,7 +114,7 @@ export class Path {
     return this.#stages.length;
   }
 
-  /** Is there any loss, or may there be some later? */
+  /** Whether the path loses packets now or may do so later. */
   get mayLose(): boolean {
     return this.#loss > 0 || this.mayHave("loss");
   }
@@ -172,7 +172,7 @@ export class Path {
     });
   }
 
-  /** Over how long a time these bytes reach the receiver. */
+  /** The time over which these bytes arrive at the receiver. */
   spread(bytes: number): Duration {
     return this.#spread(this.#stages.length, bytes);
   }

@@ -79,7 +79,7 @@ export class Rule {
  */
 export class Rules {
   readonly #all: Rule[] = [];
-  /** Those that limit a rate, whether active or not. */
+  /** The rules that limit a rate, whether active or not. */
   readonly limiting: Rule[] = [];
   /** The active ones that drop everything: they are asked for each packet. */
   readonly #dropping = new Set<Rule>();

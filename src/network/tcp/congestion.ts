@@ -51,7 +51,7 @@ export class CongestionWindow implements Alarmed {
   #sent = 0;
   #acknowledged = 0;
   #lastDeparture: Time = 0;
-  /** On their way back, in order. */
+  /** Acknowledgements in flight, in order. */
   readonly #acknowledgements = new TimedBytes();
   /** The first may have left in part. */
   readonly #waiting: Packet[] = [];

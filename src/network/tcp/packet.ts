@@ -45,7 +45,7 @@ const flagBits = 8;
  */
 export abstract class Packet extends Event {
   abstract readonly carrier: Carrier;
-  /** On the wire, everything counted. */
+  /** The size on the wire, including all overhead. */
   bytes = 0;
   /** A cluster has 100,000 packets under way, so their flags and `hop` share a field. */
   protected state = 0;
@@ -62,7 +62,7 @@ export abstract class Packet extends Event {
     this.carrier.arrived(this);
   }
 
-  /** It has a payload, which the receiver acknowledges. */
+  /** Whether the packet has a payload, which the receiver acknowledges. */
   get hasPayload(): boolean {
     return (this.state & payloadBit) !== 0;
   }
@@ -71,7 +71,7 @@ export abstract class Packet extends Event {
     this.state = isSet ? this.state | payloadBit : this.state & ~payloadBit;
   }
 
-  /** It has been sent at least once. */
+  /** Whether the packet has been sent at least once. */
   get wasSent(): boolean {
     return (this.state & sentBit) !== 0;
   }
@@ -147,7 +147,7 @@ export class MessagePacket extends Packet {
     this.#receiver = null;
   }
 
-  /** It is message `number` of that end. */
+  /** Prepares the packet to leave `sender` as its message `number`. */
   leaveFrom(sender: MessageEnd, number: number, overhead: Overhead): void {
     if (sender.isOpening) this.state |= openingBit;
     const { framing, opening, tls, headers } = this.parts(overhead);

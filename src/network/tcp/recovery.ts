@@ -250,7 +250,7 @@ class Gap {
   timer: Timer | null = null;
   due: Time = Number.POSITIVE_INFINITY;
   isHastened = false;
-  /** It has its place among what the receiver keeps. */
+  /** Whether the packet has a place in the receiver's buffer. */
   isKept = false;
   isAbandoned = false;
 

@@ -14,7 +14,7 @@ export class Datagram extends Event {
   from = 0;
   to = 0;
   message: unknown = null;
-  /** On the wire, headers included. */
+  /** The size on the wire, including headers. */
   bytes = 0;
   fragments = 1;
   /** Null where there is nothing but a latency. */

@@ -22,7 +22,7 @@ export function pushPullPeriod(interval: Duration, members: number): Duration {
 export interface SuspicionBounds {
   readonly min: Duration;
   readonly max: Duration;
-  /** So many confirmations bring it down to `min`. */
+  /** The number of confirmations that reduces the timeout to `min`. */
   readonly expected: number;
 }
 

@@ -67,7 +67,7 @@ export interface Look {
 
 export interface Shape {
   readonly style: "circle" | "rect" | "triangle" | "rectRot";
-  /** In degrees. */
+  /** The rotation, in degrees. */
   readonly turn: number;
 }
 

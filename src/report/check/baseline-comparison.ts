@@ -7,7 +7,7 @@ import { minSeeds } from "./threshold/sensitivity.ts";
 
 /** What a comparison with a baseline has beyond one of two reports. */
 export interface BaselineFindings {
-  /** Only under `baseline.threshold`. */
+  /** The result of the threshold check; absent without `baseline.threshold`. */
   readonly gate?: GateResult;
   /** What is not as it was when the baseline was recorded, as in `module app.mjs`. */
   readonly changedInputs?: readonly string[];

@@ -107,7 +107,7 @@ function checkFormat(found: string): void {
   if (newer !== null) throw new BaselineError(newer, false);
 }
 
-/** As `serializeBaseline` writes it. The digest detects accidents, not forgery. */
+/** The schema of what `serializeBaseline` writes. The digest detects accidents, not forgery. */
 const documentSchema = z
   .object({
     scenario: z.string().max(100),

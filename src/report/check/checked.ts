@@ -7,7 +7,7 @@ import type { Sensitivity } from "./threshold/sensitivity.ts";
 /** The result of checking one scenario against its expectations and its baseline. */
 export interface CheckedScenario {
   readonly name: string;
-  /** As the user named it. */
+  /** The scenario's path, as the user gave it. */
   readonly file: string;
   /** Its protocol, policy and overlay. */
   readonly subject?: string;

@@ -139,7 +139,7 @@ function someSeeds(change: Change): string {
   return count === length ? "" : ` for ${count} of ${countOf(length, "seed")}`;
 }
 
-/** For how many seeds it has a value on one side only. */
+/** Counts the seeds in which only one side has a value for the metric. */
 function comesOrGoes({ pairs }: Change): number {
   return pairs.filter(({ before, after }) => (before === null) !== (after === null)).length;
 }

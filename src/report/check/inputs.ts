@@ -31,7 +31,7 @@ export function sectionDigests(scenario: ReportedScenario): Digests {
   return Object.fromEntries(Object.entries(asWritten).map(([section, value]) => [section, fnv1a(writeJson(value))]));
 }
 
-/** As in `settings (network)`, `module app.mjs`, `package ws (8.1.0 → 8.2.0)`, `gossipsim (0.3.0 → 0.4.0)`. */
+/** Names the inputs that changed: `settings (network)`, `module app.mjs`, `package ws (8.1.0 → 8.2.0)`. */
 export function changedInputs(before: Inputs, after: Inputs): string[] {
   const sections = changedKeys(before.settings, after.settings);
   const versions = (name: string) => {

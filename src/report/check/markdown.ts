@@ -110,7 +110,7 @@ function joined(blocks: readonly string[]): string {
   return `${blocks.join("\n\n")}\n`;
 }
 
-/** As many blocks as there is room for; nothing where there is none for a word about the others. */
+/** Keeps the blocks that fit in `limit`, with a note on the rest. Empty if not even the note fits. */
 function cut(blocks: readonly string[], limit: number): string {
   const note = "_The rest is omitted for length._";
   for (let count = blocks.length - 1; count >= 0; count--) {

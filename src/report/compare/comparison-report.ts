@@ -30,7 +30,7 @@ export interface ComparedPair {
   readonly before: NamedReport;
   readonly after: NamedReport;
   readonly comparison: Comparison;
-  /** Only looked for between two sides. */
+  /** Where the events first differ. Only computed when there are two sides. */
   readonly divergence: ShownDivergence | null;
   readonly settings: readonly SettingsDifference[];
 }

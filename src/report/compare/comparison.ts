@@ -37,7 +37,7 @@ export interface Comparison {
 /** One metric that differs. */
 export interface Change {
   readonly metric: RecordedMetric;
-  /** For each seed that both have, in their order. */
+  /** A pair for each seed that both sides ran, in order. */
   readonly pairs: readonly SeedPair[];
   /** Means over the seeds for which both have a value; null without any. */
   readonly before: number | null;

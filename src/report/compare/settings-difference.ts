@@ -9,7 +9,7 @@ import { visibleLine } from "../safe-text.ts";
 
 /** One setting in which two scenarios differ, as report.json writes it. */
 export interface SettingsDifference {
-  /** As in `protocol.maxHops`. */
+  /** The setting's path, such as `protocol.maxHops`. */
   readonly path: string;
   /** `nothing` where there is none. */
   readonly before: string;
@@ -66,7 +66,7 @@ function leavesOf(value: unknown, path = "", leaves = new Map<string, string>())
   return leaves;
 }
 
-/** As report.json writes it, but times with their unit. */
+/** Formats a value as in report.json, except that times get a unit. */
 function shown(path: string, value: unknown): string {
   if (typeof value === "string") return shortened(visibleLine(value));
   if (typeof value === "number" && Number.isFinite(value) && times.test(path)) return formatDuration(value);

@@ -80,7 +80,7 @@ function undecidedIn(runs: readonly ReportedRun[]): string | null {
   return formatUndecided(runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []));
 }
 
-/** In the order of the first list. */
+/** The seeds that are in every list, in the order of the first. */
 export function commonSeeds([first = [], ...others]: readonly (readonly number[])[]): number[] {
   return first.filter((seed) => others.every((seeds) => seeds.includes(seed)));
 }

@@ -61,7 +61,7 @@ export interface EventWriter {
   begin(time: Time): void;
   field(place: number, value: string | number | boolean): void;
   end(): void;
-  /** After the last event. */
+  /** Call this after the last event. */
   finish(): void;
 }
 

@@ -32,7 +32,7 @@ export class Notes {
     if (this.#at + length > this.#words.length) this.#next(length);
   }
 
-  /** From 0 to 2^32 - 1. */
+  /** Appends an unsigned 32-bit integer. */
   word(value: number): void {
     this.#words[this.#at++] = value;
   }

@@ -54,7 +54,7 @@ function endOfInterest({ endTime, membership, settled, faults }: Measurements): 
   return end <= 0 || end > endTime * 0.6 ? endTime : end;
 }
 
-/** From time 0, and carried on to `end`. */
+/** Membership over time, starting at 0 and extended to `end`. */
 export function membershipCurve({ membership: { series } }: Measurements, end: number): Point[] {
   const points = series.filter(({ time }) => time <= end).map(({ time, share }) => ({ x: time, y: share }));
   return [{ x: 0, y: 0 }, ...points, { x: end, y: points.at(-1)?.y ?? 0 }];

@@ -42,7 +42,7 @@ export function faultLines({
   });
 }
 
-/** A line for each time that a fault struck in the first run; none where `faultLines` has said it all. */
+/** A line for each occurrence of a fault in the first run; empty if `faultLines` already covers them. */
 export function occurrenceLines({ runs }: Pick<Report, "runs">): FaultLine[] {
   const first = assertDefined(runs[0]);
   const sources = first.measurements.faults.flatMap(({ impact }) => impact?.source ?? []);

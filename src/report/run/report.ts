@@ -35,7 +35,7 @@ export interface Report {
 /** A run that failed. */
 export interface FailedRun {
   readonly seed: number;
-  /** In one line. */
+  /** Why the run failed, in one line. */
   readonly reason: string;
 }
 

@@ -14,7 +14,7 @@ import { fnv1a } from "../fnv.ts";
 /** The scenario as a report keeps it: complete, with the big arrays in a compact form. Units as in `Scenario`. */
 export interface ReportedScenario
   extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload" | "customPolicy"> {
-  /** Without its code. */
+  /** The custom policy, without its code. */
   readonly customPolicy?: Omit<CustomPolicy, "module"> & Pick<ReportedApplication, "module">;
   readonly protocol: ProtocolSettings | ReportedProtocol;
   readonly cluster: Omit<Cluster, "nodes"> & {

@@ -35,7 +35,7 @@ export function nameWithUnit(name: string, unit: MetricUnit | LevelUnit): string
   return plain(name).endsWith(plain(suffix)) ? name : `${name}_${suffix}`;
 }
 
-/** As CSV (RFC 4180, but lines end with a line feed), line by line. */
+/** Yields the table's CSV lines (RFC 4180, but lines end with a line feed). */
 export function* csvLines({ columns, rows }: Table): Generator<string> {
   yield csvLine(columns.map(({ name }) => name));
   for (const row of rows) yield csvLine(row.map((cell) => (cell === null ? "" : `${cell}`)));

@@ -10,7 +10,7 @@ export interface TimelineMark {
   readonly kind: "membership" | "settled" | "fault" | "healed" | "refusals" | "difference";
 }
 
-/** In the order of time. */
+/** The marks on a run's timeline, in chronological order. */
 export function marksOf(run: RunModel, data: RunData): TimelineMark[] {
   const marks: TimelineMark[] = [];
   if (data.membershipTime !== null)

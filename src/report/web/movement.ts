@@ -6,7 +6,7 @@ import type { Timeline } from "./timeline.ts";
 /** Navigation shared by buttons and keys. */
 export interface Movement {
   toggle(): void;
-  /** To the next mark, or the previous one. */
+  /** Jumps to the next or previous mark. */
   jump(direction: 1 | -1): void;
   /** By a share of the visible part. */
   step(share: number): void;

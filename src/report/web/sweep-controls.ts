@@ -8,7 +8,7 @@ export interface PlaneChoice {
   readonly y: number;
   /** Index of the axis that colours stand for. */
   readonly colour: number;
-  /** Only where less is better in both directions. */
+  /** Whether there is a Pareto front, which requires that lower is better on both axes. */
   readonly hasFront: boolean;
   isShown(point: SweepPoint): boolean;
 }

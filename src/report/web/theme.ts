@@ -15,9 +15,9 @@ export interface Theme {
   readonly refused: string;
   readonly culled: string;
   readonly cut: string;
-  /** Whether to highlight the differences between two compared runs. */
+  /** The colour that highlights differences between two compared runs. */
   readonly difference: string;
-  /** From little to much. */
+  /** A sequential colour scale, from low to high. */
   readonly scale: readonly string[];
   readonly series: readonly string[];
 }

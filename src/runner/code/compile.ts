@@ -5,7 +5,7 @@ export interface CompiledFile {
   /** Takes the values of CommonJS's variables, of `rewrittenNames` and of the globals, and returns the file's body. */
   readonly bind: (...values: unknown[]) => () => unknown;
   readonly imports: readonly string[];
-  /** It has a top-level `await`. */
+  /** Whether the module has a top-level `await`. */
   readonly isAsync: boolean;
   readonly isModule: boolean;
 }

@@ -17,7 +17,7 @@ import { leftoversOf, temporaryName } from "./temporary-names.ts";
  * The baselines of a project: one file for each scenario, named after it, and a row for those that `table.txt` lists.
  */
 export class BaselineFolder {
-  /** As the user would name it. */
+  /** The folder's path, as shown in messages. */
   readonly shown: string;
   readonly #path: string;
   readonly #table: BaselineTable;
@@ -28,7 +28,7 @@ export class BaselineFolder {
     this.#table = this.#readTable();
   }
 
-  /** As the user would name it. */
+  /** The path of a scenario's baseline, as shown in messages. */
   fileOf(scenario: string): string {
     return `${this.shown}/${this.#table.records.has(scenario) ? table : `${scenario}.yaml`}`;
   }
@@ -95,7 +95,7 @@ export class BaselineFolder {
 
   /**
    * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written.
-   * Of two concurrent writers the later one wins, file by file. Throws `UserError`.
+   * With concurrent writers the last one wins, file by file. Throws `UserError`.
    */
   write(baselines: readonly { readonly record: Baseline; readonly recordedBy: string }[]): void {
     const records = new Map(this.#table.records);

@@ -9,7 +9,7 @@ import { isFolder } from "./scenario-files.ts";
 import { openZip } from "./zip-file.ts";
 
 export interface BundledText {
-  /** For messages. */
+  /** The name shown in messages. */
   readonly name: string;
   readonly text: string;
   /** Whether the user named this very file, and not a bundle that has it. */
@@ -53,7 +53,7 @@ export async function* readBundle(path: string, { cwd, piped }: Source): AsyncGe
 }
 
 interface BundledFile {
-  /** For messages, the bundle's included. */
+  /** The name shown in messages, including the bundle's name. */
   readonly name: string;
   readonly read: () => Buffer | Promise<Buffer>;
 }

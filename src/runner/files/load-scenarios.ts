@@ -7,7 +7,7 @@ import { readSource } from "./load-scenario.ts";
 import type { Source } from "./piped.ts";
 
 export interface LoadedScenario extends Pick<Resolved, "overlayReading" | "charts"> {
-  /** As the user named it. */
+  /** The scenario's path, as the user gave it. */
   readonly file: string;
   readonly scenario: Scenario;
   /** Null when it has no sweep. */

@@ -29,7 +29,7 @@ export interface Keyed {
 
 /** The entries of a journal when it was opened. Keeps only their places in memory. */
 export class JournalReader<Entry extends Keyed> {
-  /** As the user would name it. */
+  /** The journal's path, as shown in messages. */
   readonly shown: string;
   /** Lines that are torn or damaged. */
   readonly dropped: number;
@@ -74,7 +74,7 @@ export class JournalReader<Entry extends Keyed> {
     return this.#lines.has(key);
   }
 
-  /** In the order of the file, one at a time. */
+  /** Yields the entries in file order. */
   *entries(): Generator<Entry> {
     for (const key of this.#lines.keys()) yield assertDefined(this.read(key) ?? undefined);
   }
@@ -169,7 +169,7 @@ export class JournalWriter<Entry extends Keyed> {
   }
 }
 
-/** In bytes, without the newline. */
+/** A line's offset and length in bytes, without the newline. */
 interface Line {
   readonly start: number;
   readonly length: number;

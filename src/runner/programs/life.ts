@@ -98,7 +98,7 @@ export class Life {
     return this.host.after(delay, () => this.turn(code));
   }
 
-  /** In the next iteration of the process's event loop. */
+  /** Runs `code` in the next iteration of the process's event loop. */
   soon(code: () => void): Cancellable {
     return this.after(nextIteration, code);
   }

@@ -38,7 +38,7 @@ export async function listActive(redis: Redis, role: Role): Promise<Participant[
 
 const maxShown = 10_000;
 
-/** In seconds. */
+/** The Redis server's time, in seconds. */
 async function serverTime(redis: Redis): Promise<number> {
   const [seconds] = await redis.time();
   return Number(seconds);

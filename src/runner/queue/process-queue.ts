@@ -199,13 +199,13 @@ function announce({ redis, isThere, refusals }: QueueConnection, { say }: QueueP
 }
 
 /** Milliseconds to wait for an orderly disconnect. */
-const leavePatience = 5000;
+const leaveTimeoutMs = 5000;
 
 /** Ends the connections, also when the server is lost or does not answer. */
 async function leave(worker: Worker, connection: QueueConnection): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const tooLate = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, leavePatience);
+    timer = setTimeout(resolve, leaveTimeoutMs);
   });
   await Promise.race([worker.close(!connection.isThere()), tooLate]);
   clearTimeout(timer);

@@ -7,7 +7,7 @@ export type GrpcCommand =
   /** The run is over. */
   | { readonly type: "end" };
 
-/** From the thread to the run. */
+/** A message from a gRPC thread to the run. */
 export type GrpcEvent =
   | { readonly type: "listens"; readonly server: number; readonly port: number }
   | { readonly type: "accepted"; readonly stream: number; readonly server: number; readonly peer: string }

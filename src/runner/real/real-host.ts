@@ -23,7 +23,7 @@ export interface RealRun extends TunnelOwner {
   readonly pingInterval: Duration;
   /** These payload bytes leave a host. */
   readonly sent: (host: number, bytes: number) => void;
-  /** They share the gRPC servers of all hosts. */
+  /** The threads among which the hosts' gRPC servers are divided. */
   readonly threads: readonly GrpcThread[];
 }
 

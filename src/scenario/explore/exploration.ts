@@ -20,7 +20,7 @@ export interface Exploration {
 
 /** A field of the scenario that differs from run to run. */
 export interface ExploredField {
-  /** As `--set` takes it. */
+  /** The field's path, in `--set` notation. */
   readonly path: string;
   /** Its value at a share of the way, in [0, 1), from its first value to its last. */
   readonly at: (share: number) => Written;

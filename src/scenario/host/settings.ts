@@ -16,7 +16,7 @@ export interface HostSettings {
     /** On each message, sent or received, and on each info in it. */
     readonly message: Duration;
     readonly info: Duration;
-    /** On each wake-up of one of the node's loops. */
+    /** Processor time for each wake-up of one of the node's loops. */
     readonly wakeUp: Duration;
     /** Until a loop that is woken has a thread, on average; exponentially distributed. */
     readonly wakeDelay: Duration;

@@ -14,7 +14,7 @@ export interface Metric<Name extends string = string> {
   /** Path as in `membership.time`. */
   readonly name: Name;
   readonly unit: MetricUnit;
-  /** In words, lower case. */
+  /** A human-readable name, in lower case. */
   readonly label: string;
   /** Which direction is worse; `neither` for metrics that only describe a run. */
   readonly worse: "higher" | "lower" | "neither";

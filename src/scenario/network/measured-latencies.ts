@@ -107,7 +107,7 @@ function quantilesOf(values: readonly number[]): Quantile[] {
   });
 }
 
-/** They are part of the report. */
+/** The number of steps is limited because the report includes them. */
 const maxSteps = 1000;
 
 function meanOf(quantiles: readonly Quantile[]): number {

@@ -15,8 +15,7 @@ import type { Sites } from "./settings.ts";
  * Reads latencies between sites from a table, which is either
  *
  * - a matrix, the row being where a packet comes from and the column where it goes, with the names of the sites above,
- * at the side, or both, or
- *   with none; or
+ *   at the side, or both, or with none; or
  * - a list of pairs: a source, a destination, and one or several values.
  *
  * Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What

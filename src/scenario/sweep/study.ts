@@ -10,7 +10,7 @@ import type { Sweep } from "./sweep.ts";
 
 /** A scenario with a sweep, point by point. */
 export interface Study {
-  /** As it stands without the sweep. */
+  /** The base scenario, before the sweep changes any field. */
   readonly scenario: Scenario;
   readonly sweep: Sweep;
   readonly charts: Resolved["charts"];

@@ -195,7 +195,7 @@ interface AxisParts {
   /** The values of each level, path by path. */
   readonly rows: readonly (readonly LevelValue[])[];
   readonly labels: readonly string[] | null;
-  /** As a range says; otherwise as the levels lie. */
+  /** The scale that a range specifies. If absent, it is inferred from the levels. */
   readonly scale?: "linear" | "log";
 }
 
@@ -230,7 +230,7 @@ function axisOf(
   };
 }
 
-/** As a `--set` takes it in the folder in which the program runs. */
+/** Formats a level for `--set`, with file paths that work from the current directory. */
 export function levelText({ written }: Pick<LevelValue, "written">, path: string): string {
   const value = plainValue(written);
   const names = typeof value === "string" && outlinesAt(overridePath(path)).some(isPath);

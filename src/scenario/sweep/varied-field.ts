@@ -78,7 +78,7 @@ function fixedField(name: string | undefined): string | null {
   return `${show(name)} cannot vary from point to point${hint}`;
 }
 
-/** For a field that is named without its section. */
+/** Completes the path of a field that is named without its section. */
 function fullPath(path: string, known: readonly string[]): string {
   const [name = ""] = overridePath(path);
   const sections = sectionsWith(name).sort((a, b) => a.split(".").length - b.split(".").length);

@@ -22,9 +22,9 @@ export function called(...patterns: readonly RegExp[]): Fit {
 
 /** What a kind of table has in it. */
 export interface TableKind<Column extends string> {
-  /** For messages: "a recording". */
+  /** What messages call the table, such as "a recording". */
   readonly what: string;
-  /** For messages: `"time,node"`. */
+  /** An example header for messages, such as `"time,node"`. */
   readonly header: string;
   readonly columns: Readonly<Record<Column, Fit>>;
   readonly optional?: readonly NoInfer<Column>[];

@@ -4,7 +4,7 @@ import { show } from "../written.ts";
 /** A cell, without the space and the quotation marks around it. */
 export interface Field {
   readonly text: string;
-  /** From 1. */
+  /** The 1-based column. */
   readonly column: number;
 }
 

@@ -22,7 +22,7 @@ export interface TunedScenario {
   readonly file: string;
   readonly scenario: Scenario;
   readonly tuning: Tuning;
-  /** As it is written, without what only other commands read. */
+  /** The scenario as written, without the sections that only other commands read. */
   readonly tree: WrittenMapping;
   readonly read: (path: string) => string;
 }
@@ -56,7 +56,7 @@ export interface TunableOptions {
 
 export interface TunedAxis {
   readonly path: string;
-  /** As `--set` takes them; ascending where they are numbers. */
+  /** The values to try, in `--set` notation. Numbers ascend. */
   readonly values: readonly string[];
   readonly isOrdered: boolean;
   /** What the scenario has there; null if that is no single value. */

@@ -14,7 +14,7 @@ import type { DeclaredTuning } from "./schema.ts";
 
 /** What a scenario's `tune` says. */
 export interface Tuning {
-  /** At most two. */
+  /** The metrics to optimize; at most two. */
   readonly objectives: readonly Objective[];
   /** Null: by default. */
   readonly runs: number | null;
@@ -29,7 +29,7 @@ export interface Objective {
 }
 
 export interface TunedField {
-  /** As `--set` takes it. */
+  /** The field's path, in `--set` notation. */
   readonly path: string;
   readonly place: SourcePosition;
   /** Null for `auto`. Only a module's code knows which of its options are whole numbers. */

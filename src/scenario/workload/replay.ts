@@ -14,7 +14,7 @@ import { maxValueSize, type ReplayedInfo, type WorkloadItem } from "./settings.t
 
 /** What a recording is read against. */
 export interface ReplayOptions {
-  /** From when its times count. */
+  /** The time in the run at which the recording starts. */
   readonly at: Time;
   /** The duration of the run. */
   readonly duration: Duration;

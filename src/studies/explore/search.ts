@@ -47,7 +47,7 @@ export class Search {
     return Array.from({ length: count }, (_, index) => this.#candidate(kinds[index % kinds.length] ?? "random"));
   }
 
-  /** In the order in which `next` gave them. */
+  /** Records a candidate's result. Call this in the order in which `next` returned the candidates. */
   learn(candidate: Variation, found: Found): void {
     const before = this.#situations.size;
     for (const situation of found.situations) this.#situations.add(situation);

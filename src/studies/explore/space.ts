@@ -11,7 +11,7 @@ import { usualFields } from "./usual-fields.ts";
 
 /** All scenarios that an exploration may run. */
 export interface Space {
-  /** As it is written. */
+  /** The base scenario, before any field is varied. */
   readonly scenario: Scenario;
   /** Null: an expectation is to be violated, or membership to come late. */
   readonly metric: MetricName | null;

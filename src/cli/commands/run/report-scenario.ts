@@ -15,7 +15,7 @@ import { tableFiles } from "../table-files.ts";
 
 export interface ScenarioRuns {
   readonly scenario: Scenario;
-  /** At least one. */
+  /** The finished runs; never empty. */
   readonly runs: readonly Run[];
   readonly failed: readonly FailedRun[];
   /** The recording of the first run; null if none was made. */

@@ -2,7 +2,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 
 /** One of several equal parts of a sweep's runs. */
 export interface Shard {
-  /** From 1 to `count`. */
+  /** The shard's number, from 1 to `count`. */
   readonly number: number;
   readonly count: number;
 }

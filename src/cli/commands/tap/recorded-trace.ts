@@ -88,7 +88,7 @@ function tableOf(rows: readonly Row[], idOf: (node: number) => number | null): T
   };
 }
 
-/** As many as a scenario can replay. */
+/** The most rows that a scenario can replay. */
 const maxRows = 1_000_000;
 
 /** Checksum and tag of a value. */

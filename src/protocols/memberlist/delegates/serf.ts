@@ -151,7 +151,7 @@ export class SerfDelegate implements Delegate {
     return true;
   }
 
-  /** In a full queue it takes the place of the oldest. */
+  /** Queues an event. In a full queue it replaces the oldest. */
   #queueEvent(event: UserMessage): void {
     this.#queues.put("second", this.#queued++ % queueDepth, event);
   }

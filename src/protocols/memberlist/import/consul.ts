@@ -9,7 +9,7 @@ import { readConfiguredOptions, type Setting, Settings } from "./settings.ts";
 import { isUnknown, wholeNumberOf } from "./values.ts";
 import { type KubernetesWorkload, workloadsIn } from "./workloads.ts";
 
-/** As long as `ip-10-0-12-123`. */
+/** The length of a typical node name, such as `ip-10-0-12-123`. */
 const nameBytes = 14;
 
 const agentKey =

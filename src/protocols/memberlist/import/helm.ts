@@ -6,7 +6,7 @@ import type { Reading } from "./reading.ts";
 const componentKey =
   /^(?:replicas|resources|persisten\w+|zoneAwareReplication|extra(?:Args|Env|Config)|(?:a|kedaA)utoscaling|gossipEncryption)$/;
 
-/** The values of a chart, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application. */
+/** A chart's values, wherever each file nests them: in an umbrella chart, a HelmRelease or an Argo CD application. */
 export function chartValues({ documents, findings }: Reading, isComponent: (key: string) => boolean): ConfigEntry[] {
   const hasOwnObjects = documents.some((document) => kindOf(document) && showsProduct(document));
   return documents.flatMap((document) => {

@@ -95,7 +95,7 @@ export function sectionOf({ path }: ConfigEntry): ProductName | undefined {
   return productNamed(path[wrapperDepth(path)] ?? "") ?? productNamed(path[path.indexOf("structuredConfig") - 1] ?? "");
 }
 
-/** Without its repository and version. */
+/** Strips the repository and version from a reference. */
 const shortName = (reference: string | null) => reference?.split("/").at(-1)?.split(/[:@]/)[0] ?? "";
 
 export function imageOf({ name, value }: ConfigEntry): ProductName | undefined {

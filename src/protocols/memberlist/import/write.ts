@@ -83,7 +83,7 @@ function unitOf(duration: number) {
   return units.find(({ size }) => duration % size === 0) ?? { size: 1, short: "ns", constant: "Nanosecond" };
 }
 
-/** As Go's `time.ParseDuration` reads it. */
+/** Formats a duration for Go's `time.ParseDuration`. */
 function goDuration(duration: number): string {
   const { size, short } = unitOf(duration);
   return `${duration / size}${short}`;

@@ -57,7 +57,7 @@ export class MemberlistCodec {
     return this.#identity(id).name;
   }
 
-  /** As in `127.0.0.1:24500`. */
+  /** A node's address and port, such as `127.0.0.1:24500`. */
   addressOf(id: number): string {
     const { address, port } = this.#identity(id);
     return `${address.join(".")}:${port}`;

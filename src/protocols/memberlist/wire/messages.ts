@@ -42,7 +42,10 @@ export interface RingEntry extends UserMessage {
   readonly ring: string;
   /** The number of its key. */
   readonly slot: number;
-  /** By node id: the last of its lives that has seen this entry. Most copies are duplicates, and this is in the cache. */
+  /**
+   * For each node id, the last of its lives that has seen this entry. Most copies are duplicates, and this array is
+   * likely to be in the CPU cache.
+   */
   readonly seenBy: Uint32Array;
 }
 

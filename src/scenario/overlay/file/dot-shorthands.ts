@@ -8,7 +8,10 @@ const token =
 
 interface Token {
   text: string;
-  /** `n` for a name, `s` for "subgraph", `e` for an edge operator, else the character. Empty for blanks and comments. */
+  /**
+   * The token's kind: `n` for a name, `s` for "subgraph", `e` for an edge operator, else the character. Empty for
+   * blanks and comments.
+   */
   readonly kind: string;
 }
 

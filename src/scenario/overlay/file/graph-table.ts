@@ -58,7 +58,10 @@ export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph
   return refuseGraph(file, "the rows differ in length; set cluster.overlay.format to edge-list or adjacency-list");
 }
 
-/** Of several readings, a plain edge list wins with a remark, unless it has self-loops. Throws `ScenarioError`. */
+/**
+ * Chooses among a table's possible interpretations: a plain edge list wins with a remark, unless it has self-loops.
+ * Throws `ScenarioError`.
+ */
 function chooseReading(file: string, fitting: readonly Reading[]): NamedGraph | undefined {
   const [first] = fitting;
   if (first === undefined || fitting.length === 1) return first?.graph;

@@ -3,7 +3,7 @@ import type { Edge } from "../../sites/graph-shapes.ts";
 
 /** A graph with the names that its file gives the nodes. */
 export class NamedGraph {
-  /** In words, such as "an edge list". */
+  /** The name of the file's format, such as "an edge list". */
   readonly format: string;
   /** In order of appearance. */
   readonly names: string[] = [];

@@ -31,7 +31,7 @@ export interface WrittenLatencies {
   readonly names: readonly string[];
   /** One way, row-major; undefined where the table says nothing. */
   readonly latency: readonly (Duration | undefined)[];
-  /** For people: "a matrix". */
+  /** The name of the table's layout, such as "a matrix". */
   readonly layout: string;
 }
 

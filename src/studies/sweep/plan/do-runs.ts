@@ -17,7 +17,7 @@ export interface RunsToDo {
   readonly runs: readonly PlannedRun[];
   /** Null when there is none. */
   readonly estimate: SweepEstimate | null;
-  /** No progress. */
+  /** Whether to hide the progress line. */
   readonly quiet: boolean;
 }
 

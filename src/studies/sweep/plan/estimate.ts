@@ -30,7 +30,7 @@ export async function estimateRuns(
   options: {
     readonly seed: number;
     readonly simulator: Simulator;
-    /** Threads. */
+    /** The number of threads. */
     readonly width: number;
     readonly io: Pick<Io, "interrupted" | "now">;
   },

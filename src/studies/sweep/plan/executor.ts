@@ -11,7 +11,7 @@ import { estimateRuns, type SweepEstimate } from "./estimate.ts";
 /** Executes the runs of a sweep, and estimates how long they take. */
 export interface Executor {
   readonly runner: SweepRunner;
-  /** For messages: `on 2 threads`. */
+  /** Where the runs execute, for messages: `on 2 threads`. */
   readonly where: string;
   /** Estimates the cost of the runs of these points; null when there is no way to tell. */
   readonly estimate: (points: readonly number[]) => Promise<SweepEstimate | null>;

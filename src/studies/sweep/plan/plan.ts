@@ -129,7 +129,7 @@ function readWithDigest(source: ScenarioSource): { readonly study: Study; readon
   return { study, digest: createHash("sha256").update(JSON.stringify(written, sortedKeys)).digest("hex").slice(0, 16) };
 }
 
-/** For a run whose point and seed are given. */
+/** Fields that do not affect a run once its point and seed are fixed. */
 const decidesNothing = ["name", "description", "seed", "seeds", "expect", "baseline", "sweep", "explore", "tune"];
 
 function sortedKeys(_: string, value: unknown): unknown {

@@ -21,7 +21,7 @@ export interface ProgressOptions {
   readonly total: number;
   readonly timeLeft: TimeLeft;
   readonly quiet: boolean;
-  /** In place of "3 of 20 runs done". */
+  /** Replaces the default text, "3 of 20 runs done". */
   readonly format?: () => string;
 }
 

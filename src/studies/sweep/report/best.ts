@@ -28,7 +28,7 @@ export interface BestOfGroup {
   readonly ties: readonly number[];
   /** How many seeds might decide all ties; null without ties, or if a thousand would not. */
   readonly seedsToDecide: number | null;
-  /** As `--set` takes them. */
+  /** The point's settings, in `--set` notation. */
   readonly settings: readonly string[];
 }
 

@@ -95,13 +95,13 @@ interface Numbered {
 
 /** What each axis of a grid becomes. */
 interface Layout {
-  /** From left to right. */
+  /** The horizontal axis. */
   readonly along: Numbered;
   /** A line for each level. */
   readonly lines: Numbered | null;
   /** A panel for each combination of their levels. */
   readonly panels: readonly Numbered[];
-  /** Have one level only. */
+  /** The axes that have only one level. */
   readonly fixed: readonly Numbered[];
 }
 

@@ -25,7 +25,7 @@ export function sweepNotes(statistics: SweepStatistics, remarks: readonly (strin
   return lines;
 }
 
-/** On one line below the heading. */
+/** How many characters fit on one line below the heading. */
 const maxChars = 132;
 
 /** What a run without a value of the metric did: "never", "no value". */

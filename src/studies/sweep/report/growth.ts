@@ -7,7 +7,7 @@ import { isCensoredAt, type MetricStatistics, metricAt, type SweepStatistics } f
 /** How a metric grows along an axis while all other axes stay. */
 export interface Growth {
   readonly metric: MetricName;
-  /** By number. */
+  /** The index of the axis. */
   readonly axis: number;
   /** The points that it is over, one for each level of the axis, in their order. */
   readonly points: readonly number[];

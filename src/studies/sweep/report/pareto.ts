@@ -22,7 +22,7 @@ export interface Front {
 export interface FrontGroup {
   /** By axis, the levels that the points of the group share; null where one can choose. */
   readonly levels: readonly (number | null)[];
-  /** On the front, the fastest first. */
+  /** The points on the Pareto front, fastest first. */
   readonly points: readonly number[];
   /**
    * Points that are not on it, and may be as good as one that is: no paired difference between them is clear, in time

@@ -7,7 +7,7 @@ import { studentT975 } from "../../../measure/statistics.ts";
  * machine's logarithm may differ in its last bit: the factor to six significant digits, all else to six decimals.
  */
 export interface PowerLaw {
-  /** Runs. */
+  /** The number of runs. */
   readonly count: number;
   readonly factor: number;
   readonly exponent: number;
@@ -61,7 +61,7 @@ function rounded(value: number): number {
   return Number(value.toFixed(6)) + 0;
 }
 
-/** With two decimals, and never as -0.00. */
+/** Formats an exponent with two decimals, never as -0.00. */
 export function formatExponent(exponent: number): string {
   return (Math.round(exponent * 100) / 100).toFixed(2);
 }

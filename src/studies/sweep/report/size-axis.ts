@@ -2,9 +2,9 @@ import type { Axis } from "../../../scenario/sweep/sweep.ts";
 
 /** The axis along which the cluster grows. */
 export interface SizeAxis {
-  /** By number. */
+  /** The index of the axis. */
   readonly axis: number;
-  /** At each of its levels. */
+  /** The number of nodes at each level. */
   readonly nodes: readonly number[];
 }
 

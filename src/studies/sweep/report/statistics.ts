@@ -15,7 +15,7 @@ export interface SweepStatistics {
   readonly sweep: SweepResult;
   /** The metrics that the sweep draws, then the other key metrics. */
   readonly metrics: readonly Metric<MetricName>[];
-  /** By number. */
+  /** The statistics of each point, indexed by its number. */
   readonly points: readonly PointStatistics[];
 }
 
@@ -48,7 +48,7 @@ export interface MetricStatistics extends Replication {
 export interface SeedValue {
   readonly seed: number;
   readonly value: number;
-  /** It is only a lower bound. */
+  /** Whether the value is only a lower bound. */
   readonly censored: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface SweepResult {
   readonly description: string;
   /** The protocols, policies and overlays of its points. */
   readonly subject?: string;
-  /** On settings that do not do what they seem to. */
+  /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
   readonly axes: readonly Axis[];
   /** Every point of the grid, or every sample, by its number from 0. */
@@ -78,7 +78,7 @@ export interface SweepRun extends RunMetrics {
 export interface FailedSweepRun {
   readonly point: number;
   readonly seed: number;
-  /** In one line. */
+  /** Why the run failed, in one line. */
   readonly reason: string;
 }
 

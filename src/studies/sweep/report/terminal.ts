@@ -114,7 +114,7 @@ function tableLines(
   return alignedTable(align, [...head, ...rows]).map((line) => `  ${line}`);
 }
 
-/** In two lines, after its first dot. */
+/** Splits a name into two lines after its first dot. */
 function brokenName(name: string): string[] {
   const at = name.indexOf(".") + 1;
   return at === 0 ? [name] : [name.slice(0, at), name.slice(at)];

@@ -44,7 +44,7 @@ export interface TuningResult {
 export interface TunedSettings {
   /** What they change, as `--set` takes it. */
   readonly settings: readonly string[];
-  /** For each axis. */
+  /** The value on each axis. */
   readonly values: readonly (string | null)[];
   /** The `--set` options for a shell, with those that the search was given. */
   readonly set: string;
@@ -93,15 +93,15 @@ export interface ComparedMetric {
 export interface MetricChange {
   readonly mean: number;
   readonly interval: readonly [number, number] | null;
-  /** As a share of the present mean; null where that is 0. */
+  /** The difference as a share of the current settings' mean; null if that mean is 0. */
   readonly relative: number | null;
   readonly relativeInterval: readonly [number, number] | null;
 }
 
-/** As it stood on the seeds of the search that it ran. */
+/** A candidate's results on the search seeds that it ran. */
 export interface TriedCandidate {
   readonly settings: readonly string[];
-  /** After how many runs. */
+  /** The number of runs after which the search found it. */
   readonly foundAt: number;
   readonly seeds: number;
   readonly meets: boolean;

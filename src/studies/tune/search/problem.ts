@@ -27,7 +27,7 @@ export interface GridAxis {
   readonly present: number;
 }
 
-/** In place of a level: the field stays as it is. */
+/** A placeholder level that leaves the field unchanged. */
 export const offGrid = -1;
 
 /** For each axis the index of a level. */

@@ -11,7 +11,7 @@ export interface Candidate {
 }
 
 export interface Assessed extends Assessment {
-  /** On how many seeds. */
+  /** The number of seeds that were assessed. */
   readonly seeds: number;
 }
 

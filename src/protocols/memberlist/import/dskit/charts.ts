@@ -6,7 +6,7 @@ import { type DskitProduct, ringsOf } from "./products.ts";
 /** The defaults of an official Helm chart, as of 2026. */
 export interface HelmChart {
   readonly name: string;
-  /** Of the components that gossip. One that is not listed has a pod only if it is switched on. */
+  /** Default replica counts of the components that gossip. An unlisted one has a pod only if it is enabled. */
   readonly replicas: Readonly<Record<string, number>>;
   /** The `minReplicas` of its autoscalers, where that is not 1. */
   readonly autoscaled?: Readonly<Record<string, number>>;
@@ -20,7 +20,7 @@ export interface HelmChart {
 
 const metricsBackend = { querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 };
 
-/** Of a product's charts, the first is the usual one. */
+/** The known Helm charts. A product's first chart is its default. */
 const charts: readonly HelmChart[] = [
   {
     name: "mimir-distributed",

@@ -7,7 +7,7 @@ import type { Settings } from "../settings.ts";
 import { durationOf, wholeNumberOf } from "../values.ts";
 import type { RingDefaults } from "./products.ts";
 
-/** As measured in dskit: a heartbeat repeats all the instance's tokens, each a random 32-bit varint. */
+/** A heartbeat's size, measured in dskit: it repeats all the instance's tokens, each a random 32-bit varint. */
 export function heartbeatBytes(tokens: number): number {
   return Math.round(121 + 4.94 * tokens);
 }
