@@ -27,3 +27,18 @@ export function meanBy<Item>(items: readonly Item[], select: (item: Item, index:
 export function meanOrNull(values: readonly number[]): number | null {
   return values.length === 0 ? null : mean(values);
 }
+
+/** The unbiased variance of a sample of at least two values. */
+export function sampleVariance(values: readonly number[]): number {
+  return squaredDeviations(values) / (values.length - 1);
+}
+
+/** The mean squared deviation from the mean; 0 for a single value. */
+export function populationVariance(values: readonly number[]): number {
+  return squaredDeviations(values) / values.length;
+}
+
+function squaredDeviations(values: readonly number[]): number {
+  const centre = mean(values);
+  return sumBy(values, (value) => (value - centre) * (value - centre));
+}

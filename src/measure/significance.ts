@@ -1,4 +1,4 @@
-import { mean, sumBy } from "../kernel/sum.ts";
+import { mean, sampleVariance } from "../kernel/sum.ts";
 import { formatCount } from "../kernel/units.ts";
 
 /** Which difference is tested, and the number of comparisons from which it was picked (Bonferroni's correction). */
@@ -32,8 +32,7 @@ export function formatSeedsToShow(seeds: number | null): string {
 /** The mean in units of the standard deviation. */
 function effectSize(differences: readonly number[]): number {
   const centre = mean(differences);
-  const variance = sumBy(differences, (value) => (value - centre) * (value - centre)) / (differences.length - 1);
-  return centre === 0 ? 0 : Math.abs(centre) / Math.sqrt(variance);
+  return centre === 0 ? 0 : Math.abs(centre) / Math.sqrt(sampleVariance(differences));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { sum, sumBy } from "../kernel/sum.ts";
+import { sampleVariance, sum, sumBy } from "../kernel/sum.ts";
 import type { Statistic } from "../scenario/metrics/catalog.ts";
 
 /**
@@ -116,8 +116,7 @@ export function replicate(
   const absent = new Array<null>(missing).fill(null);
   const middle = observedQuantile(runs, 50, missing);
   const median = worse === "lower" ? quantile([...absent, ...values], 50) : (middle?.value ?? null);
-  const squares = sumBy(values, (value) => (value - mean) * (value - mean));
-  const half = count < 2 ? 0 : (studentT975(count - 1) * Math.sqrt(squares / (count - 1))) / Math.sqrt(count);
+  const half = count < 2 ? 0 : (studentT975(count - 1) * Math.sqrt(sampleVariance(values))) / Math.sqrt(count);
   const { seed, value } = runs.reduce((a, b) => ((worse === "lower" ? b.value < a.value : b.value > a.value) ? b : a));
   const worst = { seed, value };
   if (!runs.some(({ censored }) => censored)) {

@@ -1,4 +1,4 @@
-import { mean, sumBy } from "../../../kernel/sum.ts";
+import { sampleVariance } from "../../../kernel/sum.ts";
 import { studentT975 } from "../../../measure/statistics.ts";
 
 /**
@@ -7,7 +7,7 @@ import { studentT975 } from "../../../measure/statistics.ts";
  */
 export function marginOfMean(sample: readonly number[], quantile = studentT): number {
   const { length } = sample;
-  return length < 2 ? Number.POSITIVE_INFINITY : quantile(length - 1) * Math.sqrt(varianceOf(sample) / length);
+  return length < 2 ? Number.POSITIVE_INFINITY : quantile(length - 1) * Math.sqrt(sampleVariance(sample) / length);
 }
 
 /** The margin of the mean at 95 %, which is enough to call a check decided. */
@@ -21,11 +21,6 @@ export function looseMarginOfMean(sample: readonly number[]): number {
  */
 export function isClearMajority(count: number, total: number): boolean {
   return count > total / 2 + Math.sqrt(3 * total);
-}
-
-function varianceOf(sample: readonly number[]): number {
-  const centre = mean(sample);
-  return sumBy(sample, (value) => (value - centre) * (value - centre)) / (sample.length - 1);
 }
 
 /** The 99.75 % quantile of Student's t: from a table, and beyond it by the Cornish-Fisher expansion. */

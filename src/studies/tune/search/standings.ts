@@ -1,6 +1,6 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
-import { mean } from "../../../kernel/sum.ts";
+import { mean, populationVariance } from "../../../kernel/sum.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import type { Candidate, Race } from "./race.ts";
 
@@ -99,13 +99,9 @@ function seedError(samples: readonly (readonly number[])[], seeds: number, scale
   const errors = samples.map((costs) => scale(mean(costs.slice(0, seeds))) - scale(mean(costs)));
   const bias = (mean(errors) * errors.length) / (errors.length + 1);
   // What independent seeds would give counts as one more observation.
-  const independent = mean(samples.map((costs) => varianceOf(costs.map(scale)))) * (1 / seeds - 1 / first.length);
-  return { bias, deviation: Math.sqrt(varianceOf(errors) + independent / errors.length) };
-}
-
-function varianceOf(values: readonly number[]): number {
-  const centre = mean(values);
-  return mean(values.map((value) => (value - centre) * (value - centre)));
+  const independent =
+    mean(samples.map((costs) => populationVariance(costs.map(scale)))) * (1 / seeds - 1 / first.length);
+  return { bias, deviation: Math.sqrt(populationVariance(errors) + independent / errors.length) };
 }
 
 /** Logarithmic where the costs allow it, and in standard deviations among the candidates. */
@@ -113,6 +109,6 @@ function scaleOf(ranked: readonly Candidate[], objective: number): (cost: number
   const costs = ranked.map(({ search }) => assertDefined(search.costs?.[objective]));
   const sign = [1, -1].find((sign) => costs.every((some) => some.every((cost) => sign * cost > 0)));
   const bend = (cost: number) => (sign === undefined ? cost : sign * logarithm(sign * cost));
-  const deviation = Math.sqrt(varianceOf(costs.map((some) => bend(mean(some))))) || 1;
+  const deviation = Math.sqrt(populationVariance(costs.map((some) => bend(mean(some))))) || 1;
   return (cost) => bend(cost) / deviation;
 }
