@@ -2,9 +2,8 @@ import { UserError } from "../kernel/user-error.ts";
 import { coverageProbe } from "../measure/coverage.ts";
 import { measure } from "../measure/measure.ts";
 import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
-import { appVerdicts } from "../report/run/app-verdicts.ts";
-import { invariantVerdicts } from "../report/run/invariant-verdicts.ts";
-import { type BoundVerdict, verdictsOn } from "../report/run/verdicts.ts";
+import { allVerdicts } from "../report/run/report.ts";
+import type { BoundVerdict } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
 import { driverOf } from "./drivers.ts";
@@ -49,11 +48,7 @@ export function tryScenario(scenario: Scenario, options: Omit<RunOptions, "probe
   const measurements = measured.measurements();
   const runs = [{ seed: options.seed, measurements }];
   const broken = measurements.invariants ?? null;
-  const verdicts = [
-    ...invariantVerdicts(scenario.invariants, runs),
-    ...verdictsOn(scenario.expect, runs),
-    ...appVerdicts(scenario.expect, runs),
-  ];
+  const verdicts = allVerdicts(scenario, runs);
   return {
     failures: verdicts
       .filter(({ met }) => !met)

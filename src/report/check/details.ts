@@ -1,7 +1,7 @@
 import { exactPercent } from "../../kernel/units.ts";
 import { attribute } from "../compare/attribution.ts";
 import type { Change } from "../compare/comparison.ts";
-import { formatAttribution, someNames, uncomparedFingerprints } from "../compare/comparison-text.ts";
+import { formatAttribution, formatFirstDifference, someNames, uncomparedLines } from "../compare/comparison-text.ts";
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
 import { mayBeNoise, usualThreshold } from "./threshold/gate.ts";
@@ -47,7 +47,10 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
     problems: expectations
       .filter(({ met }) => !met)
       .map(({ label, words }) => ({ state: "violated", subject: label, text: words })),
-    sources: [...compared.sources, ...firstDifference(checked)],
+    sources: [
+      ...compared.sources,
+      ...(comparison && divergence ? [formatFirstDifference(comparison, divergence)] : []),
+    ],
     events: divergence?.lines ?? [],
     advice: adviceOn(checked, recording),
   };
@@ -65,12 +68,11 @@ export function comparisonDetails(comparison: BaselineComparison): ComparisonDet
 }
 
 function notesOn(comparison: BaselineComparison): string[] {
-  const { sameSettings, changedInputs = sameSettings ? [] : ["settings"], unpaired, fingerprintsCompared } = comparison;
+  const { sameSettings, changedInputs = sameSettings ? [] : ["settings"] } = comparison;
   return [
     ...(changedInputs.length === 0 ? [] : [`changed since the baseline: ${changedInputs.join("; ")}`]),
     ...redefinitions(comparison),
-    ...(unpaired.length === 0 ? [] : [`not compared, since on one side only: ${someNames(unpaired)}`]),
-    ...(fingerprintsCompared ? [] : [uncomparedFingerprints]),
+    ...uncomparedLines(comparison),
   ];
 }
 
@@ -79,14 +81,6 @@ function redefinitions(comparison: BaselineComparison): string[] {
   if (redefined.length === 0) return [];
   const effect = hasSameEvents(comparison) ? "not compared" : "may differ for that reason alone";
   return [`definition changed since the baseline (${effect}): ${someNames(redefined)}`];
-}
-
-function firstDifference({ comparison, divergence }: CheckedScenario): string[] {
-  if (comparison === null || divergence === null) return [];
-  const { divergences, seeds } = comparison;
-  const others =
-    divergences.length > 1 ? ` (${divergences.length} of ${seeds.length} seeds differ in their events)` : "";
-  return [`first difference: seed ${divergence.seed}: ${divergence.words}${others}`];
 }
 
 function adviceOn(checked: CheckedScenario, recording: Recording): string[] {

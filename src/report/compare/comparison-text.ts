@@ -34,21 +34,29 @@ export function comparisonLines(
   divergence: ShownDivergence | null,
   maxRows = Number.POSITIVE_INFINITY,
 ): string[] {
-  const { changes, unpaired, divergences, seeds } = comparison;
+  const { changes, divergences } = comparison;
   const lines = changeLines(changes, maxRows);
   lines.push(...attribute(comparison).map(formatAttribution));
-  if (unpaired.length > 0) lines.push(`not compared, since on one side only: ${someNames(unpaired)}`);
-  if (!comparison.fingerprintsCompared) lines.push(uncomparedFingerprints);
+  lines.push(...uncomparedLines(comparison));
   if (changes.length === 0 && divergences.length > 0) lines.push("no metric differs, but the events do");
-  if (divergence !== null) {
-    const others =
-      divergences.length > 1 ? ` (${divergences.length} of ${seeds.length} seeds differ in their events)` : "";
-    lines.push(
-      `first difference: seed ${divergence.seed}: ${divergence.words}${others}`,
-      ...divergence.lines.map((line) => `  ${line}`),
-    );
-  }
+  if (divergence !== null)
+    lines.push(formatFirstDifference(comparison, divergence), ...divergence.lines.map((line) => `  ${line}`));
   return lines;
+}
+
+/** Says which metrics and fingerprints could not be compared. */
+export function uncomparedLines({ unpaired, fingerprintsCompared }: Comparison): string[] {
+  return [
+    ...(unpaired.length === 0 ? [] : [`not compared, since on one side only: ${someNames(unpaired)}`]),
+    ...(fingerprintsCompared ? [] : [uncomparedFingerprints]),
+  ];
+}
+
+/** Says where the events first differ, and in how many seeds they do. */
+export function formatFirstDifference({ divergences, seeds }: Comparison, { seed, words }: ShownDivergence): string {
+  const others =
+    divergences.length > 1 ? ` (${divergences.length} of ${seeds.length} seeds differ in their events)` : "";
+  return `first difference: seed ${seed}: ${words}${others}`;
 }
 
 /** The rows of the most significant changes, and how many more there are. */

@@ -1,11 +1,10 @@
 import { crossSiteMetric, doubtAbout, formatBill, spansSites } from "../cross-site.ts";
+import { typicalOf } from "./key-metrics.ts";
 import type { Report } from "./report.ts";
 
 /** Wire bytes per second between sites, in the median seed. Null with one site, or without a steady rate. */
-export function crossSiteRate({ scenario, runs, replications }: Report): number | null {
-  if (!spansSites(scenario)) return null;
-  if (runs.length === 1) return runs[0]?.metrics[crossSiteMetric] ?? null;
-  return replications.find(({ name }) => name === crossSiteMetric)?.over?.median ?? null;
+export function crossSiteRate(report: Report): number | null {
+  return spansSites(report.scenario) ? typicalOf(report, crossSiteMetric).value : null;
 }
 
 /** The summary's row on traffic between sites, if there is any to report. */

@@ -61,11 +61,16 @@ export function formatDiameter({ nodes, connections }: Measurements): string | n
   return diameter === null ? null : `diameter ${nodes > exactUpTo ? "at least " : ""}${diameter}`;
 }
 
-/** A metric of the only run, or its median over the seeds. */
-export function formatTypical({ runs, replications }: Report, name: string): string {
-  const metric = { name, unit: metricByName.get(name)?.unit ?? "count" };
+/** A metric's value in the only run, or its median over the seeds. A censored value is only a lower bound. */
+export function typicalOf({ runs, replications }: Report, name: string): { value: number | null; censored: boolean } {
   if (runs.length === 1)
-    return describeMetric(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name));
+    return { value: runs[0]?.metrics[name] ?? null, censored: runs[0]?.censored?.includes(name) ?? false };
   const over = replications.find((candidate) => candidate.name === name)?.over;
-  return describeMetric(metric, over?.median ?? null, over?.censored?.includes("median"));
+  return { value: over?.median ?? null, censored: over?.censored?.includes("median") ?? false };
+}
+
+/** Formats a metric's value in the only run, or its median over the seeds. */
+export function formatTypical(report: Report, name: string): string {
+  const { value, censored } = typicalOf(report, name);
+  return describeMetric({ name, unit: metricByName.get(name)?.unit ?? "count" }, value, censored);
 }

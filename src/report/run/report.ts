@@ -92,13 +92,17 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
         : metricsNamed(Object.keys(assertDefined(reported[0]).metrics)).map((metric) =>
             replicationOf(reported, metric),
           ),
-    verdicts: [
-      ...invariantVerdicts(scenario.invariants, runs),
-      ...verdictsOn(scenario.expect, runs),
-      ...appVerdicts(scenario.expect, runs),
-    ],
+    verdicts: allVerdicts(scenario, runs),
     ...(failed.length === 0 ? {} : { failed: [...failed].sort((a, b) => a.seed - b.seed) }),
   };
+}
+
+/** Judges runs by the scenario's invariants, its expectations and the application's errors, in that order. */
+export function allVerdicts(
+  { invariants, expect }: Scenario,
+  runs: readonly Pick<Run, "seed" | "measurements">[],
+): Verdict[] {
+  return [...invariantVerdicts(invariants, runs), ...verdictsOn(expect, runs), ...appVerdicts(expect, runs)];
 }
 
 /** "20 seeds", or how many of them when some failed; the seed where there is one only. */

@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
 import { wordingOf } from "../../../report/format.ts";
-import { formatTypical } from "../../../report/run/key-metrics.ts";
+import { formatTypical, typicalOf } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { alignedTable } from "../../../report/text-table.ts";
@@ -49,11 +49,8 @@ export function formatRunChanges(
 }
 
 /** Null for a lower bound, from which no percentage follows. */
-function exactValue({ runs, replications }: Report, name: string): number | null {
-  if (runs.some(({ censored }) => censored?.includes(name))) return null;
-  return (
-    (runs.length === 1 ? runs[0]?.metrics[name] : replications.find((one) => one.name === name)?.over?.median) ?? null
-  );
+function exactValue(report: Report, name: string): number | null {
+  return report.runs.some(({ censored }) => censored?.includes(name)) ? null : typicalOf(report, name).value;
 }
 
 function editsBetween(before: unknown, after: unknown, path: readonly string[]): string[] {
