@@ -58,6 +58,16 @@ export function countOf(count: number, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
+/** The closing entry of a list cut to `limit` items, such as "and 3 more"; empty if nothing was cut. */
+export function andMore({ length }: readonly unknown[], limit: number, suffix = ""): string[] {
+  return length > limit ? [`and ${length - limit} more${suffix}`] : [];
+}
+
+/** Joins the first `limit` items and counts the rest: "a, b, c and 2 more". */
+export function shortList(items: readonly string[], limit: number, suffix = ""): string {
+  return [items.slice(0, limit).join(", "), ...andMore(items, limit, suffix)].join(" ");
+}
+
 /** Share of the whole, "0 %" of nothing. */
 export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);

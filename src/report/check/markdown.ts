@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { comparisonTable, foldedMetrics } from "../compare/comparison-markdown.ts";
 import { mostSignificant } from "../compare/comparison-text.ts";
-import { countOf } from "../format.ts";
+import { andMore, countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
 import { type CheckedScenario, hasDetails, type Recording, subjectLines } from "./checked.ts";
@@ -138,7 +138,7 @@ function section({ checked, state }: OverviewRow, recording: Recording, detail: 
 function problemBlocks(problems: Details["problems"]): string[] {
   if (problems.length === 0) return [];
   const listed = problems.slice(0, maxListed);
-  const rest = problems.length > maxListed ? [`and ${problems.length - maxListed} more`] : [];
+  const rest = andMore(problems, maxListed);
   if (problems[0]?.state === "failed")
     return [codeBlock([...listed.map(({ subject, text }) => `${subject}: ${text}`), ...rest])];
   const rows = listed.map(({ subject, text }) => [code(subject), plain(text)]);

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
-import { countOf } from "../format.ts";
+import { andMore, countOf, shortList } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import { keysOf } from "../run/record.ts";
 import { alignedTable } from "../text-table.ts";
@@ -22,7 +22,7 @@ export const uncomparedFingerprints = "fingerprints cannot be compared with thos
 
 /** Shortens a list of names, since an upgrade may add dozens. */
 export function someNames(names: readonly string[]): string {
-  return names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more metrics`;
+  return shortList(names, names.length > 4 ? 3 : 4, " metrics");
 }
 
 /**
@@ -79,8 +79,7 @@ export function formatAttribution({ area, parts, keys, ownParts = [] }: Attribut
     const of = formatDetails({ "bytes.infos": keys, "bytes.envelope": ownParts }[part.metric.name] ?? []);
     return `${name} ${formatDifference(part)}${area === "bytes" || area === "wire" ? "" : relativeIn(part)}${of}`;
   });
-  const more = parts.length > maxParts ? `, and ${parts.length - maxParts} more` : "";
-  return `${areaNames[area]}: ${most.join(", ")}${more}`;
+  return `${areaNames[area]}: ${[...most, ...andMore(parts, maxParts)].join(", ")}`;
 }
 
 const maxParts = 4;

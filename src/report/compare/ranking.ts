@@ -2,7 +2,7 @@ import { mean } from "../../kernel/sum.ts";
 import { formatSeedsToShow, isSignificant, seedsToShow } from "../../measure/significance.ts";
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { formatMetric } from "../format.ts";
+import { formatMetric, shortList } from "../format.ts";
 import type { ReportedRun } from "../run/report.ts";
 import { formatRelative } from "./change-words.ts";
 import type { Change, Comparison } from "./comparison.ts";
@@ -133,7 +133,7 @@ function pairsAmong(count: number): number {
 
 /** The table below the verdict has all sides. */
 function formatSome(items: readonly string[]): string {
-  return items.length > 4 ? `${items.slice(0, 3).join(", ")} and ${items.length - 3} more` : items.join(", ");
+  return shortList(items, items.length > 4 ? 3 : 4);
 }
 
 function formatAgainst(base: Entry, others: readonly Entry[]): string {

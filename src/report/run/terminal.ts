@@ -3,7 +3,17 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
-import { absentMetric, countOf, formatMean, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
+import {
+  absentMetric,
+  andMore,
+  countOf,
+  formatMean,
+  formatMetric,
+  formatStatistic,
+  labelOf,
+  shareOf,
+  shortList,
+} from "../format.ts";
 import { aligned, columns, hanging } from "../text-layout.ts";
 import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
@@ -45,13 +55,13 @@ function expectationRows(verdicts: readonly Verdict[]): [string, string][] {
   const rows = violated
     .slice(0, maxExpectations)
     .map(({ subject, label, finding }): [string, string] => ["VIOLATED", `${subject} (${label}): ${finding}`]);
-  if (violated.length > maxExpectations) rows.push(["VIOLATED", `and ${violated.length - maxExpectations} more`]);
+  for (const more of andMore(violated, maxExpectations)) rows.push(["VIOLATED", more]);
   const all = verdicts.length === 1 ? "met" : `all ${met.length} met`;
   const counts = violated.length === 0 ? all : `${met.length} of ${verdicts.length} met`;
   const named = met
     .slice(0, maxExpectations)
     .map(({ subject, finding }) => `${subject} ${finding.replace(/ expected/, "")}`);
-  const more = met.length > maxExpectations ? [`and ${met.length - maxExpectations} more`] : [];
+  const more = andMore(met, maxExpectations);
   return [...rows, ["expectations", met.length === 0 ? counts : `${counts}: ${[...named, ...more].join("; ")}`]];
 }
 
@@ -86,8 +96,7 @@ function eventRows(report: Report): Row[] {
   const shown = occurrences
     .slice(0, maxOccurrences)
     .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
-  const more: Row[] =
-    occurrences.length > maxOccurrences ? [["", `and ${occurrences.length - maxOccurrences} more`]] : [];
+  const more = andMore(occurrences, maxOccurrences).map((text): Row => ["", text]);
   return [
     ...accountRows(report),
     ...rateWarnings(report),
@@ -237,9 +246,8 @@ function replicationLines(report: Report, width: number): string[] {
     return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];
   });
   if (lags.length > 0) return [...table, ...aligned([...events, ...lags], width)];
-  const listed = report.runs.slice(0, 4).map(({ seed, fingerprint }) => `${fingerprint} (seed ${seed})`);
-  const more = report.runs.length > 4 ? ` and ${report.runs.length - 4} more` : "";
-  return [...table, ...aligned([...events, ["fingerprints", listed.join(", ") + more]], width)];
+  const listed = report.runs.map(({ seed, fingerprint }) => `${fingerprint} (seed ${seed})`);
+  return [...table, ...aligned([...events, ["fingerprints", shortList(listed, 4)]], width)];
 }
 
 /** Median, mean, 95 % confidence interval of the mean, and worst value with its seed. */

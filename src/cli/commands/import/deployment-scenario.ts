@@ -4,7 +4,7 @@ import { exactDuration } from "../../../kernel/units.ts";
 import { parseScenario } from "../../../library/scenarios.ts";
 import { steadyDuration } from "../../../measure/steady.ts";
 import type { Deployment, ReadConfiguration } from "../../../protocols/configuration.ts";
-import { countOf } from "../../../report/format.ts";
+import { andMore, countOf } from "../../../report/format.ts";
 import { textOf, unusedLines } from "./configuration-summary.ts";
 
 export const networkAssumption = "0.5 ms between zones and 0.1 ms within, without loss; processing takes no time";
@@ -66,7 +66,7 @@ function protocolLines({ preset, settings, defaults, unused }: ReadConfiguration
     ...defaults.map(({ option, value, reason }) => `  ${option}: ${value}   # ${reason}`),
     ...(unused.length > 0 ? ["  # not used:"] : []),
     ...unusedLines(unused.slice(0, maxUnused)).map((line) => `  #   ${line}`),
-    ...(unused.length > maxUnused ? [`  #   and ${unused.length - maxUnused} more`] : []),
+    ...andMore(unused, maxUnused).map((line) => `  #   ${line}`),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
-import { wordingOf } from "../../../report/format.ts";
+import { andMore, wordingOf } from "../../../report/format.ts";
 import { formatTypical, typicalOf } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
@@ -41,7 +41,7 @@ export function formatRunChanges(
   const [one, other] = [before, after].map(({ runs }) => runs.map(({ fingerprint }) => fingerprint).join());
   const lines = [
     ...settings.slice(0, maxSettings),
-    ...(settings.length > maxSettings ? [`and ${settings.length - maxSettings} more`] : []),
+    ...andMore(settings, maxSettings),
     ...alignedTable("lrlrr", metrics),
     ...(metrics.length > 0 ? [] : [one === other ? "the same events" : "other events, but the same time and bytes"]),
   ];

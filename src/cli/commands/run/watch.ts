@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { shortList } from "../../../report/format.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
@@ -68,5 +69,5 @@ function versionOf(file: string, { cwd }: Io): string {
 }
 
 function formatFiles(files: readonly string[]): string {
-  return `${files.slice(0, 3).join(", ")}${files.length > 3 ? ` and ${files.length - 3} more` : ""}`;
+  return shortList(files, 3);
 }

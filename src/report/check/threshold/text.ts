@@ -1,6 +1,6 @@
 import { exactPercent, formatPercent } from "../../../kernel/units.ts";
 import { formatRelative, signed } from "../../compare/change-words.ts";
-import { countOf, formatMetric } from "../../format.ts";
+import { countOf, formatMetric, shortList } from "../../format.ts";
 import { keysOf } from "../../run/record.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import type { JudgedMetric } from "./judge.ts";
@@ -70,15 +70,12 @@ export function gateRow(judged: JudgedMetric): string[] {
 export function outlierLines({ metric: { name, unit }, outliers }: JudgedMetric): string[] {
   const [first] = outliers;
   if (first === undefined) return [];
-  const seeds = outliers
-    .slice(0, maxOutliers)
-    .map(
-      ({ seed, value, isCensored }) =>
-        `${value === null ? "no value" : formatMetric(value, unit, isCensored)} in seed ${seed}`,
-    );
-  const more = outliers.length > maxOutliers ? ` and ${outliers.length - maxOutliers} more` : "";
+  const seeds = outliers.map(
+    ({ seed, value, isCensored }) =>
+      `${value === null ? "no value" : formatMetric(value, unit, isCensored)} in seed ${seed}`,
+  );
   return [
-    `${name}: ${seeds.join(", ")}${more}; the worst recorded seed had ${formatMetric(first.worstRecorded, unit)}`,
+    `${name}: ${shortList(seeds, maxOutliers)}; the worst recorded seed had ${formatMetric(first.worstRecorded, unit)}`,
   ];
 }
 

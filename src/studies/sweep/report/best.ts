@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatSeedsToShow } from "../../../measure/significance.ts";
-import { countOf } from "../../../report/format.ts";
+import { andMore, countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { evidenceOn } from "./differences.ts";
@@ -134,7 +134,7 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
       return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
     });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
-  const more = groups.length > maxGroups ? [`and ${groups.length - maxGroups} more in sweep.json`] : [];
+  const more = andMore(groups, maxGroups, " in sweep.json");
   return [{ words: count, settings: null }, ...lines, ...more.map((words) => ({ words, settings: null }))];
 }
 

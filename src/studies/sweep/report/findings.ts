@@ -5,7 +5,7 @@ import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
 import { deliveryGapOf, formatDeliveryGap, formatLoss } from "../../../report/compare/delivery-gap.ts";
-import { countOf, formatMetric } from "../../../report/format.ts";
+import { andMore, countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { evidenceOn, isClear, type LevelDifference } from "./differences.ts";
@@ -207,7 +207,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
       const same = others.length === 0 ? "" : `; not clearly worse: ${others.join(", ")}`;
       return `${nameOf(point)} (${costOf(point, front.time)}, ${costOf(point, front.bytes)}${same})`;
     });
-    return `${list.join("; ")}${best.length > max ? `; and ${best.length - max} more` : ""}`;
+    return [...list, ...andMore(best, max)].join("; ");
   };
   const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}${key}`;
   const [only] = front.groups;
@@ -215,8 +215,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
   const lists = front.groups
     .slice(0, maxGroups)
     .map((group) => `with ${formatSomeLevels(sweep, group.levels)}: ${listOf(group, maxOnFrontOfGroup)}`);
-  const more = front.groups.length > maxGroups ? ` | and ${front.groups.length - maxGroups} more` : "";
-  return [`${optimal}, ${lists.join(" | ")}${more}`];
+  return [`${optimal}, ${[...lists, ...andMore(front.groups, maxGroups)].join(" | ")}`];
 }
 
 const maxOnFront = 6;

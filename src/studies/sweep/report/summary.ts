@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { describeMetric, wordingOf } from "../../../report/format.ts";
+import { andMore, describeMetric, wordingOf } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
@@ -63,7 +63,7 @@ function incomplete(analysis: SweepAnalysis): string {
     ({ point, seeds }) => `${at(point)}: not run: ${seeds.length === 1 ? "seed" : "seeds"} ${formatIds(seeds)}`,
   );
   const lines = [...failed, ...absent];
-  const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more lines in ${code("sweep.json")}`] : [];
+  const more = andMore(lines, maxLines, ` lines in ${code("sweep.json")}`);
   return `**INCOMPLETE: ${words}.** The results cover only the runs that finished.\n\n${list([...lines.slice(0, maxLines), ...more])}`;
 }
 

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
-import { countOf } from "../../../report/format.ts";
+import { andMore, countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -45,7 +45,7 @@ function incomplete(analysis: SweepAnalysis): string[] {
       ({ point, seed, reason }) =>
         `failed: ${formatPoint(sweep, assertDefined(sweep.points[point]))}, seed ${seed}: ${reason}`,
     );
-  const more = sweep.failed.length > maxFailed ? [`and ${sweep.failed.length - maxFailed} more failed`] : [];
+  const more = andMore(sweep.failed, maxFailed, " failed");
   return [`INCOMPLETE: ${words}`, ...failed, ...more];
 }
 
@@ -176,7 +176,7 @@ function conclusions(analysis: SweepAnalysis, width: number): string[] {
   const all = findings(analysis);
   // With a budget, the best point is the answer; over sizes, the tables are.
   const maxFindings = analysis.best === null && sizeAxisOf(analysis.sweep.axes) === null ? 8 : 3;
-  const more = all.length > maxFindings ? [`and ${all.length - maxFindings} more in summary.md`] : [];
+  const more = andMore(all, maxFindings, " in summary.md");
   return [...all.slice(0, maxFindings), ...more].flatMap((text) => hanging("  - ", text, width));
 }
 
