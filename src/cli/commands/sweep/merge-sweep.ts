@@ -18,7 +18,8 @@ import {
 } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
-import { type FinishedSweepRun, finishSweep, type SweepOutput } from "./finish-sweep.ts";
+import type { FinishedSweepRun } from "../../../studies/sweep/plan/sweep-result.ts";
+import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 
 /**
  * Writes the report of a sweep from journals of any version; only what gets a page runs once more. Returns the exit

@@ -7,6 +7,16 @@ import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { againstTitle, axisTitle } from "./axis-words.ts";
 import { boundOf, formatBound, meanAt } from "./chart-bounds.ts";
+import {
+  type ChartLayout,
+  chartLayoutOf,
+  columnsFor,
+  groupsBy,
+  isNamed,
+  maxPanels,
+  type Numbered,
+  titleOf,
+} from "./chart-layout.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
@@ -23,7 +33,7 @@ import type { MetricStatistics, PointStatistics } from "./statistics.ts";
  */
 export function linesPicture(statistics: SweepAnalysis, name: MetricName): Picture | null {
   const metric = metricByName.get(name);
-  const layout = layoutOf(statistics.sweep.axes);
+  const layout = chartLayoutOf(statistics.sweep.axes);
   if (metric === undefined || layout === null) return null;
   const allPanels = groupsBy(statistics.points, layout.panels);
   const panels = evenlyPicked(allPanels, maxPanels);
@@ -87,82 +97,6 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
   };
 }
 
-/** An axis of the sweep with its number. */
-interface Numbered {
-  readonly axis: Axis;
-  readonly index: number;
-}
-
-/** What each axis of a grid becomes. */
-interface Layout {
-  /** The horizontal axis. */
-  readonly along: Numbered;
-  /** A line for each level. */
-  readonly lines: Numbered | null;
-  /** A panel for each combination of their levels. */
-  readonly panels: readonly Numbered[];
-  /** The axes that have only one level. */
-  readonly fixed: readonly Numbered[];
-}
-
-/**
- * From left to right goes the axis of numbers with most levels, or without numbers the one with most levels; the next
- * one makes lines (one with too many levels only where there is no other), all others panels.
- */
-function layoutOf(axes: readonly Axis[]): Layout | null {
-  const all = axes.map((axis, index) => ({ axis, index }));
-  const varied = all.filter(({ axis }) => axis.levels.length > 1);
-  const numeric = varied.filter(({ axis }) => !isNamed(axis));
-  const [longest] = (numeric.length > 0 ? numeric : all).toSorted(
-    (a, b) => b.axis.levels.length - a.axis.levels.length,
-  );
-  const along =
-    numeric.find(({ index }) => index === sizeAxisOf(axes)?.axis && (axes[index]?.levels.length ?? 0) > 2) ?? longest;
-  if (along === undefined) return null;
-  const others = varied.filter(({ index }) => index !== along.index);
-  const lines = others.find(({ axis }) => axis.levels.length <= maxLines) ?? others[0] ?? null;
-  return {
-    along,
-    lines,
-    panels: others.filter((other) => other !== lines),
-    fixed: all.filter(({ axis, index }) => axis.levels.length === 1 && index !== along.index),
-  };
-}
-
-/** More panels than this in one picture are too small to read. */
-export const maxPanels = 9;
-
-/** How many of these panels are side by side. */
-export function columnsFor(panels: number): number {
-  return panels === 4 ? 2 : Math.min(panels, 3);
-}
-
-/** Between names there is nothing that a line or an area could stand for. */
-function isNamed({ scale }: Axis): boolean {
-  return scale === "names";
-}
-
-/** The points that share their levels on these axes, in the order of those. */
-function groupsBy(points: readonly PointStatistics[], axes: readonly Numbered[]): PointStatistics[][] {
-  const groups = new Map<string, PointStatistics[]>();
-  const levelsOf = (point: PointStatistics | undefined) => axes.map(({ index }) => point?.levels[index] ?? 0);
-  for (const point of points) {
-    const id = levelsOf(point).join();
-    groups.set(id, [...(groups.get(id) ?? []), point]);
-  }
-  return [...groups.values()].sort((a, b) => {
-    const [levels, others] = [levelsOf(a[0]), levelsOf(b[0])];
-    return levels.reduce((order, level, index) => order || level - (others[index] ?? 0), 0);
-  });
-}
-
-/** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
-function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
-  return axes
-    .map(({ axis, index }) => `${axisTitle(axis)} ${formatLevel(axis.levels[point?.levels[index] ?? 0]?.label ?? "")}`)
-    .join(" · ");
-}
-
 /**
  * From 0 unless it is logarithmic, as a metric is where its parameter is and it spans more than a factor of two. A
  * share that is nearly whole is not measured from 0 either: what matters of it is what is missing.
@@ -211,7 +145,7 @@ function shiftOf(along: Axis, index: number, count: number): number {
 function seriesOf(
   points: readonly PointStatistics[],
   name: MetricName,
-  layout: Layout,
+  layout: ChartLayout,
   bound: Metric | null,
   growths: readonly Growth[],
 ) {
@@ -249,7 +183,7 @@ interface Placed {
 function curveOf(
   { places, look }: Placed,
   name: MetricName,
-  { along, lines, panels }: Layout,
+  { along, lines, panels }: ChartLayout,
   growths: readonly Growth[],
 ): Curve {
   const law = growths.find(({ points }) => points[0] === places[0]?.point.point)?.law;

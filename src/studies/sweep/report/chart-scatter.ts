@@ -6,8 +6,8 @@ import { type MetricName, metricByName } from "../../../scenario/metrics/catalog
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";
+import { columnsFor, maxPanels } from "./chart-layout.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
-import { columnsFor, maxPanels } from "./chart-lines.ts";
 import { caveatOf, caveatsNote } from "./chart-marks.ts";
 import { formatAbsent, sweepHeading, sweepNotes } from "./chart-words.ts";
 import type { SweepStatistics } from "./statistics.ts";

@@ -1,0 +1,82 @@
+import { maxLines } from "../../../report/charts/style.ts";
+import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { axisTitle } from "./axis-words.ts";
+import { formatLevel } from "./level-words.ts";
+import { sizeAxisOf } from "./size-axis.ts";
+import type { PointStatistics } from "./statistics.ts";
+
+/** An axis of the sweep with its number. */
+export interface Numbered {
+  readonly axis: Axis;
+  readonly index: number;
+}
+
+/** What each axis of a grid becomes. */
+export interface ChartLayout {
+  /** The horizontal axis. */
+  readonly along: Numbered;
+  /** A line for each level. */
+  readonly lines: Numbered | null;
+  /** A panel for each combination of their levels. */
+  readonly panels: readonly Numbered[];
+  /** The axes that have only one level. */
+  readonly fixed: readonly Numbered[];
+}
+
+/**
+ * Assigns a sweep's axes to a chart. The horizontal axis is the cluster size if it has over two levels, or else the
+ * longest axis, preferably a numeric one. The next axis that fits in a legend becomes the lines, and the rest panels.
+ */
+export function chartLayoutOf(axes: readonly Axis[]): ChartLayout | null {
+  const all = axes.map((axis, index) => ({ axis, index }));
+  const varied = all.filter(({ axis }) => axis.levels.length > 1);
+  const numeric = varied.filter(({ axis }) => !isNamed(axis));
+  const [longest] = (numeric.length > 0 ? numeric : all).toSorted(
+    (a, b) => b.axis.levels.length - a.axis.levels.length,
+  );
+  const along =
+    numeric.find(({ index }) => index === sizeAxisOf(axes)?.axis && (axes[index]?.levels.length ?? 0) > 2) ?? longest;
+  if (along === undefined) return null;
+  const others = varied.filter(({ index }) => index !== along.index);
+  const lines = others.find(({ axis }) => axis.levels.length <= maxLines) ?? others[0] ?? null;
+  return {
+    along,
+    lines,
+    panels: others.filter((other) => other !== lines),
+    fixed: all.filter(({ axis, index }) => axis.levels.length === 1 && index !== along.index),
+  };
+}
+
+/** More panels than this in one picture are too small to read. */
+export const maxPanels = 9;
+
+/** How many of these panels are side by side. */
+export function columnsFor(panels: number): number {
+  return panels === 4 ? 2 : Math.min(panels, 3);
+}
+
+/** Whether the axis is categorical, so that no line or area should connect its levels. */
+export function isNamed({ scale }: Axis): boolean {
+  return scale === "names";
+}
+
+/** Groups points by their levels on these axes, sorted by level. */
+export function groupsBy(points: readonly PointStatistics[], axes: readonly Numbered[]): PointStatistics[][] {
+  const groups = new Map<string, PointStatistics[]>();
+  const levelsOf = (point: PointStatistics | undefined) => axes.map(({ index }) => point?.levels[index] ?? 0);
+  for (const point of points) {
+    const id = levelsOf(point).join();
+    groups.set(id, [...(groups.get(id) ?? []), point]);
+  }
+  return [...groups.values()].sort((a, b) => {
+    const [levels, others] = [levelsOf(a[0]), levelsOf(b[0])];
+    return levels.reduce((order, level, index) => order || level - (others[index] ?? 0), 0);
+  });
+}
+
+/** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
+export function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
+  return axes
+    .map(({ axis, index }) => `${axisTitle(axis)} ${formatLevel(axis.levels[point?.levels[index] ?? 0]?.label ?? "")}`)
+    .join(" · ");
+}
