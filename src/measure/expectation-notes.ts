@@ -26,8 +26,7 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
   if (metric.startsWith("steady.") || (metric === "recovery.bytes" && whole.bytes.steadyBeforeFaults !== null)) {
     const window = metric === "recovery.bytes" ? everything : scope;
     const { unsteady } = steadyIn(window);
-    const end = Number.isFinite(window.to) ? "window" : "run";
-    return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, end)}`;
+    return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, window.to)}`;
   }
   if (metric.startsWith("detection.") && found.value === null) return whyUnnoticed(whole);
   if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;

@@ -66,7 +66,8 @@ export class SteadyRates {
     const needs = roundUp(Math.max(regular + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
     return {
       traffic: this.#provisional(roundUp(isSettled ? rest : Math.max(rest, to / 2), bin), to),
-      unsteady: reason === null ? { reason: whatIsMissing(sources, from, to), needs } : { reason, needs: null },
+      unsteady:
+        reason === null ? { reason: whatIsMissing(sources, { from, to }, needed), needs } : { reason, needs: null },
     };
   }
 
@@ -100,8 +101,10 @@ export class SteadyRates {
     const { cluster, measure } = this.#scenario;
     if (isSaturated && until === phases.endTime) return "a link or a processor is saturated";
     if (span === null) return null;
-    if (cluster.descriptors && (phases.known ?? until) >= until && phases.faultChanges.length === 0)
-      return cluster.nodes.some((node) => node.cluster > 1) ? null : "membership is not complete";
+    // Separate clusters never learn each other's nodes, so their membership cannot complete.
+    const canComplete = cluster.descriptors && !cluster.nodes.some((node) => node.cluster > 1);
+    if (canComplete && (phases.known ?? until) >= until && phases.faultChanges.length === 0)
+      return "membership is not complete";
     const half = bestFit(this.#rhythm.sources, (span.to - span.from) / 2, measure.bin);
     if (half === null) return null;
     const [first, last] = [between(span.from, span.from + half).total, between(span.to - half, span.to).total];
@@ -146,25 +149,31 @@ export function steadyDuration(scenario: Scenario, timing: Timing = protocolTimi
   return roundUp(regular + 2 * shortestFit(sources, minLength, measure.bin), 10 * second);
 }
 
-/** Says what is missing, and which setting would supply it. `end` is that of the window in question. */
+/**
+ * Says what is missing, and which settings would supply it. `end` is where the window ends: at a time (infinite for the
+ * end of the run), or at the first fault.
+ */
 export function formatUnsteady(
   { reason, needs }: Unsteady,
-  { stop }: Pick<Scenario, "stop">,
-  end: "run" | "window" | "fault",
+  { stop, duration }: Pick<Scenario, "stop" | "duration">,
+  end: Time | "fault",
 ): string {
   if (needs === null) return reason;
   const time = `${needs / second} s`;
-  if (end === "fault") return `${reason}; move the first fault to ${time} or later`;
-  if (end === "window") return `${reason}; measure up to ${time}`;
-  return `${reason}; use \`duration: ${time}\`${stop === null ? "" : " without `stop`"}`;
+  if (end === "fault")
+    return `${reason}; move the first fault to ${time} or later${duration > needs ? "" : ", in a longer run"}`;
+  const advice = end < needs ? [`measure up to ${time}`] : [];
+  if (duration < needs) advice.push(`use \`duration: ${time}\`${stop === null ? "" : " without `stop`"}`);
+  else if (stop !== null) advice.push("run without `stop`");
+  // If no setting is to blame, the caller ended the run early.
+  return `${reason}; ${advice.join(" and ") || `run until ${time}`}`;
 }
 
-function whatIsMissing(sources: readonly TrafficSource[], from: Time, to: Time): string {
+/** `needed` is the shortest window that fits. It spans whole bins, so it may exceed both a period and `minLength`. */
+function whatIsMissing(sources: readonly TrafficSource[], { from, to }: Span, needed: Duration): string {
   const source = misfit(sources, Math.max(minLength, to - from));
-  const what = source
-    ? `whole periods of ${source.name} (${formatDuration(source.period)})`
-    : formatDuration(minLength);
-  return `the rate needs ${what} from ${formatDuration(from)} on`;
+  const purpose = source ? ` to average out ${source.name} (${formatDuration(source.period)})` : "";
+  return `the rate needs ${formatDuration(needed)} from ${formatDuration(from)} on${purpose}`;
 }
 
 function roundUp(time: Time, step: Duration): Time {

@@ -53,10 +53,7 @@ export function rateWarnings(
   const [after, before] = [worst("unsteady"), worst("unsteadyBeforeFaults")];
   const warnings = saturated.map((one): [string, string] => ["saturated", formatSaturation(one, scenario)]);
   if (after !== undefined && !saturated[0]?.atEnd)
-    warnings.push([
-      "not steady",
-      formatUnsteady(after, scenario, scenario.measure.to === undefined ? "run" : "window"),
-    ]);
+    warnings.push(["not steady", formatUnsteady(after, scenario, scenario.measure.to ?? Number.POSITIVE_INFINITY)]);
   else if (which === "all" && before !== undefined && all[0]?.faults[0]?.from)
     warnings.push(["recovery", `traffic before the fault is not steady: ${formatUnsteady(before, scenario, "fault")}`]);
   return warnings;
