@@ -26,7 +26,7 @@ export function seedsToShow(differences: readonly number[], hypothesis: Hypothes
 }
 
 export function formatSeedsToShow(seeds: number | null): string {
-  return seeds === null ? `${formatCount(maxSeeds)} seeds would hardly tell` : `about ${seeds} seeds may tell`;
+  return seeds === null ? `may need over ${formatCount(maxSeeds)} seeds` : `try about ${formatCount(seeds)} seeds`;
 }
 
 /** The mean in units of the standard deviation. */

@@ -112,7 +112,7 @@ describe("1,210", () => {
     );
   });
 
-  test("is a fraction between semicolons, with a remark", () => {
+  test("is a fraction in a semicolon-separated table, with a remark", () => {
     const { rows, remarks } = read(tabs("40", "1,210").replaceAll("\t", ";"));
     expect(rows[1]![2]).toBe(0.605);
     expect(remarks[0]).toBe('"1,210" is read with a decimal comma; for thousands, write "decimal: point"');
@@ -258,7 +258,7 @@ test.each([
 
 test("the reading of a table names format, column, unit, sites and extremes", () => {
   expect(readingsOf(withSites("rtt: f"), "from;to;loss;rtt_s\na;b;1;0,064\nb;c;2;0,092\n")).toEqual([
-    'f: a list of pairs (sites in "from" and "to", latencies in "rtt_s") between semicolons, round trips in s (as the header says); 3 sites ("a", "b", "c"); round trips from 64 ms ("a" and "b") to 156 ms ("a" and "c")',
+    'f: a list of pairs (sites in "from" and "to", latencies in "rtt_s") separated by semicolons, round trips in s (as the header says); 3 sites ("a", "b", "c"); round trips from 64 ms ("a" and "b") to 156 ms ("a" and "c")',
   ]);
 });
 
@@ -280,7 +280,9 @@ describe("the other tables", () => {
   test("keys may look like comments and totals; columns that are not read are named", () => {
     const text = "key,time,node,size,by\n#1,1 s,1,1 B,\ntotal,1 s,1,1 B,\n";
     expect(parse(replay, given(text)).workload).toMatchObject([{ replay: [{ key: "#1" }, { key: "total" }] }]);
-    expect(readingsOf(replay, text)).toEqual(['f: columns "key", "time", "node", "size" between commas, not "by"']);
+    expect(readingsOf(replay, text)).toEqual([
+      'f: columns "key", "time", "node", "size" separated by commas; ignored: "by"',
+    ]);
   });
 
   test.each([

@@ -47,7 +47,7 @@ export function comparisonLines(
 /** Says which metrics and fingerprints could not be compared. */
 export function uncomparedLines({ unpaired, fingerprintsCompared }: Comparison): string[] {
   return [
-    ...(unpaired.length === 0 ? [] : [`not compared, since on one side only: ${someNames(unpaired)}`]),
+    ...(unpaired.length === 0 ? [] : [`not compared (missing on one side): ${someNames(unpaired)}`]),
     ...(fingerprintsCompared ? [] : [uncomparedFingerprints]),
   ];
 }

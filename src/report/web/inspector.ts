@@ -278,7 +278,7 @@ export class Inspector {
       facts([
         ["update", `${place + 1} of ${versions.length}`],
         ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
-        ["taken in by", `${reached} of ${run.header.nodes} nodes by now, ${all} in all`],
+        ["received by", `${reached} of ${run.header.nodes} nodes so far, ${all} in total`],
         ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
       ]),
       make(

@@ -52,7 +52,7 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
     ...sites,
     remarks: [...cells.remarks(), ...sites.remarks, ...warnings],
     warnings,
-    reading: `${file}: ${written.layout} between ${separatorNames[separator]}, ${cells.describe()}; ${formatLatencies(sites)}`,
+    reading: `${file}: ${written.layout} separated by ${separatorNames[separator]}, ${cells.describe()}; ${formatLatencies(sites)}`,
   };
 }
 

@@ -130,9 +130,9 @@ export class HeadedTable<Column extends string> {
     const used = new Set(this.#indexOf.values());
     const names = (isUsed: boolean) =>
       this.header.fields.flatMap(({ text }, index) => (used.has(index) === isUsed && text !== "" ? show(text) : []));
-    const unused = names(false).length === 0 ? "" : `, not ${names(false).slice(0, 5).join(", ")}`;
-    const between = this.header.fields.length > 1 ? ` between ${separatorNames[this.#separator]}` : "";
-    return `${used.size > 1 ? "columns" : "column"} ${names(true).join(", ")}${between}${unused}`;
+    const unused = names(false).length === 0 ? "" : `; ignored: ${names(false).slice(0, 5).join(", ")}`;
+    const separator = this.header.fields.length > 1 ? ` separated by ${separatorNames[this.#separator]}` : "";
+    return `${used.size > 1 ? "columns" : "column"} ${names(true).join(", ")}${separator}${unused}`;
   }
 
   get #columns(): Column[] {

@@ -73,7 +73,7 @@ describe("effects", () => {
 
   it("exclude changes that may be due to chance", () => {
     expect(found([stamps], ([level], seed) => ({ "bytes.total": 100 + level! * [5, -4, 1][seed - 1]! }))).toEqual([
-      "no clear difference between the levels of stamps in bytes.total (about 1000 seeds may tell)",
+      "no clear difference between the levels of stamps in bytes.total (try about 1,000 seeds)",
     ]);
   });
 

@@ -43,7 +43,9 @@ export function formatRunChanges(
     ...settings.slice(0, maxSettings),
     ...andMore(settings, maxSettings),
     ...alignedTable("lrlrr", metrics),
-    ...(metrics.length > 0 ? [] : [one === other ? "the same events" : "other events, but the same time and bytes"]),
+    ...(metrics.length > 0
+      ? []
+      : [one === other ? "the same events" : "different events, but the same time and bytes"]),
   ];
   return `  since the last run\n${lines.map((line) => `    ${line}\n`).join("")}`;
 }
