@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
 import { availableParallelism } from "node:os";
+import { dirname, join, relative, resolve } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
 
 /** `npm test` leaves out slow files (`*.long.test.ts`) and tests with the tag `slow`; `npm run test:all` runs everything. */
@@ -27,7 +27,8 @@ const compiled: Plugin = {
   name: "compiled",
   enforce: "pre",
   resolveId(source, importer = "") {
-    if (!runsAll || !source.endsWith(".ts")) return null;
+    // The renderer's test mocks a package, which takes Vite.
+    if (!runsAll || importer.endsWith("charts/render.test.ts") || !source.endsWith(".ts")) return null;
     const path = relative(join(import.meta.dirname, "src"), resolve(dirname(importer), source));
     const built = join(import.meta.dirname, "dist", path.replace(/ts$/, "js"));
     return !path.startsWith("..") && existsSync(built) ? built : null;
@@ -62,7 +63,10 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { plugins: [compiled], test: { ...common, name: "isolated", include: runsLong ? [isolated] : [], exclude: leftOut } },
+      {
+        plugins: [compiled],
+        test: { ...common, name: "isolated", include: runsLong ? [isolated] : [], exclude: leftOut },
+      },
     ],
   },
 });

@@ -33,15 +33,12 @@ const patterns = {
  * A node of the gossip network.
  *
  * 1. The bootstrap loop (bootstrap.ts) dials one of the addresses that the node was given. A client (client.ts) opens a
- * stream there and sends its
- *    high-water stamps.
+ *    stream there and sends its high-water stamps.
  * 2. The server at the other end (server.ts) accepts the stream or, when it is full, forwards the client to one of its
- * own peers. Either way it
- *    sends the infos that the client lacks.
+ *    own peers. Either way it sends the infos that the client lacks.
  * 3. From then on each side sends the other what is new whenever an info enters its store (infostore.ts).
  * 4. The manage loop (manage-loop.ts) looks after the connections: it follows forwards, dials nodes that are more than
- * `maxHops` away (tighten),
- *    and once a minute drops the least useful connection of a full node (cull).
+ *    `maxHops` away (tighten), and once a minute drops the least useful connection of a full node (cull).
  * 5. A node that has lost its connections or the sentinel is stalled, and goes back to 1.
  *
  * Whom it dials, admits and drops in these steps, and when it sends, is decided by its policy (policy/policy.ts); the

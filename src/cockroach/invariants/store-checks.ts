@@ -85,12 +85,11 @@ function sourceOf({ handling }: NodeRecord, { key, value, peerId, hops }: Info) 
  * 1. Infos that have expired: nobody sends them (S6).
  * 2. Infos whose origin is the node itself: its own stamp hides them from its peers (a known limitation, #34494).
  * 3. The same one step on: an origin that restarts lacks what it published in an earlier life (2), so whoever hears of
- * its new life first
- *    has a stamp that hides the earlier ones.
+ *    its new life first has a stamp that hides the earlier ones.
  * 4. Infos that something replaced which is itself left out by 1 to 3: those who hold or held the replacement send
- * neither.
+ *    neither.
  * 5. Only where a policy holds infos back: infos that another origin has replaced. The replacement may still be waiting
- * (P2); convergence demands it.
+ *    (P2); convergence demands it.
  */
 export class PrefixCheck {
   readonly #ledger: Ledger;

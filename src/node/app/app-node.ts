@@ -143,10 +143,10 @@ export class AppNode implements GossipNode {
   ready(options: { readonly timeout?: TimeSpan } = {}): PromiseLike<void> {
     const { timeout } = optionsOf("ready", options, ["timeout"]);
     if (timeout === undefined) return this.#ready;
-    const [patience, limited] = [durationOfSpan("timeout", timeout), this.#newLatch()];
-    const cancel = this.timers.after(patience, () => {
+    const [duration, limited] = [durationOfSpan("timeout", timeout), this.#newLatch()];
+    const cancel = this.timers.after(duration, () => {
       const reason = this.#platform.lastFailure() ?? "no peer has answered, or its id is not known to be free";
-      limited.reject(new Error(`the node is not ready after ${exactDuration(patience)}: ${reason}`));
+      limited.reject(new Error(`the node is not ready after ${exactDuration(duration)}: ${reason}`));
     });
     this.#ready.then(cancel, cancel);
     this.#ready.then(limited.resolve.bind(limited), limited.reject.bind(limited));

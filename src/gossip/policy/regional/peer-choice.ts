@@ -101,8 +101,8 @@ export class PeerChoice {
         if (++silent === maxSilent) return "waiting";
       } else {
         const { since, failedAt } = this.#dial(address, passed);
-        const patience = isUrgent || passed > 0 ? this.#timeout / 4 : 2 * this.#timeout;
-        if (failedAt === null && (this.#now - since < patience || ++dialling === maxDialling)) return "waiting";
+        const timeout = isUrgent || passed > 0 ? this.#timeout / 4 : 2 * this.#timeout;
+        if (failedAt === null && (this.#now - since < timeout || ++dialling === maxDialling)) return "waiting";
       }
       passed++;
     }

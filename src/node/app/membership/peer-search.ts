@@ -18,7 +18,7 @@ const maxAbsent = 100;
 
 // In ticks, which are seconds by default.
 const longestPause = 60;
-const patience = { left: 600, failed: 24 * 3600 } as const;
+const redialFor = { left: 600, failed: 24 * 3600 } as const;
 
 /**
  * Looks for nodes that ought to be members. After a long partition each side has a sentinel of its own, and the core
@@ -62,7 +62,7 @@ export class PeerSearch {
     if (this.#roster.size === 1) this.share();
   }
 
-  left({ address }: Member, reason: keyof typeof patience): void {
+  left({ address }: Member, reason: keyof typeof redialFor): void {
     this.#miss(address, reason);
     this.#hasChanged = true;
   }
@@ -130,11 +130,11 @@ export class PeerSearch {
     if (!this.#isMemberAt(address)) this.#platform.dial(address);
   }
 
-  #miss(address: string, reason: keyof typeof patience): void {
+  #miss(address: string, reason: keyof typeof redialFor): void {
     const { join, timing } = this.#platform;
     if (address === this.#platform.address) return;
     const since = this.#platform.elapsed();
-    const giveUpAt = join.includes(address) ? Number.POSITIVE_INFINITY : since + patience[reason] * timing.tick;
+    const giveUpAt = join.includes(address) ? Number.POSITIVE_INFINITY : since + redialFor[reason] * timing.tick;
     this.#absent.delete(address);
     this.#absent.set(address, { since, giveUpAt, nextDialAt: since + 2 * timing.tick });
     if (this.#absent.size <= maxAbsent + join.length) return;

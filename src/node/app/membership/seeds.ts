@@ -39,7 +39,7 @@ export class Seeds {
 
   #hasSearched(now: number): boolean {
     const { platform, extension } = this.#parts;
-    const patience = Math.min(platform.timing.failureTimeout / 2, longestSearch);
+    const timeout = Math.min(platform.timing.failureTimeout / 2, longestSearch);
     const all = [...platform.join, ...platform.remembered];
     for (const { dialled } of extension.links) {
       if (dialled === null || this.#tried.has(dialled)) continue;
@@ -48,12 +48,12 @@ export class Seeds {
     }
     const untried = all.filter((address) => address !== platform.address && !this.#tried.has(address));
     const isWaiting = [...extension.links].some(
-      ({ dialled, peerId }) => dialled !== null && peerId === 0 && now - (this.#tried.get(dialled) ?? now) < patience,
+      ({ dialled, peerId }) => dialled !== null && peerId === 0 && now - (this.#tried.get(dialled) ?? now) < timeout,
     );
     this.#since ??= now;
     const [next] = shuffled(untried, { uniform: () => platform.random() });
-    if (next === undefined || this.#peers() >= enoughPeers || now - this.#since > patience) return !isWaiting;
-    if (isWaiting && now - this.#lastDialAt < patience / Math.max(20, 2 * all.length)) return false;
+    if (next === undefined || this.#peers() >= enoughPeers || now - this.#since > timeout) return !isWaiting;
+    if (isWaiting && now - this.#lastDialAt < timeout / Math.max(20, 2 * all.length)) return false;
     this.#tried.set(next, now);
     this.#lastDialAt = now;
     platform.dial(next);

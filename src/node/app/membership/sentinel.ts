@@ -13,7 +13,7 @@ const pruneEvery = 40;
 
 /**
  * Keeps one sentinel in the cluster without a database. A node that lacks the sentinel takes itself for cut off and
- * dials others, which is what mends the overlay: so exactly one node must publish it.
+ * dials others, which is what heals the overlay: so exactly one node must publish it.
  *
  * The holder is whoever published the newest one; of two holders, the one that sees the other's gives up. When the
  * sentinel is overdue or its holder has left, the member with the lowest id takes over before it expires. The others

@@ -39,7 +39,7 @@ export class Tombstones {
   /** When each key's version dies, as `Platform.elapsed`, so that a step of the wall clock discards nothing. */
   readonly #deaths = new Map<string, number>();
   /** A node that is not the first member waits this much longer, in case the first one does not do it. */
-  readonly #patience: number;
+  readonly #waitFactor: number;
   readonly #reviewSoon: () => void;
   #arrivedWeight = 0;
   /** When a partition heals, a lifespan can arrive before the values in it, which first have to be adopted. */
@@ -49,7 +49,7 @@ export class Tombstones {
     const { platform, timers } = parts;
     this.#parts = parts;
     this.#lifespans = lifespans;
-    this.#patience = 2 + platform.random();
+    this.#waitFactor = 2 + platform.random();
     this.#reviewSoon = timers.debounced(() => this.#review());
     timers.every(reviewInterval, () => this.#review());
   }
@@ -111,10 +111,10 @@ export class Tombstones {
     this.#evict();
     const ageOf = ({ key }: Info) => platform.elapsed() - (this.#deaths.get(key) ?? 0);
     const dead = this.#dead().filter((info) => ageOf(info) >= 0);
-    const patience = roster.rank() === 0 ? 1 : this.#patience;
+    const waitFactor = roster.rank() === 0 ? 1 : this.#waitFactor;
     const grace = platform.elapsed() < this.#unsettledUntil ? retention / 2 : 0;
-    if (sumBy(dead, weightOf) > patience * budget) this.#discard(dead, 0);
-    else if (dead.some((info) => ageOf(info) > 2 * patience * retention + grace))
+    if (sumBy(dead, weightOf) > waitFactor * budget) this.#discard(dead, 0);
+    else if (dead.some((info) => ageOf(info) > 2 * waitFactor * retention + grace))
       this.#discard(
         dead.filter((info) => ageOf(info) > retention),
         retention / 2,
