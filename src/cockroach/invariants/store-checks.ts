@@ -17,7 +17,8 @@ export function checkStored(ledger: Ledger, time: number, node: NodeRecord, info
   const old = node.held(key, time + node.lead);
   const isNewer = old === null || (node.isLibrary && old.isEmpty) || value.time > old.value.time;
   must(
-    isNewer || (value.time === old.value.time && info.hops < old.hops),
+    isNewer ||
+      (value.time === old.value.time && (info.hops < old.hops || (node.isLibrary && info.nodeId > old.nodeId))),
     "fresher replaces",
     () => `${what}: ${value.time}, ${info.hops} hops, over ${old?.value.time}, ${old?.hops} hops (S4.2)`,
   );

@@ -39,6 +39,10 @@ export class ExtendedLink implements Neighbour {
     return this.#owner.dialled;
   }
 
+  get isPaced(): boolean {
+    return this.sender.isPaced;
+  }
+
   get isSending(): boolean {
     return this.sender.isSending;
   }
@@ -128,7 +132,7 @@ export class ExtendedLink implements Neighbour {
     );
     const [first] = list;
     if (this.#has(flags.inAdvance) || first === undefined) {
-      for (const info of list) this.#extension.pacing?.arrivedInAdvance(info.relayed(this.peerId), this);
+      for (const info of list) this.#extension.hooks?.arrivedInAdvance(info.relayed(this.peerId), this);
       return [];
     }
     const before = this.#reassembly.weight;
@@ -144,7 +148,8 @@ export class ExtendedLink implements Neighbour {
       const stamp = records.messages.changedStampAt(message, place);
       if (origin <= 0) continue;
       if (origin === store.nodeId) this.confirmed = stamp;
-      this.sender.backlog.cover(origin, stamp);
+      // A joiner may have a stamp from elsewhere without all that it covers, and is promised everything.
+      if (!this.#has(flags.incomplete)) this.sender.backlog.cover(origin, stamp);
       this.#extension.hooks?.heard(origin, stamp);
     }
   }

@@ -26,7 +26,9 @@ export interface Neighbour {
   readonly isSending: boolean;
   /** Whether parts of a split delta are still to come, in either direction. */
   readonly isTransferring: boolean;
-  /** Sends a copy of an urgent info ahead of all that waits, if the peer understands that. */
+  /** Whether both ends are library nodes that pace. */
+  readonly isPaced: boolean;
+  /** On a paced link, sends an info ahead of all that waits. It does not enter the peer's store. */
   sendInAdvance(info: Info): void;
   hangUp(reason: string): void;
 }
@@ -44,8 +46,6 @@ export interface Pacing {
   isUrgent(info: InfoRecord): boolean;
   /** The copies of urgent infos that the store still lacks. */
   advanceCopies(): Iterable<Info>;
-  /** Runs in the middle of a message, like the hooks. */
-  arrivedInAdvance(copy: Info, from: Neighbour): void;
 }
 
 /** These run in the middle of a message, so they must neither publish nor hang up. */
@@ -54,6 +54,8 @@ export interface ExtensionHooks {
   hasSentinel(): boolean | null;
   /** A peer has this stamp. Called before the message's infos are stored. */
   heard(origin: number, stamp: Stamp): void;
+  /** A peer has sent this with `Neighbour.sendInAdvance`. */
+  arrivedInAdvance(info: Info, from: Neighbour): void;
   /** A peer has sent the sentinel that the node holds already. */
   repeatedSentinel(link: Neighbour): void;
   /** The link is about to be closed for this reason. */

@@ -12,7 +12,7 @@ export const flags = {
   /** Sent once: the sender understands fragments and advance copies. */
   paces: 4,
   wantsReceipt: 8,
-  /** The infos are advance copies, which must not enter the store. */
+  /** The infos have bypassed the backlog, and must not enter the store. */
   inAdvance: 16,
   /** The only info has a slice of its value. */
   fragment: 32,

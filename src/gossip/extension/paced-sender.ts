@@ -52,6 +52,10 @@ export class PacedSender implements Loops {
     this.backlog = new DeltaBacklog(node.store, node.records.infos, (record) => this.#costOf(record));
   }
 
+  get isPaced(): boolean {
+    return this.#window !== null;
+  }
+
   get isSending(): boolean {
     const isLeft = this.#phase === this.#extension.phase ? this.backlog.hasMarked : !this.backlog.isEmpty;
     return isLeft || this.#awaitedReceipts > 0;
@@ -148,7 +152,7 @@ export class PacedSender implements Loops {
   }
 
   #sendPart(room: number): void {
-    const isPaced = this.#window !== null;
+    const { isPaced } = this;
     const fragment = isPaced && this.#isFragmentsTurn ? this.backlog.takeFragment(room) : null;
     this.#isFragmentsTurn = fragment === null;
     this.#extension.transferredAt = this.#node.environment.elapsed();

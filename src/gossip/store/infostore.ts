@@ -8,7 +8,7 @@ import { Key } from "../keys.ts";
 import type { NodeSet } from "../peers/node-set.ts";
 import { sameBytes } from "../same-bytes.ts";
 import { type Stamp, unset } from "../stamp.ts";
-import { encodeValue } from "../wire/checksum.ts";
+import { encodeValue, hasData } from "../wire/checksum.ts";
 import { makeResponse } from "../wire/messages.ts";
 import type { InfoCallback, Sleeper } from "./callback-queue.ts";
 import type { Callbacks, ListenerOptions } from "./callbacks.ts";
@@ -204,7 +204,18 @@ export class InfoStore {
     const old = this.#held.infoAt(infos.keyOf(info));
     // Most duplicates are copies of the same fact: only their hops can differ, and no record has to be read.
     if (shareFact(info, old)) return isShorterWay(info, old);
+    if (this.#extension !== null && old !== noInfo && this.#isTie(info, old))
+      return infos.originOf(info) > infos.originOf(old);
     return this.#replaces(infos.timeOf(info), infos.hopsOf(info) + 1, old);
+  }
+
+  /**
+   * Whether two library nodes have published the same value again at once. All have to settle on one copy, or a transfer
+   * that resumes at another peer would skip it.
+   */
+  #isTie(a: InfoId, b: InfoId): boolean {
+    const [one, other] = [this.#infos.recordOf(a), this.#infos.recordOf(b)];
+    return one.time === other.time && one.nodeId !== other.nodeId && hasData(one.value.bytes);
   }
 
   /** S4.2, for a value of that time that has come over `hops` hops. */

@@ -9,6 +9,9 @@ export const checkpointPrefix = "gossip-checkpoint:";
 export const provenancePrefix = "gossip-origin:";
 export const lifespanPrefix = "gossip-lifespan:";
 export const rollCallKey = "gossip-roll-call";
+/** A request and its answer between neighbours (anti-entropy.ts). They enter no store. */
+export const auditKey = "gossip-audit";
+export const inventoryKey = "gossip-inventory";
 
 /** The node id in a key with that prefix; null for any other key. */
 export function idAfter(prefix: string, key: string): number | null {

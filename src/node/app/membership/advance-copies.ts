@@ -43,10 +43,10 @@ export class AdvanceCopies implements Pacing {
     return this.#parts.replica.ahead.values();
   }
 
-  arrivedInAdvance(copy: Info, from: Neighbour): void {
+  received(copy: Info, from: Neighbour): void {
     const { extension, replica, timers } = this.#parts;
     const timeNow = () => latest(replica.known(copy.key)?.value.time);
-    if (!this.isUrgent(copy.record) || copy.value.time <= timeNow() || replica.ahead.size >= maxCopies) return;
+    if (copy.value.time <= timeNow() || replica.ahead.size >= maxCopies) return;
     replica.ahead.set(copy.key, copy);
     for (const link of extension.links) if (link !== from) link.sendInAdvance(copy);
     timers.after(0, () => copy.value.time === timeNow() && this.#arrived(copy));

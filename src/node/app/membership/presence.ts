@@ -6,9 +6,10 @@ import { notNull } from "../../../kernel/assert.ts";
 import { type Duration, hour, millisecond } from "../../../kernel/time.ts";
 import type { IdCollisionError } from "../collision-error.ts";
 import type { Member, NodeEvents } from "../interface.ts";
-import { memberKey, memberPrefix } from "../keys.ts";
+import { memberKey, memberPrefix, rollCallKey } from "../keys.ts";
 import { encodeMemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
+import { AntiEntropy } from "../store/anti-entropy.ts";
 import { Lifespans } from "../store/lifespans.ts";
 import { Orphans } from "../store/orphans.ts";
 import { Tombstones } from "../store/tombstones.ts";
@@ -44,6 +45,7 @@ export class NodePresence implements ExtensionHooks {
   readonly #seeds: Seeds;
   readonly #idGuard: IdGuard;
   readonly #orphans: Orphans;
+  readonly #antiEntropy: AntiEntropy;
   readonly #lifespans: Lifespans;
   readonly #tombstones: Tombstones;
   readonly #enterSoon: () => void;
@@ -65,6 +67,7 @@ export class NodePresence implements ExtensionHooks {
     this.#seeds = new Seeds(parts);
     this.#idGuard = new IdGuard(parts, events.collided);
     this.#orphans = new Orphans(parts, () => this.reintroduce());
+    this.#antiEntropy = new AntiEntropy(parts);
     this.#lifespans = new Lifespans(parts);
     this.#tombstones = new Tombstones(parts, this.#lifespans);
     this.#enterSoon = timers.debounced(() => this.#tryToEnter());
@@ -97,7 +100,7 @@ export class NodePresence implements ExtensionHooks {
     const { key, nodeId, hops } = info;
     const news = this.#advance.settle(info);
     if (news === "new" || (news === "announced" && isGoodbye(info))) this.#observe(info);
-    replica.expiries.arrived(info);
+    replica.arrived(info);
     this.#orphans.arrived(info);
     this.#lifespans.arrived(info);
     this.#tombstones.arrived(info);
@@ -142,6 +145,11 @@ export class NodePresence implements ExtensionHooks {
     this.#orphans.heard(origin, stamp);
   }
 
+  arrivedInAdvance(info: Info, from: Neighbour): void {
+    if (this.#advance.isUrgent(info.record)) this.#advance.received(info, from);
+    else this.#antiEntropy.received(info, from);
+  }
+
   repeatedSentinel(link: Neighbour): void {
     this.#sentinel.repeated(link);
   }
@@ -158,6 +166,7 @@ export class NodePresence implements ExtensionHooks {
 
   #observe(info: Info): void {
     if (info.key === sentinelKey) this.#sentinel.arrived(info);
+    if (info.key === rollCallKey) this.#antiEntropy.reopen();
     this.#detector.arrived(info);
   }
 
@@ -198,6 +207,7 @@ export class NodePresence implements ExtensionHooks {
 
   #tick(): void {
     this.#events.tick();
+    this.#antiEntropy.tick();
     this.#detector.tick(this.#sentinel.isHeld);
     if (!this.#parts.replica.isHolding) this.#search.tick(this.#sentinel.isHeld);
   }

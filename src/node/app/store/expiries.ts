@@ -2,10 +2,8 @@ import { lifeOf } from "../../../gossip/extension/life.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { later, never, type Stamp } from "../../../gossip/stamp.ts";
 import { type Duration, millisecond } from "../../../kernel/time.ts";
-import { isProtocolKey } from "../keys.ts";
 import type { Platform } from "../platform.ts";
 import { timeBetween } from "../time.ts";
-import { isShared } from "./retention.ts";
 
 /** A version of a key. Without data it is a tombstone. */
 export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
@@ -41,7 +39,7 @@ export class Expiries {
 
   arrived(info: Info): void {
     const { key, value, ttlStamp } = info;
-    if (ttlStamp === never || info.isEmpty || isOdd(ttlStamp) || isProtocolKey(key) || !isShared(info.record)) return;
+    if (ttlStamp === never || info.isEmpty || isOdd(ttlStamp)) return;
     if (this.#endOf(key, info) < never) {
       this.#watched.add(key);
       return;

@@ -7,8 +7,10 @@ import { isProtocolKey, quoted } from "../keys.ts";
 import { limits } from "../limits.ts";
 import type { Platform } from "../platform.ts";
 import { latest, timeBetween } from "../time.ts";
+import { StoreDigest } from "./digest.ts";
 import { Expiries, expiryOf, type KeyVersion, writeSpacing } from "./expiries.ts";
 import { encodeProvenance, type Provenance, parseProvenance, provenanceKey } from "./provenance.ts";
+import { isApplicationInfo } from "./retention.ts";
 
 /** The longest time to live of a tombstone. Only legacy members drop it then; others wait for a checkpoint. */
 const longestTombstone: Duration = hour;
@@ -23,6 +25,7 @@ const longestTombstone: Duration = hour;
 export class Replica {
   /** By key: membership infos that have overtaken a transfer, and are not in the store yet (advance-copies.ts). */
   readonly ahead = new Map<string, Info>();
+  readonly digest = new StoreDigest();
   readonly expiries: Expiries;
   readonly #platform: Platform;
   /** What is read beside the store: writes that wait for `release`, and after `freeze` everything. */
@@ -144,6 +147,22 @@ export class Replica {
   freeze(): void {
     this.#own = new Map(this.keys("").map((key) => [key, this.#newest(key) as KeyVersion]));
     this.#phase = "frozen";
+  }
+
+  /** An info has entered the store. */
+  arrived(info: Info): void {
+    if (!isApplicationInfo(info)) return;
+    this.digest.arrived(info);
+    this.expiries.arrived(info);
+  }
+
+  /** Drops infos from the store. */
+  evict(infos: readonly Info[]): void {
+    for (const { key } of infos) {
+      this.digest.forget(key);
+      this.expiries.forget(key);
+    }
+    this.#platform.gossip.store.evict(infos);
   }
 
   /** An info has come, from here or from a peer. */

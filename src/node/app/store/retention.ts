@@ -1,4 +1,4 @@
-import type { InfoRecord } from "../../../gossip/info.ts";
+import type { Info, InfoRecord } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
 import { never } from "../../../gossip/stamp.ts";
 import { hasData, valueData } from "../../../gossip/wire/checksum.ts";
@@ -31,4 +31,9 @@ const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPref
 export function isShared({ key, value, ttlStamp }: InfoRecord): boolean {
   if (isProtocolKey(key.text)) return sharedPrefixes.some((prefix) => key.text.startsWith(prefix));
   return hasData(value.bytes) ? isOfApplication(valueData(value.bytes)) : ttlStamp !== never;
+}
+
+/** Whether an info is a value or a tombstone of the application. */
+export function isApplicationInfo({ key, record }: Info): boolean {
+  return !isProtocolKey(key) && isShared(record);
 }

@@ -93,14 +93,11 @@ export class Tombstones {
   }
 
   #evict(): void {
-    const { platform } = this.#parts;
+    const { platform, replica } = this.#parts;
     const checkpoints = [...this.#checkpoints.values()];
     const gone = this.#dead().filter((info) => checkpoints.some((checkpoint) => rulesOut(checkpoint, info)));
-    for (const { key } of gone) {
-      this.#deaths.delete(key);
-      this.#parts.replica.expiries.forget(key);
-    }
-    platform.gossip.store.evict(gone);
+    for (const { key } of gone) this.#deaths.delete(key);
+    replica.evict(gone);
     platform.gossip.forgetUnusedIds();
   }
 
