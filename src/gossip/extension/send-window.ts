@@ -69,8 +69,10 @@ export class SendWindow {
       const delay = Math.max(1, now - sentAt);
       this.#roundTrip = Math.min(this.#roundTrip, delay);
       const fitting = leastWindow + (inFlight / delay) * (this.#roundTrip + this.#targetDelay);
-      // A prompt receipt for a few bytes is no sign of congestion, and a burst says little about the lasting rate.
-      const least = delay < this.#roundTrip + this.#targetDelay ? this.#size : 0;
+      // Without a queue the window doubles in each round trip, however long that is, and it shrinks only above the target.
+      const queueing = (delay - this.#roundTrip) / this.#targetDelay;
+      const least = queueing < 1 ? this.#size + (queueing < 0.2 ? bytes : 0) : 0;
+      // A burst says little about the lasting rate.
       this.#size = Math.min(Math.max(least, fitting), this.#size + 3 * bytes, largestWindow);
       this.#inFlight -= bytes;
       this.#confirmedAt = now;

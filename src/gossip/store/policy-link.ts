@@ -171,6 +171,8 @@ export class PolicyLink implements Loops {
   compose(kind: RequestKind | ResponseKind, delta: Delta, flags: StampEntries | null): MessageId {
     const { views, environment } = this.#node;
     const stamps = flags !== null && this.#hasSent ? null : this.#stampsFor(delta);
+    // A flagged message has all changed stamps. The policy is asked anyway, since it may time its heartbeats by that.
+    if (flags !== null && this.#hasSent && this.facts.isShared) this.#pacing?.policy.stamps?.();
     this.#hasSent = true;
     this.facts.sentAt = environment.elapsed();
     if (delta.length > 0) this.facts.deltaSentAt = this.facts.sentAt;

@@ -130,3 +130,20 @@ test("under more writes than a link carries, every key still advances, and a nod
   // All ten values take 3.4 s.
   for (const [second] of nodes.get(3)!.getInfos<Uint8Array>("k").values()) expect(second).toBeGreaterThan(50);
 });
+
+test.each([
+  // Slow start alone takes eight round trips.
+  { policy: "shipped", latency: "500 ms", loss: "0 %", duration: "32 s" },
+  // Reno carries about 25 kB/s here.
+  { policy: "regional", latency: "250 ms", loss: "2 %", duration: "140 s" },
+])(
+  "1 MiB crosses a link of $latency with $loss loss under the $policy policy",
+  ({ policy, latency, loss, duration }) => {
+    const network = { sites: { names: ["a", "b"], latency, within: "1 ms" }, loss };
+    const cluster = { nodes: 6, locality: "region={site}" };
+    const { nodes, leaves } = watch({ duration, cluster, protocol: { policy }, network }, (node, host) => {
+      if (node.id === 3) host.after("20 s", () => node.addInfo("k", new Uint8Array(1 << 20)));
+    });
+    expect([[...nodes.values()].map((node) => node.getInfos("k").size), leaves]).toEqual([Array(6).fill(1), []]);
+  },
+);

@@ -2,7 +2,7 @@ import { lifeOf } from "../../../gossip/extension/life.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { later, type Stamp, unset } from "../../../gossip/stamp.ts";
 import { type Duration, minute } from "../../../kernel/time.ts";
-import { idAfter, memberKey, memberPrefix, resendPrefix } from "../keys.ts";
+import { idAfter, memberKey, memberPrefix, provenancePrefix, resendPrefix } from "../keys.ts";
 import { parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
 import { earliest, latest, stampOfUnixTime } from "../time.ts";
@@ -33,6 +33,8 @@ export class Orphans {
   readonly #clashes = new Map<number, { readonly low: Stamp; readonly high: Stamp }>();
   /** By origin: no shared info of it has a lower stamp. Saves a scan of the store for each member that joins. */
   readonly #oldest = new Map<number, Stamp>();
+  /** When a value was last adopted, as `Platform.elapsed`. */
+  #adoptedAt = Number.NEGATIVE_INFINITY;
   readonly #judgeSoon: () => void;
   readonly #adoptSoon: () => void;
   readonly #restampSoon: () => void;
@@ -61,6 +63,7 @@ export class Orphans {
 
   arrived({ key, nodeId, originStamp, value, record }: Info): void {
     this.heard(nodeId, originStamp);
+    if (key.startsWith(provenancePrefix)) this.#adoptedAt = this.#parts.platform.elapsed();
     if (isShared(record)) this.#oldest.set(nodeId, earliest(this.#oldest.get(nodeId) ?? originStamp, originStamp));
     const member = key.startsWith(memberPrefix) ? parseMemberRecord(value.bytes) : null;
     this.#raise(nodeId, member === null ? unset : later(stampOfUnixTime(member.startedAt), -1));
@@ -112,10 +115,12 @@ export class Orphans {
     this.#clashes.clear();
   }
 
-  /** A transfer that is under way may be another node's adoption. */
+  /** A transfer that is under way may be another node's adoption. Without a sign of that, the wait ends at random. */
   #adoptWhenCalm(): void {
     const { platform, extension, replica } = this.#parts;
-    const isBusy = extension.isBusySince(platform.elapsed() - platform.timing.tick) && platform.random() < 0.9;
+    const { tick, failureTimeout } = platform.timing;
+    const isAdoption = platform.elapsed() - this.#adoptedAt < 5 * failureTimeout;
+    const isBusy = extension.isBusySince(platform.elapsed() - tick) && (isAdoption || platform.random() < 0.9);
     if (replica.isHolding || isBusy) this.#adoptSoon();
     else this.#adopt();
   }
