@@ -6,7 +6,7 @@ import type { Delta } from "../store/records/info-table.ts";
 import { type InfoId, noInfo } from "../store/records/infos.ts";
 import type { MessageId, MessageRecords } from "../store/records/message-records.ts";
 import type { Extension, LinkOwner, Neighbour } from "./extension.ts";
-import { flagBits, flagId, flags } from "./flags.ts";
+import { flagBits, flagId, flags, keyCountId } from "./flags.ts";
 import { Reassembly } from "./fragments.ts";
 import { PacedSender } from "./paced-sender.ts";
 
@@ -16,6 +16,7 @@ const maxIncomplete = 256 * 1024 * 1024;
 /** One end of a library node's stream. It reads the peer's flags, and undoes what the peer's `PacedSender` did. */
 export class ExtendedLink implements Neighbour {
   peerId = 0;
+  keyCount = 0;
   since = -1;
   responseTime = Number.POSITIVE_INFINITY;
   confirmed: Stamp = unset;
@@ -118,8 +119,10 @@ export class ExtendedLink implements Neighbour {
   #followTransfer(isDelta: boolean): void {
     const extension = this.#extension;
     const [isPartial, isIncomplete] = [this.#has(flags.moreFollows), this.#has(flags.incomplete)];
+    // A starting node must not take a peer whose first delta is still to come for one that has nothing.
+    if (isPartial || (isIncomplete && (isDelta || extension.phase === "empty")))
+      extension.transferredAt = this.#node.environment.elapsed();
     if (!isDelta && !isPartial) return;
-    if (isPartial || isIncomplete) extension.transferredAt = this.#node.environment.elapsed();
     if (extension.phase === "empty" || extension.phase === "catching up")
       extension.phase = isIncomplete ? "catching up" : "complete";
   }
@@ -146,6 +149,7 @@ export class ExtendedLink implements Neighbour {
     for (let place = records.messages.changeCountOf(message) - 1; place >= 0; place--) {
       const origin = records.messages.changedNodeAt(message, place);
       const stamp = records.messages.changedStampAt(message, place);
+      if (origin === keyCountId) this.keyCount = Number(stamp);
       if (origin <= 0) continue;
       if (origin === store.nodeId) this.confirmed = stamp;
       // A joiner may have a stamp from elsewhere without all that it covers, and is promised everything.

@@ -26,6 +26,8 @@ export interface Neighbour {
   readonly isSending: boolean;
   /** Whether parts of a split delta are still to come, in either direction. */
   readonly isTransferring: boolean;
+  /** How many of the application's keys the peer had when the link opened; 0 if it has not said. */
+  readonly keyCount: number;
   /** Whether both ends are library nodes that pace. */
   readonly isPaced: boolean;
   /** On a paced link, sends an info ahead of all that waits. It does not enter the peer's store. */
@@ -52,6 +54,8 @@ export interface Pacing {
 export interface ExtensionHooks {
   /** Null leaves the answer to the sentinel's expiry. */
   hasSentinel(): boolean | null;
+  /** How many of the application's keys the store has, tombstones included. */
+  keyCount(): number;
   /** A peer has this stamp. Called before the message's infos are stored. */
   heard(origin: number, stamp: Stamp): void;
   /** A peer has sent this with `Neighbour.sendInAdvance`. */

@@ -2,6 +2,8 @@ import type { Stamp } from "../stamp.ts";
 
 /** Flags travel as the stamp of this node id. No info has that origin, so other programs ignore it. */
 export const flagId = -1;
+/** The first message has the number of the application's keys as the stamp of this id, unless there are none. */
+export const keyCountId = -2;
 
 /** The bits by which library nodes describe a message to each other. */
 export const flags = {

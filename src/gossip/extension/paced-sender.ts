@@ -6,7 +6,7 @@ import type { StampEntries } from "../wire/message-stamps.ts";
 import { compareUtf8 } from "../wire/varint.ts";
 import { DeltaBacklog } from "./backlog.ts";
 import type { Extension, LinkOwner } from "./extension.ts";
-import { flagId, flags } from "./flags.ts";
+import { flagId, flags, keyCountId } from "./flags.ts";
 import { partLength, SendWindow } from "./send-window.ts";
 
 /** A peer that confirms nothing for so many target delays, by default 30 s, would let its backlog grow for ever. */
@@ -130,9 +130,17 @@ export class PacedSender implements Loops {
     this.#hasPromisedMore = !this.backlog.isEmpty;
     if (this.#hasPromisedMore) bits += flags.moreFollows;
     this.#hadMarked = this.backlog.hasMarked;
-    if (this.#hadMarked || phase === "catching up" || this.#phase === "catching up") bits += flags.incomplete;
+    const owesFirstDelta = pacing !== null && this.#phase === null && phase !== "empty";
+    if (owesFirstDelta || this.#hadMarked || phase === "catching up" || this.#phase === "catching up")
+      bits += flags.incomplete;
     if (pacing !== null && !this.#hasAnnounced) bits += flags.paces;
     this.#hasAnnounced = pacing !== null;
+    const keys = bits & flags.paces ? (this.#extension.hooks?.keyCount() ?? 0) : 0;
+    if (keys > 0)
+      return [
+        [keyCountId, keys],
+        [flagId, bits],
+      ];
     return bits === 0 ? null : [[flagId, bits]];
   }
 

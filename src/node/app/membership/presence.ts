@@ -141,6 +141,10 @@ export class NodePresence implements ExtensionHooks {
     return this.#parts.platform.isGuest() ? null : this.#sentinel.isPresent;
   }
 
+  keyCount(): number {
+    return this.#parts.replica.digest.size;
+  }
+
   heard(origin: number, stamp: Stamp): void {
     this.#orphans.heard(origin, stamp);
   }

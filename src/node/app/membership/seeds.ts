@@ -13,6 +13,8 @@ export class Seeds {
   readonly #tried = new Map<string, number>();
   #since: number | null = null;
   #lastDialAt = Number.NEGATIVE_INFINITY;
+  /** The most keys that the node has had since its first transfer ended, and when that last grew. */
+  #progress = { keys: -1, at: 0 };
   #hasPeerSince: number | null = null;
 
   constructor(parts: NodeParts) {
@@ -24,12 +26,26 @@ export class Seeds {
     const { platform, extension } = this.#parts;
     const { tick, failureTimeout } = platform.timing;
     const now = platform.elapsed();
-    if (extension.phase === "complete" || (platform.founds && platform.isGuest())) return true;
+    if (platform.founds && platform.isGuest()) return true;
+    if (extension.phase === "complete") return !this.#expectsMoreKeys(now);
     if (extension.isBusySince(now - failureTimeout) || platform.isResolving) return false;
     if (platform.founds) return this.#hasSearched(now);
     // Nodes that all wait for each other have no infos to send.
     this.#hasPeerSince = this.#peers() > 0 ? (this.#hasPeerSince ?? now) : null;
     return now - (this.#hasPeerSince ?? now) > 2 * tick && this.#hasSearched(now);
+  }
+
+  /**
+   * A transfer that continues another peer's skips the keys that were being replaced there. They still come, from that
+   * peer or by anti-entropy, unless they have been discarded since.
+   */
+  #expectsMoreKeys(now: number): boolean {
+    const { platform, extension, replica } = this.#parts;
+    const { failureTimeout } = platform.timing;
+    if (replica.digest.size > this.#progress.keys) this.#progress = { keys: replica.digest.size, at: now };
+    const { keys, at } = this.#progress;
+    const mayWait = now - at < (extension.isBusySince(now - failureTimeout) ? 10 : 1) * failureTimeout;
+    return mayWait && [...extension.links].some(({ keyCount }) => keyCount > keys);
   }
 
   #peers(): number {

@@ -64,7 +64,7 @@ export class AntiEntropy {
   tick(): void {
     const { platform, extension, replica } = this.#parts;
     let stamps: ReadonlyMap<number, Stamp> | undefined;
-    for (const link of replica.digest.isEmpty || replica.isHolding ? [] : extension.links) {
+    for (const link of replica.digest.size === 0 || replica.isHolding ? [] : extension.links) {
       const audit = this.#auditOf(link);
       if (--audit.ticksLeft > 0 || !link.isPaced || link.isTransferring) continue;
       stamps ??= new Map(platform.gossip.store.highWater.entries());
@@ -77,9 +77,11 @@ export class AntiEntropy {
 
   /** A neighbour has sent an info that is meant for this node alone. */
   received({ key, value }: Info, from: Neighbour): void {
+    const { extension, platform } = this.#parts;
+    const canAnswer = extension.phase === "complete" && platform.gossip.store.nodeId !== 0;
     const inventory = key === inventoryKey ? parseInventory(value.bytes) : null;
     if (inventory !== null) this.#inventories.set(from, inventory);
-    if (key === auditKey && !this.#parts.replica.isHolding) this.#requests.set(from, parseRequest(value.bytes) ?? 0);
+    if (key === auditKey && canAnswer) this.#requests.set(from, parseRequest(value.bytes) ?? 0);
     this.#workSoon();
   }
 

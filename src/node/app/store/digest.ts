@@ -12,8 +12,9 @@ export class StoreDigest {
   readonly sums = new Int32Array(buckets);
   readonly #hashes = new Map<string, number>();
 
-  get isEmpty(): boolean {
-    return this.#hashes.size === 0;
+  /** The number of keys, those of tombstones included. */
+  get size(): number {
+    return this.#hashes.size;
   }
 
   arrived({ key, value, isEmpty }: Info): void {
