@@ -1,4 +1,5 @@
 import type { Stamp } from "../stamp.ts";
+import type { StampEntries } from "../wire/message-stamps.ts";
 
 /** Flags travel as the stamp of this node id. No info has that origin, so other programs ignore it. */
 export const flagId = -1;
@@ -19,10 +20,19 @@ export const flags = {
   /** The only info has a slice of its value. */
   fragment: 32,
   lastFragment: 64,
+  /** The sender or its peer is leaving, and waits for the stamp of its goodbye. */
+  goodbye: 128,
   /** This bit and the higher ones count the receipts that the message gives. */
-  receipt: 128,
+  receipt: 256,
 } as const;
 
 export function flagBits(stamp: Stamp | undefined): number {
   return typeof stamp === "number" && stamp > 0 ? stamp : 0;
+}
+
+/** Whether a message with these entries needs all changed stamps. Routine receipts leave that to the policy. */
+export function needsStamps(entries: StampEntries): boolean {
+  return entries.some(
+    ([id, stamp]) => id === flagId && (flagBits(stamp) & (flags.receipt - 1) & ~flags.wantsReceipt) !== 0,
+  );
 }

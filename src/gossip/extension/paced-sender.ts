@@ -37,6 +37,7 @@ export class PacedSender implements Loops {
   /** Since when the backlog has had no room and no receipt, as `Environment.elapsed`. */
   #stalledAt: number | null = null;
   #hasHeard = false;
+  #isPeerLeaving = false;
   #hasAnnounced = false;
   #hasPromisedMore = false;
   /** Fragments and whole infos take turns. */
@@ -71,6 +72,7 @@ export class PacedSender implements Loops {
     const { pacing } = this.#extension;
     if (!this.#hasHeard && this.#loop !== null) this.#sendSoon();
     this.#hasHeard = true;
+    this.#isPeerLeaving ||= (bits & flags.goodbye) !== 0;
     if ((bits & flags.paces) === 0 || pacing === null || this.#window !== null) return;
     this.#window = new SendWindow(pacing.targetDelay);
     for (const info of pacing.advanceCopies()) this.sendInAdvance(info);
@@ -121,7 +123,7 @@ export class PacedSender implements Loops {
     this.#sendSoon();
   }
 
-  /** The flags of the message that leaves now with these infos. A flagged message leaves out no changed stamp. */
+  /** The flags of the message that leaves now with these infos. */
   takeFlags(delta: Delta): StampEntries | null {
     const { phase, pacing } = this.#extension;
     let bits = this.#content + flags.receipt * this.#owedReceipts;
@@ -129,6 +131,7 @@ export class PacedSender implements Loops {
     if (delta.length > 0 && this.#wantsReceipt(delta)) bits += flags.wantsReceipt;
     this.#hasPromisedMore = !this.backlog.isEmpty;
     if (this.#hasPromisedMore) bits += flags.moreFollows;
+    if (phase === "leaving" || this.#isPeerLeaving) bits += flags.goodbye;
     this.#hadMarked = this.backlog.hasMarked;
     const owesFirstDelta = pacing !== null && this.#phase === null && phase !== "empty";
     if (owesFirstDelta || this.#hadMarked || phase === "catching up" || this.#phase === "catching up")

@@ -1,5 +1,6 @@
 import type { Activity, ClientStream, Environment, Loops, ServerStream } from "../environment.ts";
 import type { Extension } from "../extension/extension.ts";
+import { needsStamps } from "../extension/flags.ts";
 import { announcementOf, announcingId } from "../policy/announcement.ts";
 import type { LinkFacts, LinkPolicy } from "../policy/link-policy.ts";
 import { longestWaitOf, type Policy } from "../policy/policy.ts";
@@ -170,9 +171,10 @@ export class PolicyLink implements Loops {
   /** As `PeerViews.compose`. */
   compose(kind: RequestKind | ResponseKind, delta: Delta, flags: StampEntries | null): MessageId {
     const { views, environment } = this.#node;
-    const stamps = flags !== null && this.#hasSent ? null : this.#stampsFor(delta);
-    // A flagged message has all changed stamps. The policy is asked anyway, since it may time its heartbeats by that.
-    if (flags !== null && this.#hasSent && this.facts.isShared) this.#pacing?.policy.stamps?.();
+    const tellsAll = flags !== null && this.#hasSent && needsStamps(flags);
+    const stamps = tellsAll ? null : this.#stampsFor(delta);
+    // The policy is asked even if it has no say, since it may time its heartbeats by that.
+    if (tellsAll && this.facts.isShared) this.#pacing?.policy.stamps?.();
     this.#hasSent = true;
     this.facts.sentAt = environment.elapsed();
     if (delta.length > 0) this.facts.deltaSentAt = this.facts.sentAt;
