@@ -5,6 +5,9 @@ import { expect } from "vitest";
 /** Whether these are the release checks, which add large samples and the costly variants of tests. */
 export const isRelease = process.env.TEST_FULL === "1";
 
+/** CI leaves stress tests to the release checks, which run every file that imports this one. */
+export const skipsStress = process.env.TEST_STRESS === "0";
+
 /** Whether to skip a test that needs this program. Never in CI, where a missing program must fail the test. */
 export function lacksTool(name: string): boolean {
   const folders = (process.env.PATH ?? "").split(delimiter);

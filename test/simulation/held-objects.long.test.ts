@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { queryObjects } from "node:v8";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "../cli/support.ts";
+import { skipsStress } from "../machine.ts";
 
 const churn = `name: churn
 duration: 16 min
@@ -18,7 +19,7 @@ faults:
  */
 const limits = { Client: 3, Stream: 3, Connection: 4, Event: 40, InfoRecord: 50, facts: 50, messages: 5, stamps: 16 };
 
-test.skipIf(queryObjects === undefined)(
+test.skipIf(skipsStress || queryObjects === undefined)(
   "a cluster with repeated crashes does not leak streams, timers or records",
   () => {
     const folder = folderWith({ "churn.yaml": churn });

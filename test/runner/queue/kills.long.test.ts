@@ -1,5 +1,6 @@
 import seedrandom from "seedrandom";
 import { expect, test } from "vitest";
+import { skipsStress } from "../../machine.ts";
 import {
   type Coordinator,
   coordinator,
@@ -17,7 +18,7 @@ import {
 const kills = Number(process.env.GOSSIPSIM_KILLS ?? 6);
 const dice = seedrandom(process.env.GOSSIPSIM_KILLS_SEED ?? "kills");
 
-test.skipIf(!isWanted)(
+test.skipIf(skipsStress || !isWanted)(
   "whichever process is killed, every run finishes once, with the same result as locally",
   { timeout: 600_000 + kills * 5000 },
   async () => {
