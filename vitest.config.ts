@@ -22,12 +22,12 @@ const stress = [
 ];
 const leftOut = process.env.TEST_STRESS === "0" ? stress : [];
 
-/** Gives long tests the compiled modules. Vite turns each use of an import into a getter's call, which slows simulations. */
+/** Gives long tests the compiled modules. Vite reads each import through a getter, which slows simulations. */
 const compiled: Plugin = {
   name: "compiled",
   enforce: "pre",
   resolveId(source, importer = "") {
-    // The renderer's test mocks a package, which takes Vite.
+    // The renderer's test mocks a package, which requires Vite.
     if (!runsAll || importer.endsWith("charts/render.test.ts") || !source.endsWith(".ts")) return null;
     const path = relative(join(import.meta.dirname, "src"), resolve(dirname(importer), source));
     const built = join(import.meta.dirname, "dist", path.replace(/ts$/, "js"));

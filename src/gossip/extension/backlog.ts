@@ -20,7 +20,7 @@ interface Entry {
 /** One origin's entries, by the index of the key and ascending by stamp. */
 interface Queue {
   readonly origin: number;
-  /** These leave even if they are replaced, or keys that change faster than the link carries them would never arrive. */
+  /** The current round. Its entries are sent even if replaced, so that frequently written keys do not starve. */
   round: Map<number, Entry>;
   /** The next round: the latest version of each key that has come since. */
   next: Map<number, Entry>;

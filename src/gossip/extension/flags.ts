@@ -17,7 +17,7 @@ export const flags = {
   wantsReceipt: 8,
   /** The infos have bypassed the backlog, and must not enter the store. */
   inAdvance: 16,
-  /** The only info has a slice of its value. */
+  /** The message has a single info, which holds a slice of a larger value. */
   fragment: 32,
   lastFragment: 64,
   /** The sender or its peer is leaving, and waits for the stamp of its goodbye. */

@@ -4,11 +4,11 @@ const kibibyte = 1024;
 export const partLength = 128 * kibibyte;
 
 const leastWindow = 4 * kibibyte;
-/** TCP's initial window, so that a single write is no slower than it would be without pacing. */
+/** About TCP's initial window, so that pacing adds little to slow start. */
 const initialWindow = 16 * kibibyte;
 /** The window of HTTP/2, beyond which nothing leaves anyway. */
 const largestWindow = 2048 * kibibyte;
-/** Nanoseconds. A link that opens during a transfer mistakes the queue for latency, and would lengthen it further. */
+/** Caps the estimate, in nanoseconds: a link that opens during a transfer mistakes queueing for latency. */
 const longestRoundTrip = 1_000_000_000;
 
 interface Unconfirmed {
@@ -30,7 +30,7 @@ export class SendWindow {
   #inFlight = 0;
   /** Bytes that have left since the last request for a receipt. */
   #unasked = 0;
-  /** The shortest of this transfer. */
+  /** The shortest round trip measured during this transfer. */
   #roundTrip = longestRoundTrip;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
@@ -43,7 +43,7 @@ export class SendWindow {
     return this.#unconfirmed.length;
   }
 
-  /** The bytes that the next message may have. After a pause the window starts small, since all links may begin at once. */
+  /** The next message's size limit. An idle link starts with a small window, since all links may begin at once. */
   room(now: number): number {
     const free = Math.floor(this.#size - this.#inFlight);
     if (this.#unconfirmed.length > 0) return free < this.#part() / 2 ? 0 : Math.min(free, this.#part());
@@ -69,7 +69,7 @@ export class SendWindow {
       const delay = Math.max(1, now - sentAt);
       this.#roundTrip = Math.min(this.#roundTrip, delay);
       const fitting = leastWindow + (inFlight / delay) * (this.#roundTrip + this.#targetDelay);
-      // Without a queue the window doubles in each round trip, however long that is, and it shrinks only above the target.
+      // Long links need the window to double each round trip while nothing queues. It shrinks only above the target.
       const queueing = (delay - this.#roundTrip) / this.#targetDelay;
       const least = queueing < 1 ? this.#size + (queueing < 0.2 ? bytes : 0) : 0;
       // A burst says little about the lasting rate.

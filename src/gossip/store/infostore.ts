@@ -210,7 +210,7 @@ export class InfoStore {
   }
 
   /**
-   * Whether two library nodes have published the same value again at once. All have to settle on one copy, or a transfer
+   * Whether two library nodes have republished a value simultaneously. All must settle on one copy, or a transfer
    * that resumes at another peer would skip it.
    */
   #isTie(a: InfoId, b: InfoId): boolean {

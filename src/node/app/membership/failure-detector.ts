@@ -53,7 +53,7 @@ export class FailureDetector {
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
   }
 
-  /** A goodbye has overtaken the member's last writes. It stays until they are here, or until it misses a deadline. */
+  /** A goodbye has overtaken a member's last writes. The member stays until they arrive, or it misses a deadline. */
   expectGoodbye({ key }: Info): void {
     const id = idAfter(memberPrefix, key);
     if (id !== null && this.#parts.roster.get(id) !== undefined) this.#leaving.add(id);

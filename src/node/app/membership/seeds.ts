@@ -36,7 +36,7 @@ export class Seeds {
   }
 
   /**
-   * A transfer that continues another peer's skips the keys that were being replaced there. They still come, from that
+   * A transfer that resumes at another peer can skip keys that were being replaced. They still come, from the first
    * peer or by anti-entropy, unless they have been discarded since.
    */
   #expectsMoreKeys(now: number): boolean {

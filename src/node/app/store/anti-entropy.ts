@@ -17,11 +17,11 @@ const allBuckets = -1;
 const firstPause = 15;
 const betweenRequests = 2;
 
-/** The comparison with one neighbour. Sets of buckets are bits. */
+/** The comparison with one neighbour. Sets of buckets are bit masks. */
 interface Audit {
-  /** Not yet found equal, nor repaired. */
+  /** The buckets that have neither matched nor been repaired yet. */
   open: number;
-  /** Differed in the same way twice in a row, which writes that are under way do not. */
+  /** The buckets with the same difference twice in a row, which rules out writes in flight as the cause. */
   suspect: number;
   differences: Int32Array;
   /** This node's stamps at its last two requests. What the earlier ones cover has had time to arrive. */
@@ -49,7 +49,7 @@ export class AntiEntropy {
     this.#workSoon = parts.timers.debounced(() => this.#work());
   }
 
-  /** A member may have died. */
+  /** Restarts all audits, since a member may have died. */
   reopen(): void {
     for (const link of this.#parts.extension.links) {
       const audit = this.#auditOf(link);
