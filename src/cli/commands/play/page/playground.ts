@@ -1,6 +1,7 @@
 import { notNull } from "../../../../kernel/assert.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { editedText, listedFaults, type ScenarioEdit } from "../edits.ts";
+import { linkedScenario, linkTo } from "../link.ts";
 import type { PlaygroundData, PlayOutline, PlayReply, PlayResult } from "../messages.ts";
 import { PinBoard } from "./comparison.ts";
 import { ScenarioEditor } from "./editor.ts";
@@ -68,7 +69,7 @@ export class Playground {
 
   /** Loads the scenario of an address. What the visitor agreed to for another scenario does not hold for it. */
   open(hash: string): void {
-    const linked = new URLSearchParams(hash.slice(1)).get("scenario");
+    const linked = linkedScenario(hash);
     this.#approvedNodes = 0;
     if (linked === null || linked.length <= maxLinked) this.#load(linked ?? this.#data.text);
     else this.#halt("failed", "The scenario in this link is too long. Reset loads the page's own.");
@@ -94,7 +95,7 @@ export class Playground {
   #run(): void {
     const { text } = this.#editor;
     const isLinked = text !== this.#data.text && text.length <= maxLinked;
-    history.replaceState(null, "", isLinked ? `#${new URLSearchParams({ scenario: text })}` : "#");
+    history.replaceState(null, "", isLinked ? linkTo(text) : "#");
     const request = {
       text,
       files: this.#data.files,

@@ -1,0 +1,64 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { packageVersion } from "../../src/report/package-folder.ts";
+import { folderWith, repository } from "../cli/support.ts";
+import { releases, samples } from "./samples.ts";
+import { type TypeGraph, typeBreaks, typeGraph } from "./type-graph.ts";
+
+function projectOf(files: string[], sources: Record<string, string> = {}): string {
+  const compilerOptions = { strict: true, module: "nodenext", lib: ["es2023"], types: [], skipLibCheck: true };
+  const config = JSON.stringify({ compilerOptions, files });
+  return folderWith({ ...sources, "package.json": '{ "type": "module" }', "tsconfig.json": config });
+}
+
+/** From fresh declarations, since those leave out what is private or `@internal`. */
+function publicTypes(): TypeGraph {
+  const entries = { "": "index.d.ts", "gossip: ": "node/index.d.ts" };
+  const folder = projectOf(Object.values(entries));
+  symlinkSync(join(repository, "node_modules"), join(folder, "node_modules"), "junction");
+  const command = ["node_modules/typescript/bin/tsc", "-p", "tsconfig.types.json", "--noCheck", "--outDir", folder];
+  execFileSync(process.execPath, command, { cwd: repository });
+  return typeGraph(folder, entries);
+}
+
+test("released types keep their fields, and the unions that programs receive stay as they are", {
+  tags: "slow",
+}, () => {
+  const present = publicTypes();
+  const fileOf = (release: string) => join(samples, release, "types.jsonl");
+  const released = releases.filter((release) => release !== packageVersion() && existsSync(fileOf(release)));
+  if (process.env.UPDATE_SURFACE === "1") {
+    mkdirSync(join(samples, packageVersion()), { recursive: true });
+    writeFileSync(fileOf(packageVersion()), present.map((node) => `${JSON.stringify(node)}\n`).join(""));
+  }
+  expect(released).toContain("ad41d2d9");
+  for (const release of released) {
+    const graph = readFileSync(fileOf(release), "utf8")
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(
+      typeBreaks(graph, present, ["type Protocol", "type Program", "type Policy", "type GossipPolicy"]),
+      release,
+    ).toEqual([]);
+  }
+});
+
+test("a union may grow only where programs pass it in, and may shrink nowhere", { tags: "slow" }, () => {
+  const graphWith = (union: string) => {
+    const source = `
+      export function compare(mode: ${union} | 1): Promise<{ verdict: ${union} | 2 }[]>;
+      export function on(listener: (event: { kind: ${union} } | { kind: 3 }) => ${union} | 4): void;
+      export interface Plugin { start(state: ${union} | 5): ${union} | 6 }`;
+    return typeGraph(projectOf(["a.d.ts"], { "a.d.ts": source }), { "": "a.d.ts" });
+  };
+  const [narrow, wide] = [graphWith('"same"'), graphWith('"same" | "better"')];
+  expect(typeBreaks(narrow, wide, ["type Plugin"]).sort()).toEqual([
+    "compare()<0><0>.verdict gained 'better'",
+    "on(argument 1)(argument 1).kind gained 'better'",
+    "type Plugin.start(argument 1) gained 'better'",
+  ]);
+  expect(typeBreaks(wide, narrow)).toEqual(Array(6).fill(expect.stringContaining("lost 'better'")));
+});
