@@ -35,6 +35,7 @@ import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { type AppCode, Applications, type AppWorld } from "./workload/applications.ts";
+import { AutoSentinel } from "./workload/auto-sentinel.ts";
 import { Background } from "./workload/background.ts";
 
 export interface InspectedNode {
@@ -81,6 +82,7 @@ export class CockroachCluster implements AppWorld {
   readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
   /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
   readonly #publishesClusterId: boolean;
+  readonly #sentinel: AutoSentinel | null;
   /** By node id - 1: the release and options of its next process. */
   readonly #software: NodeRelease[];
   /** By node id - 1; null where nothing outlives a process. */
@@ -129,6 +131,7 @@ export class CockroachCluster implements AppWorld {
     this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
+    this.#sentinel = cluster.autoSentinel ? new AutoSentinel(this) : null;
     this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
   }
 
@@ -286,6 +289,7 @@ export class CockroachCluster implements AppWorld {
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }
+    this.#sentinel?.nodeStarted(id, this.#softwareOf(id).protocol.preset);
   }
 
   #joinAddresses({ id }: Machine): string[] {

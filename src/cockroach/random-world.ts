@@ -88,6 +88,7 @@ function healing(
   const own = ownOptions.length === 0 ? "" : `, protocol: { ${ownOptions.join(", ")} }`;
   const upgrades = upgradesOf(upgrade, policies.upgrades, rng("upgrade"), nodes);
   const locality = isRegional ? localityOf(rng("locality"), { nodes, groups, hasSites: network.hasSites }) : "";
+  const stalled = sentinel.exists ? "" : ", autoSentinel: false";
   return {
     nodes,
     overlay,
@@ -95,8 +96,8 @@ function healing(
       (release) => release !== null && releases[release].dialBreaker === "probe",
     ),
     cluster: groups
-      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]${locality}`
-      : `nodes: ${nodes}${locality}`,
+      ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]${locality}${stalled}`
+      : `nodes: ${nodes}${locality}${stalled}`,
     join,
     start: `{ within: ${start} ms, ids: at-start, dialSelf: true }`,
     network: network.options,

@@ -12,6 +12,8 @@ export function withApplication(caller: string, scenario: Scenario, { app }: { r
   mustBeFunction(`${caller}: app`, app);
   if (item !== undefined) return mapApplication(scenario, () => ({ ...item, module: null }));
   const added = { module: null, keys: ["*"], options: {}, failureTimeout: defaultFailureTimeout };
-  const whole = withLibraryDefaults({ ...scenario, workload: [...scenario.workload, added] });
+  // Library nodes publish the sentinel themselves.
+  const { autoSentinel: _, ...cluster } = scenario.cluster;
+  const whole = withLibraryDefaults({ ...scenario, cluster, workload: [...scenario.workload, added] });
   return { ...whole, remarks: remarksOn(whole) };
 }

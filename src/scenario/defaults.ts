@@ -36,6 +36,8 @@ export const defaults = {
   startOrder: "any",
   /** As in CockroachDB. */
   descriptors: true,
+  /** Every real cluster has a sentinel. */
+  autoSentinel: true,
   /** Name of the only site of a network that has but one. */
   siteName: "site",
   /** Light in glass fibre, whose refractive index is 1.5. */

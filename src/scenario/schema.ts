@@ -70,7 +70,9 @@ export const scenarioSchema = mapping({
   protocol: protocolSchema.prefault({}).describe("The gossip protocol: a preset or a module, and its options."),
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
-    .describe("What the nodes publish; by default, the release's background traffic (`use`). `[]` for nothing."),
+    .describe(
+      "What the nodes publish; by default, the release's background traffic (`use`). With `[]`, nodes publish only what their protocol needs.",
+    ),
   faults: listOf(faultSchema, "a list of faults").prefault([]).describe("What goes wrong, and when."),
   measure: mapping({
     settle: positiveDuration()

@@ -70,7 +70,16 @@ test.each([
     { network: { sites: { latency: "300 ms" }, connectTimeout: "500 ms" } },
     { network: { sites: { latency: "300 ms" } } },
   ],
-  ["a `workload` with `use` publishes it", { workload: [update] }, { workload: [use, update] }],
+  [
+    "`cluster.autoSentinel: true`",
+    { workload: [update], cluster: { nodes: 4, autoSentinel: false } },
+    { cluster: { nodes: 4, autoSentinel: true } },
+  ],
+  [
+    "before another node took it over",
+    { duration: "11 s", workload: [], faults: [{ at: "3 s", crash: 1 }] },
+    { duration: "40 s" },
+  ],
   [
     "`rangeReplicas`",
     {

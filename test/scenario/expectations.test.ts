@@ -217,11 +217,11 @@ describe("patterns of keys", () => {
     );
   });
 
-  test.each(["load:4", "load:*", "*:6", "l*d:5", "node:9", "gossip-clients:*", "*"])("%s", (keys) => {
+  test.each(["load:4", "load:*", "*:6", "l*d:5", "node:9", "gossip-clients:*", "sentinel", "*"])("%s", (keys) => {
     expect(accepted(keys, load)).toHaveLength(1);
   });
 
-  test.each(["load:3", "load:44", "load", "node:10", "*:0", "store:*", "sentinel"])("but not %s", (keys) => {
+  test.each(["load:3", "load:44", "load", "node:10", "*:0", "store:*", "first-range"])("but not %s", (keys) => {
     expect(refusedKeys(keys, load)).toContain("no key of this scenario fits");
   });
 

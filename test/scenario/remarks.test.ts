@@ -46,7 +46,7 @@ test.each([
     ['"k" expires after 5 s and is published every 10 s'],
   ],
   [
-    "nodes: 2",
+    "nodes: 2, autoSentinel: false",
     "workload: []",
     ['nobody publishes "sentinel", so nodes take themselves for cut off and never stop dialling; `use` publishes it'],
   ],

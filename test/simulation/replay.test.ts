@@ -13,7 +13,7 @@ interface Given {
 function replayed(rows: string, { nodes = 3, start = "within: 0 s", at = "0 s", faults = "[]" }: Given = {}): Recorder {
   const text = `name: x
 duration: 10 s
-cluster: { nodes: ${nodes}, start: { ids: at-start, ${start} } }
+cluster: { nodes: ${nodes}, autoSentinel: false, start: { ids: at-start, ${start} } }
 network: { sites: { latency: 1 ms } }
 protocol: { clientsInterval: off }
 workload: [{ replay: m.csv, at: ${at} }]

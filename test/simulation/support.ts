@@ -30,6 +30,7 @@ export interface ScenarioParts {
   readonly host?: string;
 }
 
+/** Nodes publish only what the test lists, so there is no sentinel unless it lists one. */
 export function scenario(parts: ScenarioParts = {}): Scenario {
   const {
     nodes = 3,
@@ -45,7 +46,7 @@ export function scenario(parts: ScenarioParts = {}): Scenario {
     "name: test",
     `duration: ${duration}`,
     ...(stop === "" ? [] : [`stop: ${stop}`]),
-    `cluster: { nodes: ${nodes}, join: ${join}, start: { ${fromTheStart}, within: ${within} } }`,
+    `cluster: { nodes: ${nodes}, autoSentinel: false, join: ${join}, start: { ${fromTheStart}, within: ${within} } }`,
     `network: { sites: { latency: ${latency} }${network === "" ? "" : `, ${network}`} }`,
     ...(host === "" ? [] : [`host: ${host}`]),
     `protocol: { ${protocol} }`,

@@ -1,17 +1,18 @@
 import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
 import { exponential } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
-import { type Duration, hour } from "../../kernel/time.ts";
+import { hour } from "../../kernel/time.ts";
 import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
 import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
+import { clusterIdOf, holdsLease, nodesByCluster } from "./first-range.ts";
 import type { CockroachPublishers } from "./publishers.ts";
+import { repeat } from "./publishers.ts";
 import { Stores } from "./stores.ts";
 
 /** Sizes of values in bytes. That of range 1's descriptor grows with its replicas. */
 const sizes = {
   liveness: 18,
-  clusterId: 16,
   rangeDescriptor: 19,
   replicaDescriptor: 8,
   distsqlVersion: 4,
@@ -54,10 +55,13 @@ export class Background implements Workload {
       if (systemConfig !== null && systemConfig > 0) this.#publish(node, [this.#info(systemConfigKey, systemConfig)]);
       this.#publishLeftovers(node);
     }
-    if (replicas.includes(node)) this.#repeat(node, 0, sentinelTtl / 2, () => this.#publishRange(node));
+    if (replicas.includes(node))
+      repeat(this.#publishers, node, { first: 0, every: sentinelTtl / 2 }, () => this.#publishRange(node));
     const heartbeat = leaseDuration / 2;
-    this.#repeat(node, Math.floor(stream.uniform() * heartbeat), heartbeat, () => this.#renewLiveness(node));
-    if (this.#publishers.descriptors) this.#repeat(node, hour, hour, () => this.#publishers.publishDescriptor(node));
+    const first = Math.floor(stream.uniform() * heartbeat);
+    repeat(this.#publishers, node, { first, every: heartbeat }, () => this.#renewLiveness(node));
+    if (this.#publishers.descriptors)
+      repeat(this.#publishers, node, { first: hour, every: hour }, () => this.#publishers.publishDescriptor(node));
     this.#startStatistics(node);
   }
 
@@ -76,7 +80,7 @@ export class Background implements Workload {
    */
   #publishRange(node: number): void {
     const { sentinelTtl } = this.#publishers.background(node);
-    const data = filledValue(sizes.clusterId, 1 + this.#publishers.clusterOf(node));
+    const data = clusterIdOf(this.#publishers, node);
     const clusterId = { key: clusterIdKey, data, ttl: 0 };
     if (!this.#holdsLease(node)) {
       this.#publish(node, [clusterId]);
@@ -104,15 +108,9 @@ export class Background implements Workload {
     );
   }
 
-  /** All replicas before this one have been silent for at least the length of a lease. */
   #holdsLease(node: number): boolean {
-    const { scheduler } = this.#publishers;
     const { leaseDuration } = this.#publishers.background(node);
-    const { replicas } = this.#rangesOf(node);
-    return replicas.slice(0, replicas.indexOf(node)).every((earlier) => {
-      const since = this.#publishers.silentSince(earlier);
-      return since !== null && scheduler.now - since >= leaseDuration;
-    });
+    return holdsLease(this.#publishers, node, { replicas: this.#rangesOf(node).replicas, leaseDuration });
   }
 
   /** Each node makes its share of the cluster's new table statistics. */
@@ -160,18 +158,6 @@ export class Background implements Workload {
     if (range === undefined) throw new RangeError(`node ${node} belongs to no cluster`);
     return range;
   }
-
-  /** Repeats for as long as this life of the node lasts. */
-  #repeat(node: number, first: Duration, every: Duration, action: () => void): void {
-    const { scheduler } = this.#publishers;
-    const life = this.#publishers.life(node);
-    const next = () => {
-      if (this.#publishers.life(node) !== life) return;
-      action();
-      scheduler.schedule(every, next, node);
-    };
-    scheduler.schedule(first, next, node);
-  }
 }
 
 /** The system ranges of one cluster, which lie on the same nodes. */
@@ -187,17 +173,4 @@ interface SystemRange {
 /** Removed nodes have the ids after those of the cluster. */
 function removedIds(nodeCount: number, removedNodes: number): number[] {
   return Array.from({ length: removedNodes }, (_, index) => nodeCount + index + 1);
-}
-
-/** The founder first, then by id. */
-function nodesByCluster(publishers: CockroachPublishers): ReadonlyMap<number, readonly number[]> {
-  const { nodeCount, clusterOf } = publishers;
-  const found = new Map<number, number[]>();
-  for (let node = 1; node <= nodeCount; node++) {
-    const nodes = found.get(clusterOf(node));
-    if (nodes === undefined) found.set(clusterOf(node), [node]);
-    else if (publishers.isFounder(node)) nodes.unshift(node);
-    else nodes.push(node);
-  }
-  return found;
 }

@@ -1,3 +1,4 @@
+import type { Duration } from "../../kernel/time.ts";
 import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
 import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
 
@@ -23,4 +24,21 @@ export interface CockroachPublishers extends Publishers {
   silentSince(node: number): number | null;
   /** A number that nodes of the same cluster share. */
   clusterOf(node: number): number;
+}
+
+/** Repeats for as long as this life of the node lasts. */
+export function repeat(
+  publishers: CockroachPublishers,
+  node: number,
+  { first, every }: { readonly first: Duration; readonly every: Duration },
+  action: () => void,
+): void {
+  const { scheduler } = publishers;
+  const life = publishers.life(node);
+  const next = () => {
+    if (publishers.life(node) !== life) return;
+    action();
+    scheduler.schedule(every, next, node);
+  };
+  scheduler.schedule(first, next, node);
 }

@@ -67,12 +67,15 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const saturated = overload(run, scenario);
   if (saturated !== null) return saturated;
   const expired = run.nodesAtEnd?.sentinelExpired ?? null;
+  const remedy = scenario.cluster.autoSentinel
+    ? `the run ended before another node took it over; ${longerRun(run, scenario)}`
+    : "too few of its publishers are left (`rangeReplicas` in `workload`)";
   if (expired !== null && scenario.cluster.overlay === undefined)
-    return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; too few of its publishers are left (\`rangeReplicas\` in \`workload\`)`;
+    return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; ${remedy}`;
   if (scenario.faults.some((fault) => fault.kind === "churn" && fault.until >= endTime))
     return "the churn went on until the end";
   if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
-    return "no node publishes the sentinel, so all go on looking for peers; a `workload` with `use` publishes it";
+    return "no node publishes the sentinel, so all go on looking for peers; `cluster.autoSentinel: true` publishes it";
   const disturbed = faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);
   if (endTime - disturbed <= settle + (faults.length > 0 ? 2 * scenario.network.keepalive.silence : 0))
     return `the run ended before they had been quiet for ${formatDuration(settle)}; ${longerRun(run, scenario)}`;

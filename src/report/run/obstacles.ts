@@ -72,7 +72,7 @@ export function longerRun({ endTime }: Measurements, { duration, stop }: Reporte
 }
 
 export function lacksSentinel({ dissemination }: Measurements, { cluster, workload }: ReportedScenario): boolean {
-  if (cluster.overlay !== undefined || workload.some((item) => "use" in item)) return false;
+  if (cluster.overlay !== undefined || cluster.autoSentinel || workload.some((item) => "use" in item)) return false;
   return !dissemination.byKey.some(({ key }) => key === "sentinel");
 }
 
@@ -153,7 +153,7 @@ function apartByPolicy(run: Measurements, scenario: ReportedScenario) {
 
 function noSentinel(run: Measurements, scenario: ReportedScenario) {
   return lacksSentinel(run, scenario) && run.nodesAtEnd?.withoutId !== 0 && run.nodesAtEnd?.allStarted !== false
-    ? "no node publishes the sentinel, by which nodes know that they are connected; a `workload` with `use` publishes it"
+    ? "no node publishes the sentinel, by which nodes know that they are connected; `cluster.autoSentinel: true` publishes it"
     : null;
 }
 

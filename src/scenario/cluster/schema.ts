@@ -129,6 +129,11 @@ export const clusterSchema = mapping({
     .describe(
       "Whether nodes publish their descriptors. Without them a node knows only its peers, which saves memory in very large clusters.",
     ),
+  autoSentinel: boolean()
+    .prefault(defaults.autoSentinel)
+    .describe(
+      "Whether CockroachDB's nodes publish the sentinel when the workload does not. Without a sentinel they assume that they are cut off, and keep dialling.",
+    ),
   locality: text('tiers such as "region={site},zone={group}"')
     .exactOptional()
     .describe(

@@ -40,6 +40,8 @@ export interface Cluster extends Localities {
   };
   /** Whether nodes publish their descriptors (their `node:` infos). */
   readonly descriptors: boolean;
+  /** Set where the simulator publishes the sentinel, because the nodes need it and the workload lacks it. */
+  readonly autoSentinel?: true;
 }
 
 /**

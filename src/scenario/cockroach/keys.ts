@@ -12,6 +12,7 @@ export function cockroachKeys(scenario: Publishing): KeyForm[] {
     ...(cluster.descriptors ? [each("node:{node}")] : []),
     ...(Number.isFinite(cockroachSettings(scenario).clientsInterval) ? [each("gossip-clients:{node}")] : []),
     ...(cluster.start.ids === "at-start" ? [] : [each("cluster-id")]),
+    ...(cluster.autoSentinel ? [each(sentinelKey)] : []),
     ...workloadKeys(scenario),
     ...(applicationOf(scenario)?.keys ?? []).map((form): KeyForm => ({ form, nodes: [], of: [], isPattern: true })),
   ];

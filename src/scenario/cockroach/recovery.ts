@@ -3,6 +3,7 @@ import type { Distribution } from "../distribution.ts";
 import type { Fault } from "../faults/settings.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
+import { autoSentinelTimers } from "./sentinel.ts";
 import { cockroachSettings } from "./settings.ts";
 
 /** When a cluster must be whole again after its start and its faults. */
@@ -27,7 +28,7 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const protocol = cockroachSettings(scenario);
   const { silence } = network.keepalive;
   const attempt = Math.max(protocol.bootstrapInterval, Math.round(1.25 * protocol.stallInterval));
-  const sentinels = workload.flatMap((item) => {
+  const sentinels = [...workload, ...autoSentinelTimers(scenario)].flatMap((item) => {
     if ("sentinelTtl" in item) return item.sentinelTtl;
     return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
   });

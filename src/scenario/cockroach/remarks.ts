@@ -6,11 +6,10 @@ import { formatIds } from "../cluster/node-words.ts";
 import { overlayParts } from "../overlay/graph.ts";
 import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
-import { fitsAny } from "../workload/published-keys.ts";
 import { show } from "../written.ts";
-import { workloadKeys } from "./keys.ts";
 import { longestRoundTrip } from "./longest-round-trip.ts";
 import { policyRemarks, withoutSentinel } from "./policy-remarks.ts";
+import { needsSentinel } from "./sentinel.ts";
 import type { BackgroundSettings } from "./settings.ts";
 import { cockroachSettings } from "./settings.ts";
 
@@ -35,9 +34,8 @@ function idleBackground({ workload, groupReleases }: Scenario): string[] {
   return [...new Set(all.flatMap((item) => (item !== null && "use" in item ? idleOptions(item) : [])))];
 }
 
-/** Nodes without the sentinel are stalled for good (protocol rule Q1). */
 function noSentinel(scenario: Scenario): string[] {
-  if (scenario.cluster.overlay !== undefined || fitsAny("sentinel", workloadKeys(scenario))) return [];
+  if (!needsSentinel(scenario)) return [];
   return [`nobody publishes "sentinel", so ${withoutSentinel(scenario)}; \`use\` publishes it`];
 }
 

@@ -18,11 +18,12 @@ import { recoveryOf } from "./recovery.ts";
 import { resolveProtocol } from "./release.ts";
 import { cockroachRemarks } from "./remarks.ts";
 import type { DeclaredRelease } from "./schema.ts";
+import { withAutoSentinel } from "./sentinel.ts";
 import { cockroachSettings } from "./settings.ts";
 
 export const cockroachRules: ScenarioRules = {
   assignsIds: true,
-  choose(declared: DeclaredRelease, { groups = [] }, reading) {
+  choose(declared: DeclaredRelease, { groups = [], autoSentinel }, reading) {
     const { context } = reading;
     const settings = resolveProtocol(declared, ["protocol"], context);
     return {
@@ -33,7 +34,8 @@ export const cockroachRules: ScenarioRules = {
       complete(scenario) {
         const groupReleases = resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context);
         const source = { written: context.written, groups: groups.map(({ name }) => name) };
-        return completePolicy(withLibraryDefaults({ ...scenario, groupReleases }, source), declared, reading);
+        const whole = withLibraryDefaults({ ...scenario, groupReleases }, source);
+        return completePolicy(autoSentinel ? withAutoSentinel(whole) : whole, declared, reading);
       },
     };
   },

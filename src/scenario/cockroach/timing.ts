@@ -5,6 +5,7 @@ import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 import { applicationOf } from "../workload/settings.ts";
 import { policiesOf } from "./policy.ts";
+import { autoSentinelTimers } from "./sentinel.ts";
 import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
 
 /** A user's policy does not declare how long it holds infos back. */
@@ -36,6 +37,9 @@ export function cockroachTiming(scenario: Scenario): Timing {
         updates: { count: nodes / all.length, size: 10 },
       })),
       ...backgrounds.flatMap((background) => backgroundTraffic(background, nodes)),
+      ...autoSentinelTimers(scenario)
+        .slice(0, 1)
+        .map(({ sentinelTtl }) => ({ name: "the sentinel", period: sentinelTtl / 2, updates: { count: 1, size: 16 } })),
       { name: "the application's `failureTimeout`", period: failureTimeout },
     ],
   };

@@ -110,7 +110,8 @@ function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: Scenar
  * with several protocols: `use`, node ids, callbacks, and the releases of groups.
  */
 export function withHosted(scenario: Scenario, { settings, hasMembership }: HostedChoice): Scenario {
-  const { cluster, workload, host } = scenario;
+  const { workload, host } = scenario;
+  const { autoSentinel: _, ...cluster } = scenario.cluster;
   return {
     ...scenario,
     cluster: {

@@ -47,7 +47,9 @@ describe("the regional policy", () => {
   });
 
   test("stops dialling in a cluster without a sentinel", () => {
-    const { metrics } = simulate(regions("cluster.nodes=9", "workload=[]", "measure={ from: 8 s, to: 18 s }"));
+    const { metrics } = simulate(
+      regions("cluster.nodes=9", "workload=[]", "cluster.autoSentinel=false", "measure={ from: 8 s, to: 18 s }"),
+    );
     expect([metrics["membership.share"], metrics["connections.opened"]]).toEqual([1, 0]);
   });
 
@@ -133,10 +135,20 @@ describe("a scenario", () => {
       ["protocol.linkTimeout=200ms"],
       /"linkTimeout" \(200 ms\) is less than 1.5 times the longest round trip \(160 ms\)/,
     ],
-    [["workload=[]"], /"sentinel", so the regional policy cannot fall back on searching for it/],
-    [["workload=[]", "protocol.policy=custom"], /never stop dialling, unless the policy's `bootstraps` decides/],
     [
-      ["workload=[]", "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: shipped, nodes: 1 } }]"],
+      ["workload=[]", "cluster.autoSentinel=false"],
+      /"sentinel", so the regional policy cannot fall back on searching for it/,
+    ],
+    [
+      ["workload=[]", "cluster.autoSentinel=false", "protocol.policy=custom"],
+      /never stop dialling, unless the policy's `bootstraps` decides/,
+    ],
+    [
+      [
+        "workload=[]",
+        "cluster.autoSentinel=false",
+        "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: shipped, nodes: 1 } }]",
+      ],
       /so nodes with the shipped policy take themselves for cut off/,
     ],
   ])("with %j remarks what holds for its policies", (set, remark) => {

@@ -14,6 +14,7 @@ cluster:
   join: first # default
   start: { as: new, ids: round-trip, dialSelf: false, within: 100 ms, listen: at-start, order: any } # default
   descriptors: true # default
+  autoSentinel: true # default
 
 network:
   sites: { latency: 60 ms, within: 0.5 ms, names: [ frankfurt, dallas ] }

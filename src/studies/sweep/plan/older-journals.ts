@@ -60,9 +60,10 @@ export async function readOlderJournals(
  */
 function olderKeys(scenario: Scenario): (seed: number) => string {
   const { name, description, seeds, expect, tolerances, remarks, faultTargets, ...settings } = scenario;
+  const { autoSentinel: _, ...cluster } = scenario.cluster;
   const whole = createHash("sha256")
     .update(`${engineOfLaterBuild}\n`)
-    .update(writeJson({ ...settings, invariants: null }));
+    .update(writeJson({ ...settings, cluster, invariants: null }));
   return (seed) => whole.copy().update(`seed ${seed}\n`).digest("hex").slice(0, 32);
 }
 
