@@ -40,7 +40,7 @@ const others: readonly Command[] = [
   node,
   tap,
 ];
-const commands = [...others, completionOf(others)];
+export const commands = [...others, completionOf(others)];
 
 /** The whole program: `argv` without the interpreter and the script. Resolves to the exit code, and never rejects. */
 export async function main(argv: readonly string[], io: Io): Promise<number> {

@@ -3,6 +3,7 @@ import { exportFormatOf, exportFormats, selectable } from "../report/exports/exp
 import type { Arguments, Command } from "./command.ts";
 import type { RunRequest } from "./commands/run/run-scenarios.ts";
 import { readTime } from "./read-time.ts";
+import { setHint } from "./scenario-arguments.ts";
 
 export const exportOptions: Command["options"] = {
   export: {
@@ -28,7 +29,10 @@ export function readExports(given: Arguments): RunRequest["exports"] {
     throw new UserError(`--export: expected a file that ends with one of ${known}, found ${JSON.stringify(file)}`);
   }
   for (const option of ["window", "nodes", "keys"]) {
-    if (files.length === 0 && given.text(option) !== undefined) throw new UserError(`--${option} goes with --export`);
+    const value = given.text(option);
+    if (files.length > 0 || value === undefined) continue;
+    const hint = value.includes(",") ? null : setHint(option, value);
+    throw new UserError(`--${option} goes with --export${hint === null ? "" : `; ${hint}`}`);
   }
   const nodes = readNodes(given.text("nodes"));
   const keys = (given.text("keys") ?? "").split(",").filter((key) => key !== "");

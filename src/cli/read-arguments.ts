@@ -5,6 +5,7 @@ import type { Io } from "../runner/io.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { Arguments, type Command, nameOf } from "./command.ts";
 import { overview } from "./overview.ts";
+import { setHint, setOption } from "./scenario-arguments.ts";
 
 export type Reading =
   | {
@@ -22,19 +23,19 @@ export type Reading =
  */
 export function readArguments(argv: readonly string[], commands: readonly Command[]): Reading {
   if (argv.length === 0) return { kind: "text", text: overview(commands), asked: false };
-  // yargs lays out the help page of a command whenever that runs, too. With all options and examples on it that takes a
+  // yargs lays out the help page of a command whenever that runs, too. With all options on it that takes a
   // tenth of a short run.
   const isHelpShown = argv.some((word) => /^-(?:-h|[^-]*h)/.test(word));
   const parser = createParser();
   let chosen: Command | undefined;
   for (const command of commands) {
-    const { usage, summary, positional, options, examples } = command;
+    const { usage, summary, positional, options } = command;
     parser.command(
       usage,
       summary,
       (help) => {
         if (positional !== null) help.positional(positional.name, { describe: positional.describe, type: "string" });
-        return isHelpShown ? help.options({ ...options }).example(lines(examples)) : help.options(hidden(options));
+        return isHelpShown ? help.options({ ...options }) : help.options(hidden(options));
       },
       () => {
         chosen = command;
@@ -50,8 +51,10 @@ export function readArguments(argv: readonly string[], commands: readonly Comman
     throw new UserError(misreadCommand({ _: [word] }, commands));
   }
   if (text !== "") {
+    const command = text === packageVersion() ? undefined : commands.find((one) => nameOf(one) === word);
+    const examples = command === undefined ? "" : formatExamples(command);
     const isOverview = word === undefined && text !== packageVersion();
-    return { kind: "text", text: isOverview ? overview(commands) : `${text}\n`, asked: true };
+    return { kind: "text", text: isOverview ? overview(commands) : `${text}\n${examples}`, asked: true };
   }
   if (chosen === undefined) throw new UserError(misreadCommand(values, commands));
   const given = checked(chosen, values, argv);
@@ -63,9 +66,9 @@ function hidden(options: Command["options"]): Record<string, Options> {
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, { ...option, hidden: true }]));
 }
 
-/** Converts a command's examples to yargs' format. */
-function lines(examples: Command["examples"]): [string, string][] {
-  return examples.map(([example, effect]) => [`$0 ${example}`, effect]);
+/** yargs would wrap them in two columns, from which no command can be copied. */
+function formatExamples({ examples }: Command): string {
+  return `\nExamples:\n${examples.map(([example, effect]) => `  # ${effect}\n  npx gossipsim ${example}\n`).join("")}`;
 }
 
 function createParser() {
@@ -133,7 +136,7 @@ function checked(command: Command, values: Values, argv: readonly string[]): Arg
   for (const [key, value] of given) {
     if (value === "" && command.valueOptional?.includes(key)) continue;
     if (known.includes(key)) checkValue(key, value, options[key]?.type, argv);
-    else throw new UserError(unknownOption(key, name, known));
+    else throw new UserError(unknownOption(key, value, command, known));
   }
   const several = positional !== null && command.usage.includes("..");
   const all = [...words, ...extra];
@@ -154,10 +157,12 @@ function checkValue(key: string, value: unknown, type: string | undefined, argv:
   }
 }
 
-function unknownOption(key: string, command: string, known: readonly string[]): string {
+function unknownOption(key: string, value: unknown, chosen: Command, known: readonly string[]): string {
+  const command = nameOf(chosen);
+  const asField = chosen.options.set === setOption || "set-both" in chosen.options ? setHint(key, value) : null;
   const near = key.length > 1 ? nearestName(key, known) : undefined;
   const hint = near === undefined ? `"gossipsim ${command} --help" lists them` : `did you mean ${dashed(near)}?`;
-  return `${command}: unknown option ${dashed(key)}; ${hint}`;
+  return `${command}: unknown option ${dashed(key)}; ${asField ?? hint}`;
 }
 
 function dashed(key: string): string {

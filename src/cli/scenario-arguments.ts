@@ -1,7 +1,7 @@
 import type { Options } from "yargs";
-import { UserError } from "../kernel/user-error.ts";
 import { wrap } from "../report/text-layout.ts";
 import type { Io } from "../runner/io.ts";
+import { shellCommand } from "../runner/shell-command.ts";
 import { defaultScenarioFile, defaultsNotice } from "../scenario/default-scenario.ts";
 import type { Arguments } from "./command.ts";
 
@@ -17,22 +17,34 @@ export const yesOption: Options = {
   describe: "Start even a run that needs several times this machine's memory",
 };
 
-export function requireFiles(given: Arguments, command: string): readonly string[] {
-  const files = filesOrDefault(given);
-  if (files.length > 0) return files;
-  throw new UserError(`${command}: expected at least one scenario file; "gossipsim list" shows the built-in ones`);
-}
-
 /** The files that were named; the default scenario if there are only values to set or to vary. */
 export function filesOrDefault(given: Arguments): readonly string[] {
   const files = given.list("files");
-  const hasValues = given.list("set").length + given.list("vary").length > 0;
-  return files.length === 0 && (hasValues || given.flag("print")) ? [defaultScenarioFile] : files;
+  const hasValues = ["set", "set-both", "vary"].some((option) => given.list(option).length > 0);
+  return files.length === 0 && (hasValues || given.flag("print") || given.flag("real")) ? [defaultScenarioFile] : files;
 }
 
-export function announceDefaults(
-  { files, quiet }: { readonly files: readonly string[]; readonly quiet: boolean },
-  io: Io,
-): void {
-  if (files.includes(defaultScenarioFile) && !quiet) io.err(`${wrap(defaultsNotice, io.textWidth()).join("\n")}\n`);
+/** The fields that people try as options of their own. */
+const fieldsByOption = new Map([
+  ["nodes", "cluster.nodes"],
+  ["overlay", "cluster.overlay"],
+  ["topology", "cluster.overlay"],
+  ["preset", "protocol.preset"],
+  ["protocol", "protocol.preset"],
+  ["policy", "protocol.policy"],
+  ["latency", "network.sites.latency"],
+  ["loss", "network.loss"],
+  ["duration", "duration"],
+]);
+
+/** Points from `--nodes 50` to `--set cluster.nodes=50`. Null if the option resembles no field. */
+export function setHint(option: string, value: unknown): string | null {
+  const field = option.includes(".") ? option : fieldsByOption.get(option);
+  if (field === undefined) return null;
+  return `to change the scenario, use ${shellCommand(["--set", `${field}=${typeof value === "string" ? value : "VALUE"}`])}`;
+}
+
+export function announceDefaults(files: readonly string[], given: Arguments, io: Io): void {
+  if (files.includes(defaultScenarioFile) && !given.flag("quiet"))
+    io.err(`${wrap(defaultsNotice, io.textWidth()).join("\n")}\n`);
 }

@@ -15,7 +15,7 @@ describe("help", () => {
   test.each(["run", "validate", "list", "init", "schema"])("%s shows an example", async (command) => {
     const { code, out, err } = await gossipsim("/", [command, "--help"]);
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(new RegExp(`Examples:\n +gossipsim ${command}`));
+    expect(out).toMatch(new RegExp(`Examples:\n[^]*  npx gossipsim ${command}`));
   });
 
   test("fails for an unknown command", async () => {

@@ -61,7 +61,6 @@ describe("explore", () => {
     ],
     [["three.yaml", "--runs", "0"], '--runs: expected a number of runs (1 to 1000000), found "0"'],
     [["three.yaml", "--out", "three.yaml"], "cannot write to three.yaml/three-explore"],
-    [["--metric", "membership.time"], "--metric and --set go with a scenario file"],
   ])("%j is a mistake", async (given, message) => {
     const folder = folderWith({ "three.yaml": scenario });
     const { code, out, err } = await gossipsim(folder, ["explore", ...given]);

@@ -12,7 +12,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ],
   ["--json run tiny.yaml", "--json goes after the command: gossipsim run … --json"],
   ["--frob", 'unknown option --frob; "gossipsim --help" lists them'],
-  ["run", 'run: expected at least one scenario file; "gossipsim list" shows the built-in ones'],
+  ["validate", 'validate: expected at least one scenario file; "gossipsim list" shows the built-in ones'],
   ["validate", 'validate: expected at least one scenario file; "gossipsim list" shows the built-in ones'],
   ["run tiny.yaml --sed 1", "run: unknown option --sed; did you mean --seed?"],
   ["run tiny.yaml --frobnicate", 'run: unknown option --frobnicate; "gossipsim run --help" lists them'],

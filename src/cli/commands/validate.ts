@@ -9,7 +9,7 @@ import { isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import type { Command } from "../command.ts";
-import { requireFiles, setOption } from "../scenario-arguments.ts";
+import { filesOrDefault, setOption } from "../scenario-arguments.ts";
 
 /** `validate`: checks scenarios without running them. */
 export const validate: Command = {
@@ -27,11 +27,13 @@ export const validate: Command = {
   },
   examples: [
     ["validate quickstart", "check it, and show its size"],
-    ["validate my.yaml --set cluster.nodes=1000", "the same with one value replaced"],
-    ["validate my.yaml --print > all.yaml", "the scenario with every default filled in"],
+    ["validate quickstart --set cluster.nodes=100", "the same with one value replaced"],
+    ["validate quickstart --print > all.yaml", "the scenario with every default filled in"],
   ],
   prepare: (given) => {
-    const files = requireFiles(given, "validate");
+    const files = filesOrDefault(given);
+    if (files.length === 0)
+      throw new UserError('validate: expected at least one scenario file; "gossipsim list" shows the built-in ones');
     const overrides = given.list("set");
     if (given.flag("print")) return printed(files, overrides);
     return async (io) => {
@@ -91,7 +93,7 @@ async function check(
   const { countOf, formatMetric } = await import("../../report/format.ts");
   const { formatReplay } = await import("../../report/run/format-replay.ts");
   const { formatCost } = await import("../../runner/run-cost.ts");
-  const { settingRemarks } = await import("../../report/run/remarks.ts");
+  const { remarksBeforeRun } = await import("../remarks.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
   const { loadPolicy, loadProtocol } = await import("../../runner/code/user-code.ts");
@@ -127,7 +129,7 @@ async function check(
     size: size.join(", "),
     remarks: [
       ...readings.map((reading) => `read ${reading}`),
-      ...new Set([...network.remarks, ...scenario.remarks, ...settingRemarks(scenario)]),
+      ...new Set([...network.remarks, ...remarksBeforeRun(scenario)]),
       ...replays,
       ...points,
       cost,

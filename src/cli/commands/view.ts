@@ -8,9 +8,12 @@ export const view: Command = {
   positional: { name: "report", describe: "The folder of a report, or its report.json" },
   options: {
     open: { type: "boolean", describe: "Open it in the browser" },
-    quiet: { type: "boolean", describe: "Print nothing but errors" },
+    quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors" },
   },
-  examples: [["view reports/quickstart --open", "write its page again and open it"]],
+  examples: [
+    ["run quickstart", "write a report"],
+    ["view reports/quickstart --open", "write its page again and open it"],
+  ],
   prepare: (given) => {
     const report = given.text("report");
     if (report === undefined) throw new UserError("view: expected the folder of a report");

@@ -74,11 +74,12 @@ export function comparisonText(
   folder: string | null,
   width: number,
   verbose = false,
+  shownRemarks: readonly string[] = [],
 ): string {
   const { table } = compared;
   const pair = onlyPair(compared);
   const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
-  const answer = [...verdictLines(compared), ...warningLines(compared)];
+  const answer = [...verdictLines(compared), ...warningLines(compared)].filter((line) => !shownRemarks.includes(line));
   const blocks = [
     [
       visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`),

@@ -8,14 +8,19 @@ import { type Row, runHeading, warningRows } from "./rows.ts";
  * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read
  * on. If something never happened, its cause comes last. Wrapped at `width` below the heading; ends with a newline.
  */
-export function briefSummary(report: Report, width: number, where: readonly Row[]): string {
+export function briefSummary(
+  report: Report,
+  width: number,
+  where: readonly Row[],
+  shownRemarks?: readonly string[],
+): string {
   const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>
     hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
   );
   const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
     runHeading(report),
-    ...aligned([...warningRows(report), ...answersOf(report)], width),
+    ...aligned([...warningRows(report, shownRemarks), ...answersOf(report)], width),
     ...verdicts,
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
     ...aligned(causes, width),

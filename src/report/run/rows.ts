@@ -39,12 +39,14 @@ export function lengthOfRuns({ runs }: Report): string {
 }
 
 /** What a reader must know before trusting the numbers. */
-export function warningRows(report: Report): Row[] {
+export function warningRows(report: Report, shownRemarks: readonly string[] = []): Row[] {
   const late = formatLateRuns(report);
   return [
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
-    ...[...report.scenario.remarks, ...runRemarks(report)].map((remark): Row => ["remark", remark]),
+    ...[...report.scenario.remarks, ...runRemarks(report)]
+      .filter((remark) => !shownRemarks.includes(remark))
+      .map((remark): Row => ["remark", remark]),
   ];
 }
 

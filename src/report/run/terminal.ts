@@ -36,11 +36,11 @@ import { rateWarnings } from "./unfinished.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
-export function terminalSummary(report: Report, width: number): string {
+export function terminalSummary(report: Report, width: number, shownRemarks?: readonly string[]): string {
   const { runs, verdicts } = report;
   const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
   const meaning = hanging("  ", meaningOf(report).join(" "), width);
-  const rows = aligned([...warningRows(report), ...expectationRows(verdicts)], width);
+  const rows = aligned([...warningRows(report, shownRemarks), ...expectationRows(verdicts)], width);
   return `${[runHeading(report), ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 

@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { notNull } from "../../../kernel/assert.ts";
 import { type CheckedScenario, isTooNoisy, outcomeOf, type Recording } from "../../../report/check/checked.ts";
 import { checkedText } from "../../../report/check/text.ts";
@@ -5,6 +6,8 @@ import { exitCode } from "../../../runner/exit-code.ts";
 import { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
+import { Remarks } from "../../remarks.ts";
+import { openFile } from "../open-file.ts";
 import { type CheckRequest, type PlannedCheck, planChecks, recordCommand } from "./plan.ts";
 import { Reporters } from "./reporters.ts";
 import { runChecks } from "./run-checks.ts";
@@ -20,6 +23,7 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   if (update) notNull(folder).prepare();
   if (folder !== null && request.files === null && !quiet) warnOfOrphans(folder, planned, io);
   const reporters = new Reporters(request, io);
+  new Remarks(planned.map(({ loaded }) => loaded.scenario)).show(request, io);
   const { code, results } = await runChecks(planned, { request, folder, simulator, io });
   const done = results.map(({ checked }) => checked);
   const obstacle = update ? obstacleTo(done) : null;
@@ -34,6 +38,8 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   if (page !== null && !quiet && done.some((one) => outcomeOf(one) !== "ok")) io.err(`report: ${page}\n`);
   if (obstacle !== null) io.err(`gossipsim: baselines not updated: ${obstacle}\n`);
   await reporters.report(done, recording);
+  const written = page ?? request.reporters.find(({ name }) => name === "html")?.file;
+  if (request.open && written) await openFile(resolve(io.cwd, written), io);
   const isFine = update ? obstacle === null : done.every((one) => ["ok", "undecided"].includes(outcomeOf(one)));
   if (code !== exitCode.ok) return code;
   return isFine ? exitCode.ok : exitCode.violated;

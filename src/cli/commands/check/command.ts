@@ -2,6 +2,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
+import { pageOptions, readPageChoice } from "../../page-options.ts";
 import { setOption, yesOption } from "../../scenario-arguments.ts";
 import type { CheckRequest } from "./plan.ts";
 import { parseReporters } from "./reporter-choice.ts";
@@ -24,6 +25,7 @@ export const check: Command = {
       describe:
         "Print the result as text, junit, github, markdown, json or html; NAME=FILE writes it to a file; may be repeated",
     },
+    ...pageOptions,
     "no-html": { type: "boolean", describe: "Do not write the page with the results (reports/report.html)" },
     set: setOption,
     jobs: {
@@ -36,10 +38,11 @@ export const check: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print no table and no progress, only errors" },
   },
   examples: [
-    ["check", "run every scenario under scenarios/ and compare it with its baseline"],
-    ["check my.yaml --update", "record what my.yaml does now"],
+    ["init scenarios/gate.yaml --template bandwidth-gate", "write the scenario that the next examples use"],
+    ["check --update", "record what every scenario under scenarios/ does now, as its baseline"],
+    ["check", "run them again, and fail if one differs from its baseline"],
     ["check --reporter junit=report.xml", "the same, with a report for GitLab or Jenkins"],
-    ["check my.yaml --set protocol.highWaterStamps=delta", "what would this setting change?"],
+    ["check --set protocol.batchDelay=0ms --open", "what would this setting change?"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
@@ -64,13 +67,15 @@ function readRequest(given: Arguments): CheckRequest {
   if (without && (update || baselines !== undefined)) {
     throw new UserError(`check: expected either --no-baselines or ${update ? "--update" : "--baselines"}, found both`);
   }
+  const reporters = parseReporters(given.list("reporter"));
+  const isPrinted = reporters.some(({ name, file }) => name === "html" && file === null);
   return {
     files: files.length === 0 ? null : files,
     overrides,
     baselines: without ? null : (baselines ?? "reports/baselines"),
     update,
-    reporters: parseReporters(given.list("reporter")),
-    html: !given.flag("no-html"),
+    reporters,
+    ...readPageChoice(given, "check", isPrinted && "name a file, as in --reporter html=check.html"),
     quiet: given.flag("quiet"),
     yes: given.flag("yes"),
     verbose: given.flag("verbose"),

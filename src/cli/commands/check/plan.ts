@@ -18,10 +18,11 @@ import { shellCommand } from "../../../runner/shell-command.ts";
 import { protocolModuleOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { applicationOf } from "../../../scenario/workload/settings.ts";
+import type { PageChoice } from "../../page-options.ts";
 import type { Reporter } from "./reporter-choice.ts";
 
 /** The options of `check`. */
-export interface CheckRequest {
+export interface CheckRequest extends PageChoice {
   /** Files and folders; null: everything under scenarios/. */
   readonly files: readonly string[] | null;
   readonly overrides: readonly string[];
@@ -31,8 +32,6 @@ export interface CheckRequest {
   readonly update: boolean;
   /** In addition to the table, or instead of it. */
   readonly reporters: readonly Reporter[];
-  /** Whether to write the results as a page, where no reporter does. */
-  readonly html: boolean;
   readonly quiet: boolean;
   /** Start even runs that need several times the machine's memory. */
   readonly yes: boolean;

@@ -3,6 +3,7 @@ import { withSimulator } from "../../../runner/with-simulator.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
+import { pageOptions, readPageChoice } from "../../page-options.ts";
 import { announceDefaults, filesOrDefault, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { CompareRequest } from "./compare-files.ts";
@@ -32,23 +33,26 @@ export const compare: Command = {
     json: { type: "boolean", describe: "Print comparison.json instead of the table; files only with --out" },
     real: { type: "boolean", describe: "Run the second, or the only scenario, in real time over gRPC on this machine" },
     ...chartOptions,
-    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    ...pageOptions,
     yes: yesOption,
     verbose: { type: "boolean", describe: "Also print the metrics and the first event in which two sides differ" },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
-    ["compare old.yaml new.yaml", "run both, print what differs, write reports/old-vs-new/"],
-    ["compare my.yaml --set protocol.batchDelay=10ms --seeds 20", "what does this setting change?"],
-    ["compare my.yaml --vary cluster.overlay=ring,star,tree,random", "four topologies in one chart"],
-    ["compare my.yaml --real --seeds 5", "how far is the simulation from real processes?"],
-    ["compare a/reports/my b/reports/my", "two existing reports"],
+    ["compare quickstart --vary cluster.overlay=ring,star,tree,random --open", "four topologies in one chart"],
+    ["compare --vary protocol.preset=cockroach-25.4,memberlist-lan", "two protocols, without a file"],
+    ["compare quickstart --set protocol.batchDelay=50ms --seeds 20", "what does this setting change?"],
+    ["compare quickstart partition", "two scenarios; files and the folders of reports work too"],
+    [
+      "compare --real --set-both cluster.nodes=5 --set-both duration=3s",
+      "how far is the simulation from real processes?",
+    ],
   ],
   prepare: (given) => {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: request.jobs ?? io.cores }, async (simulator) => {
-        announceDefaults(request, io);
+        announceDefaults(request.files, given, io);
         const { compareFiles } = await import("./compare-files.ts");
         return compareFiles(request, simulator, io);
       });
@@ -61,6 +65,7 @@ function readRequest(given: Arguments): CompareRequest {
   const files = filesOrDefault(given);
   const overrides = given.list("set");
   const json = given.flag("json");
+  const out = given.text("out") ?? (json ? null : "reports");
   const jobs = given.text("jobs");
   const isReal = given.flag("real");
   if (isReal && jobs !== undefined) throw new UserError("compare: --jobs does not go with --real");
@@ -80,10 +85,10 @@ function readRequest(given: Arguments): CompareRequest {
     overrides: vary === null ? overrides : [],
     both: [...given.list("set-both"), ...(vary === null ? [] : overrides)],
     seeds: readSeeds(given.text("seed"), given.text("seeds")),
-    out: given.text("out") ?? (json ? null : "reports"),
+    out,
     json,
     charts: readCharts(given),
-    html: !given.flag("no-html"),
+    ...readPageChoice(given, "compare", out === null && "with --json, add --out"),
     quiet: given.flag("quiet"),
     verbose: given.flag("verbose"),
     yes: given.flag("yes"),

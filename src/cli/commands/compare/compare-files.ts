@@ -14,6 +14,7 @@ import { checkReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import { runBatch } from "../../../runner/run-batch.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
+import { Remarks } from "../../remarks.ts";
 import { locateDivergence } from "../locate-divergence.ts";
 import { readRecording } from "../read-recording.ts";
 import { type ComparedSide, readSides } from "./compared-side.ts";
@@ -38,6 +39,9 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   const sides = readSides(request, io);
   const folder = out === null ? null : comparisonFolder(sides, out, request);
   if (folder !== null) checkReportFolder(resolve(io.cwd, folder), folder);
+  const remarks = new Remarks();
+  for (const side of sides) remarks.add(side.name, (side.kind === "report" ? side.report : side.loaded).scenario);
+  const shown = remarks.show(request, io);
 
   const { code, reports, recordings } = await reportsOf(sides, request, simulator, io);
   if (!reports.every((report) => report !== null)) return code;
@@ -53,7 +57,7 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   await presentStored(stored, async () => {
     if (folder !== null) await writeComparison(compared, { folder, recordings, sides }, request, io);
     if (json) io.out(comparisonJson(compared));
-    else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth(), request.verbose)));
+    else if (!quiet) io.out(visibleText(comparisonText(compared, folder, io.textWidth(), request.verbose, shown)));
   });
   return code;
 }

@@ -15,13 +15,13 @@ import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
+import type { PageChoice } from "../../page-options.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { openFile } from "../open-file.ts";
 import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared-side.ts";
 
-export interface ComparisonOutput extends SidesRequest {
+export interface ComparisonOutput extends SidesRequest, PageChoice {
   readonly charts: ChartFormat;
-  /** Whether to write the interactive report. */
-  readonly html: boolean;
 }
 
 /** Comparisons of one scenario with different values get different folders. */
@@ -93,6 +93,7 @@ export async function writeComparison(
     );
   }
   await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
+  if (request.open) await openFile(resolve(io.cwd, folder, "report.html"), io);
 }
 
 function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest, io: Io): string {

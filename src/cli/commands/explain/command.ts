@@ -1,11 +1,12 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { distributions, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { explainable, isAboutConnections, isExplainable } from "../../../scenario/metrics/explainable.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readTime } from "../../read-time.ts";
-import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { ExplainRequest } from "./explain-file.ts";
 
@@ -13,7 +14,7 @@ import type { ExplainRequest } from "./explain-file.ts";
 export const explain: Command = {
   usage: "explain [file]",
   summary: "Explain why an info reached a node when it did, or why two nodes are connected",
-  positional: { name: "file", describe: "A scenario file" },
+  positional: { name: "file", describe: "A scenario file (default: a cluster of 20 nodes, which --set changes)" },
   options: {
     key: { type: "string", describe: "The key of an info, such as node:7: how it reached every node" },
     node: { type: "string", describe: "With --key: how it reached this node, and why at that time" },
@@ -28,19 +29,20 @@ export const explain: Command = {
     picture: { type: "string", describe: "Draw a space-time diagram into this file (.png or .svg)" },
     json: { type: "boolean", describe: "Print everything as JSON, with times in nanoseconds" },
     yes: yesOption,
-    quiet: { type: "boolean", alias: "q", describe: "Show no progress" },
+    quiet: { type: "boolean", alias: "q", describe: "Show no progress and no remarks" },
   },
   examples: [
-    ["explain my.yaml --key node:7", "how the descriptor of node 7 spread"],
-    ["explain my.yaml --key node:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
-    ["explain my.yaml --metric membership.time", "which node was the last to learn of which other one"],
-    ["explain my.yaml --metric dissemination.t99.max", "which info took longest to reach 99 % of the nodes"],
-    ["explain my.yaml --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
+    ["explain quickstart --key node:7", "how the descriptor of node 7 spread"],
+    ["explain quickstart --key node:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
+    ["explain quickstart --metric membership.time", "which node was the last to learn of which other one"],
+    ["explain quickstart --metric dissemination.t99.max", "which info took longest to reach 99 % of the nodes"],
+    ["explain quickstart --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: 1, max: 1 }, async (simulator) => {
+        announceDefaults([request.file], given, io);
         const { explainFile } = await import("./explain-file.ts");
         return explainFile(request, simulator, io);
       });
@@ -48,8 +50,7 @@ export const explain: Command = {
 };
 
 function readRequest(given: Arguments): ExplainRequest {
-  const file = given.text("file");
-  if (file === undefined) throw new UserError("explain: expected a scenario file");
+  const file = given.text("file") ?? defaultScenarioFile;
   const seeds = readSeeds(given.text("seed"), undefined);
   const picture = given.text("picture") ?? null;
   const question = readQuestion(given);

@@ -23,6 +23,7 @@ import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { Remarks } from "../../remarks.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
 
@@ -66,6 +67,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   }
   if (picture !== null) checkReportFile(resolve(io.cwd, picture), picture);
   if (!request.yes) refuseIfTooLarge([scenario]);
+  new Remarks([scenario]).show(request, io);
 
   const ask = async <Asked extends Question>(asked: Asked): Promise<Answer<Asked>> => {
     const progress = createProgress(io, { runs: [scenario], jobs: 1, quiet: request.quiet });

@@ -1,10 +1,11 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
 import { readJobs } from "../../jobs.ts";
-import { setOption } from "../../scenario-arguments.ts";
+import { announceDefaults, setOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { ExploreRequest } from "./request.ts";
 
@@ -12,7 +13,10 @@ import type { ExploreRequest } from "./request.ts";
 export const explore: Command = {
   usage: "explore [file]",
   summary: "Search for the worst case of a scenario, and reduce it to a minimal scenario",
-  positional: { name: "file", describe: "A scenario file; without one, small random clusters are tried" },
+  positional: {
+    name: "file",
+    describe: "A scenario file; without one, small random clusters, or with --set or --metric one of 20 nodes",
+  },
   options: {
     metric: {
       type: "string",
@@ -34,17 +38,14 @@ export const explore: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
-    ["explore my.yaml", "can any expectation be violated? rerun the same command to resume"],
-    ["explore my.yaml --metric membership.time", "how late can membership be complete?"],
-    ["explore my.yaml --runs 1000 --minutes 10", "look longer, but no more than ten minutes"],
+    ["explore quickstart", "can any expectation be violated? rerun the same command to resume"],
+    ["explore quickstart --metric membership.time", "how late can membership be complete?"],
+    ["explore quickstart --runs 1000 --minutes 10", "look longer, but no more than ten minutes"],
     ["explore --runs 5000", "after a change of the protocol: do its invariants hold in random clusters?"],
   ],
   prepare: (given) => {
-    const file = given.text("file");
     const read = readRequest(given);
-    if (file === undefined && read.overrides.length > 0) {
-      throw new UserError("explore: --metric and --set go with a scenario file, found none");
-    }
+    const file = given.text("file") ?? (read.overrides.length > 0 ? defaultScenarioFile : undefined);
     return async (io) => {
       const request = { ...read, jobs: read.jobs ?? io.cores };
       return withSimulator(io, { min: 1, max: request.jobs }, async (simulator) => {
@@ -52,6 +53,7 @@ export const explore: Command = {
           const { exploreWorlds } = await import("./explore-worlds.ts");
           return exploreWorlds(request, simulator, io);
         }
+        announceDefaults([file], given, io);
         const { exploreFile } = await import("./explore-file.ts");
         return exploreFile(file, request, simulator, io);
       });

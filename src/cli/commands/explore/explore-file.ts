@@ -13,6 +13,7 @@ import { caveatsOf, type ExploredRun, isAsWritten, worstOf } from "../../../stud
 import { badnessOf, type Goal, goalOf } from "../../../studies/explore/goal.ts";
 import { Search, type Variation } from "../../../studies/explore/search.ts";
 import { readSpace, type Space } from "../../../studies/explore/space.ts";
+import { Remarks } from "../../remarks.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
 import type { Trials } from "./run-trials.ts";
 import { shrinkWorst } from "./shrink-worst.ts";
@@ -32,6 +33,7 @@ export async function exploreFile(
   const { source, space } = readFile(file, request.overrides, io);
   const goal = goalOf(space);
   const folder = folderFor(request, space.scenario.name);
+  new Remarks([space.scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(space.scenario, io);
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
     const { runs, crashed } = await search(space, goal, trials, request, io);

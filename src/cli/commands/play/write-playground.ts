@@ -10,16 +10,19 @@ import { readSource } from "../../../runner/files/load-scenario.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
 import type { Io } from "../../../runner/io.ts";
-import { defaultScenario } from "../../../scenario/default-scenario.ts";
+import { defaultScenario, defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { resolvePath } from "../../../scenario/file-path.ts";
+import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { shippedProtocols } from "../../../scenario/protocol/registry.ts";
 import { writeScenario } from "../../../scenario/write.ts";
+import { Remarks } from "../../remarks.ts";
 import { openFile } from "../open-file.ts";
 import { editedFile, type PlaygroundData, type PlayScenario } from "./messages.ts";
 import { readPlayable } from "./playable.ts";
 
 interface Options {
   readonly file: string | undefined;
+  readonly overrides: readonly string[];
   readonly out: string;
   readonly open: boolean;
 }
@@ -29,12 +32,13 @@ const firstScenario = defaultScenario
   .replace("nodes: 20", "nodes: 50\n  overlay: grid");
 
 /** Returns the exit code. */
-export async function writePlayground({ file, out, open }: Options, io: Io): Promise<number> {
+export async function writePlayground({ file, overrides, out, open }: Options, io: Io): Promise<number> {
   const shown = out.endsWith("/") || isFolder(resolve(io.cwd, out)) ? join(out, "playground.html") : out;
   if (!/\.html?$/i.test(shown))
     throw new UserError(`--out: expected a folder, or a name that ends with .html, found ${JSON.stringify(out)}`);
+  const source = readSource(file ?? defaultScenarioFile, overrides, io);
   const data: PlaygroundData = {
-    ...(file === undefined ? { text: firstScenario, files: [] } : withItsFiles(file, io)),
+    ...withItsFiles(file === undefined ? { ...source, text: firstScenario } : source, io),
     presets: Object.fromEntries(shippedProtocols.map(({ protocol, presets }) => [protocol.name, Object.keys(presets)])),
   };
   const built = (name: string) => readFileSync(`${packageFolder}dist/web/${name}`, "utf8");
@@ -54,14 +58,15 @@ export async function writePlayground({ file, out, open }: Options, io: Io): Pro
   return exitCode.ok;
 }
 
-/** A scenario that extends another becomes one text, so that the controls can edit all of it. */
-function withItsFiles(named: string, io: Io): PlayScenario {
-  const source = readSource(named, [], io);
-  const { tree } = readPlayable(source);
+/** A scenario with `extends` or `--set` becomes one text, so that the controls can edit all of it. */
+function withItsFiles(source: ScenarioSource, io: Io): PlayScenario {
+  const { tree, scenario } = readPlayable(source);
+  new Remarks([scenario]).show({ quiet: false }, io);
   const folder = dirname(resolve(io.cwd, source.file));
   const pathOf = (path: string, file: string) =>
     relative(folder, resolve(io.cwd, resolvePath(file, path))).replaceAll("\\", "/");
-  const text = /^extends\s*:/m.test(source.text) ? writeScenario(tree, { comment: [], pathOf }) : source.text;
+  const isLayered = Boolean(source.overrides?.length) || /^extends\s*:/m.test(source.text);
+  const text = isLayered ? writeScenario(tree, { comment: [], pathOf }) : source.text;
   const files = new Map<string, string>();
   const read = (path: string) => {
     const content = source.read(resolvePath(source.file, path));

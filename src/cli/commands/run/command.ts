@@ -4,11 +4,13 @@ import { UserError } from "../../../kernel/user-error.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { SimulationJob, Threads } from "../../../runner/simulator.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { readReportFormats, reportOptions } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { exportOptions, readExports } from "../../exports.ts";
 import { readJobs } from "../../jobs.ts";
-import { announceDefaults, requireFiles, setOption, yesOption } from "../../scenario-arguments.ts";
+import { pageOptions, readPageChoice } from "../../page-options.ts";
+import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { RunRequest } from "./run-scenarios.ts";
 
@@ -16,7 +18,10 @@ import type { RunRequest } from "./run-scenarios.ts";
 export const run: Command = {
   usage: "run [files..]",
   summary: "Run scenarios and write their reports",
-  positional: { name: "files", describe: "Scenario files (YAML), or folders of them" },
+  positional: {
+    name: "files",
+    describe: "Scenario files (YAML), or folders of them (default: a cluster of 20 nodes, which --set changes)",
+  },
   options: {
     seed: { type: "string", describe: "Run with this seed" },
     seeds: {
@@ -34,8 +39,7 @@ export const run: Command = {
     out: { type: "string", describe: 'Write each report to a folder in this one (default "reports")' },
     json: { type: "boolean", describe: "Print report.json instead of the summary; files only with --out" },
     ...reportOptions,
-    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
-    open: { type: "boolean", describe: "Open the interactive report in the browser" },
+    ...pageOptions,
     ...exportOptions,
     wire: {
       type: "string",
@@ -54,12 +58,15 @@ export const run: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
-    ["run quickstart", "simulate, print a summary, write reports/quickstart/"],
-    ["run --set cluster.nodes=50 --set cluster.overlay=ring", "without a file, on the defaults that it prints"],
-    ["run my.yaml --seeds 20", "twenty runs on all cores, with means and confidence intervals"],
-    ["run my.yaml --set protocol.highWaterStamps=delta --out tmp", "one value replaced, report in tmp/"],
-    ["run my.yaml --real --seeds 5", "the same cluster as gRPC servers on this machine, five times"],
-    ["run my.yaml --json > report.json", "all metrics, for other programs"],
+    ["run quickstart --open", "simulate a built-in scenario (or your file), and open its report"],
+    [
+      "run --set protocol.preset=cockroach-25.4 --set cluster.nodes=50 --set cluster.overlay=ring",
+      "without a file, on the defaults that it prints",
+    ],
+    ["run quickstart --seeds 20", "twenty runs on all cores, with means and confidence intervals"],
+    ["run quickstart --set cluster.nodes=5 --out tmp", "one value replaced, report in tmp/"],
+    ["run --real --set cluster.nodes=5 --set duration=3s", "five nodes as gRPC servers on this machine"],
+    ["run quickstart --json > report.json", "all metrics, for other programs"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
@@ -67,7 +74,7 @@ export const run: Command = {
     if (watch && given.list("files").every((file) => file.startsWith("/dev/")))
       throw new UserError("run: --watch needs a scenario file to watch");
     return async (io) => {
-      announceDefaults(request, io);
+      announceDefaults(request.files, given, io);
       return watch ? (await import("./watch.ts")).watchScenarios(request, runOnce, io) : runOnce(request, io);
     };
   },
@@ -83,21 +90,17 @@ function runOnce(request: RunRequest, io: Io): Promise<number> {
 function readRequest(given: Arguments): RunRequest {
   const json = given.flag("json");
   const out = given.text("out") ?? (json ? null : "reports");
-  const html = !given.flag("no-html");
-  const open = given.flag("open");
-  if (open && !html) throw new UserError("run: --open shows the page that --no-html leaves out");
-  if (open && out === null) throw new UserError("run: --open needs a report to show; with --json, add --out");
+  const files = given.list("files");
   const isReal = given.flag("real");
   if (isReal) checkReal(given);
   return {
-    files: requireFiles(given, "run"),
+    files: files.length === 0 ? [defaultScenarioFile] : files,
     overrides: given.list("set"),
     seeds: readSeeds(given.text("seed"), given.text("seeds")),
     out,
     json,
     ...readReportFormats(given),
-    html,
-    open,
+    ...readPageChoice(given, "run", out === null && "with --json, add --out"),
     quiet: given.flag("quiet"),
     verbose: given.flag("verbose"),
     yes: given.flag("yes"),

@@ -40,6 +40,8 @@ export interface ReportOptions extends DrawingOptions {
   readonly width: number;
   /** Whether the summary has everything, and not only the answer. */
   readonly verbose: boolean;
+  /** Printed before the run, and not again. */
+  readonly shownRemarks: readonly string[];
 }
 
 /** Builds and writes the report of a scenario. Returns its texts, and whether all expectations were met. */
@@ -79,10 +81,13 @@ export async function reportScenario(
   };
 }
 
-function summaryOf(report: Report, { folder, html, width, verbose }: ReportOptions): string {
-  if (verbose) return terminalSummary(report, width) + (folder === undefined ? "" : `  report            ${folder}\n`);
+function summaryOf(report: Report, { folder, html, width, verbose, shownRemarks }: ReportOptions): string {
+  if (verbose)
+    return (
+      terminalSummary(report, width, shownRemarks) + (folder === undefined ? "" : `  report            ${folder}\n`)
+    );
   const page = `${folder}/${html ? "report.html" : "summary.md"}`;
-  return briefSummary(report, width, folder === undefined ? [] : [["report", page]]);
+  return briefSummary(report, width, folder === undefined ? [] : [["report", page]], shownRemarks);
 }
 
 /** Puts it first among the summary's rows, since every result depends on it. */

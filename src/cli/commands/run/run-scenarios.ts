@@ -21,12 +21,14 @@ import { suggestion } from "../../../scenario/nearest-name.ts";
 import { publishedKeys } from "../../../scenario/protocol/choice.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { fitsAny } from "../../../scenario/workload/published-keys.ts";
+import type { PageChoice } from "../../page-options.ts";
+import { Remarks } from "../../remarks.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { type ChartFormat, prepareCharts } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
 
 /** The options of `run`. */
-export interface RunRequest {
+export interface RunRequest extends PageChoice {
   readonly files: readonly string[];
   readonly overrides: readonly string[];
   /** Null: those of the scenario. */
@@ -37,10 +39,6 @@ export interface RunRequest {
   readonly charts: ChartFormat;
   /** Whether to write tables as Parquet, too. */
   readonly parquet: boolean;
-  /** Whether to write the interactive report. */
-  readonly html: boolean;
-  /** Whether to open it when it is written. */
-  readonly open: boolean;
   readonly quiet: boolean;
   /** Whether to print all results, and the engine's statistics. */
   readonly verbose: boolean;
@@ -73,6 +71,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
   for (const { scenario } of scenarios) refuseCockroachOnly(scenario, cockroachOptions(request));
   const folders = reportFolders(scenarios, request, io);
   const exports = exportFiles(scenarios, request, io);
+  const shownRemarks = new Remarks(scenarios.map(({ scenario }) => scenario)).show(request, io);
   const reports: string[] = [];
   let summaries = 0;
   let violated = false;
@@ -109,6 +108,7 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
           command,
           width: io.textWidth(),
           verbose: request.verbose,
+          shownRemarks,
           interrupted: io.interrupted,
           warn,
         };

@@ -1,10 +1,12 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import type { Io } from "../../../runner/io.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import type { SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { readReportFormats, reportOptions } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { executorOptions, readExecutor } from "../../executor.ts";
-import { setOption } from "../../scenario-arguments.ts";
+import { pageOptions, readPageChoice } from "../../page-options.ts";
+import { announceDefaults, filesOrDefault, setOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { SweepOutput } from "./finish-sweep.ts";
 import { parseShard } from "./shard.ts";
@@ -30,7 +32,7 @@ export const sweep: Command = {
     out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
     json: { type: "boolean", describe: "Print sweep.json instead of the summary" },
     ...reportOptions,
-    "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
+    ...pageOptions,
     pages: {
       type: "string",
       describe: `Points of which to write the run as an interactive page, the best and the Pareto-optimal ones first (default ${defaultPages}); each runs once more`,
@@ -45,10 +47,12 @@ export const sweep: Command = {
   },
   valueOptional: ["queue"],
   examples: [
+    ["sweep --set protocol.preset=cockroach-25.4 --set 'sweep.cluster.nodes=[10, 20]' --open", "a grid without a file"],
+    ["init study.yaml --template study", "write the scenario that the next examples use"],
     ["sweep study.yaml --dry-run", "how many runs, and about how long"],
     ["sweep study.yaml", "run them, write reports/study-sweep/; the same command resumes an interrupted sweep"],
-    ["sweep study.yaml --set 'sweep.cluster.nodes=[10, 20]'", "another grid"],
-    ["sweep study.yaml --shard 3/16", "a part of the runs, on one of 16 machines"],
+    ["sweep study.yaml --shard 1/2 --out parts", "half of the runs, on one machine"],
+    ["sweep study.yaml --shard 2/2 --out parts", "the other half, on another"],
     ["sweep study.yaml --queue redis://queue.example:6379", "on all machines that run gossipsim worker"],
     ["sweep merge study.yaml parts/*.journal", "the report of all parts"],
   ],
@@ -56,8 +60,12 @@ export const sweep: Command = {
 };
 
 function prepareRun(given: Arguments): (io: Io) => Promise<number> {
-  const [file, extra] = given.list("files");
-  if (file === undefined) throw new UserError("sweep: expected a scenario file with a sweep, found none");
+  const [file, extra] = filesOrDefault(given);
+  const hasGrid = given.list("set").some((setting) => /^sweep[.=]/.test(setting));
+  if (file === undefined || (file === defaultScenarioFile && !hasGrid))
+    throw new UserError(
+      "sweep: expected a scenario file with a sweep, or a grid such as --set 'sweep.cluster.nodes=[10, 20]'",
+    );
   if (extra !== undefined) throw new UserError(`sweep: expected one scenario file, found ${file} and ${extra}`);
   const shard = given.text("shard");
   const queue = given.text("queue");
@@ -75,13 +83,16 @@ function prepareRun(given: Arguments): (io: Io) => Promise<number> {
     const { loadSweep } = await import("../../../studies/sweep/plan/plan.ts");
     const { runSweep } = await import("./run-sweep.ts");
     const sweep = loadSweep(file, source, io);
+    announceDefaults([file], given, io);
     const executor = await executorIn(io);
     return runSweep(sweep, { ...options, executor, output: outputOf(sweep, given) }, io);
   };
 }
 
 function prepareMerge(given: Arguments): (io: Io) => Promise<number> {
-  const [, file, ...journals] = given.list("files");
+  const named = given.list("files").slice(1);
+  const lacksFile = named[0]?.endsWith(".journal") && given.list("set").length > 0;
+  const [file, ...journals] = lacksFile ? [defaultScenarioFile, ...named] : named;
   if (file === undefined) throw new UserError("sweep merge: expected a scenario file with a sweep, found none");
   if (journals.length === 0) throw new UserError("sweep merge: expected journals after the scenario file");
   for (const option of ["shard", "queue", "jobs"]) {
@@ -107,7 +118,7 @@ function outputOf({ study }: SeededStudy, given: Arguments): SweepOutput {
     folder: `${out}/${study.scenario.name}-sweep`,
     json: given.flag("json"),
     ...readReportFormats(given),
-    html: !given.flag("no-html"),
+    ...readPageChoice(given, "sweep", given.text("shard") !== undefined && "a shard writes none"),
     pages: readPages(given),
     quiet: given.flag("quiet"),
   };

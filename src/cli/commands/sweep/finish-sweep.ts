@@ -12,17 +12,19 @@ import { sweepJson } from "../../../studies/sweep/report/json.ts";
 import { runsTable } from "../../../studies/sweep/report/runs-table.ts";
 import { sweepMarkdown } from "../../../studies/sweep/report/summary.ts";
 import { sweepTerminal } from "../../../studies/sweep/report/terminal.ts";
+import type { PageChoice } from "../../page-options.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { openFile } from "../open-file.ts";
 import { tableFiles } from "../table-files.ts";
 
-export interface SweepOutput {
+export interface SweepOutput extends PageChoice {
   /** Folder of the report, as the user would name it. */
   readonly folder: string;
   readonly charts: ChartFormat;
   /** Whether to write sweep.csv as Parquet, too. */
   readonly parquet: boolean;
-  /** Whether to write the interactive report. */
-  readonly html: boolean;
+  /** Printed before the runs, and not again. */
+  readonly shownRemarks?: readonly string[];
   /** How many points get a page of their run beside it. */
   readonly pages: number;
   /** Print nothing but errors, and the JSON asked for. */
@@ -65,8 +67,11 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
     files.set("report.html", renderPage(pageTemplate(), page));
   }
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
+  if (output.open && !io.interrupted.aborted) await openFile(resolve(io.cwd, folder, "report.html"), io);
+  const remarks = (analysis.sweep.remarks ?? []).filter((remark) => !output.shownRemarks?.includes(remark));
+  const printed = { ...analysis, sweep: { ...analysis.sweep, remarks } };
   if (output.json) io.out(json);
-  else if (!quiet) io.out(visibleText(`${sweepTerminal(analysis, io.textWidth(), setLine)}  report: ${folder}\n`));
+  else if (!quiet) io.out(visibleText(`${sweepTerminal(printed, io.textWidth(), setLine)}  report: ${folder}\n`));
 }
 
 function setLine(settings: readonly string[]): string {

@@ -13,6 +13,7 @@ import { type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/e
 import { isOlderJournal } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
+import { Remarks } from "../../remarks.ts";
 import { announce, formatRuns, tooLargeRows } from "./announce.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 import { isInShard, type Shard } from "./shard.ts";
@@ -52,7 +53,11 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       io.out(announce(sweep, [["to do", size]]));
       return exitCode.ok;
     }
-    const plan = await planRuns(sweep, io.interrupted);
+    const remarks = new Remarks();
+    const plan = await planRuns(sweep, io.interrupted, (point, scenario) =>
+      remarks.add(study.settingsAt(point).join(", "), scenario),
+    );
+    const shownRemarks = remarks.show(output, io);
     const part = partOf(plan, shard);
     const { missing, dropped } = await missingFrom(part, journal, io.cwd);
     const points = missing.map(({ point }) => point);
@@ -74,7 +79,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     if (!output.quiet) io.err(announcement);
     const todo = { runs: missing, estimate, quiet: output.quiet };
     const done = await withWriter(journal, io.cwd, (writer) => doRuns(sweep, todo, executor.runner, writer, io));
-    await report(plan, { part, shard, journal, failed: done.failed }, output, io);
+    await report(plan, { part, shard, journal, failed: done.failed }, { ...output, shownRemarks }, io);
     io.interrupted.throwIfAborted();
     return done.code;
   });

@@ -1,16 +1,16 @@
-import { UserError } from "../../../kernel/user-error.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
 import { executorOptions, readExecutor } from "../../executor.ts";
-import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 
 /** `tune`: searches for the best settings that meet a scenario's expectations. */
 export const tune: Command = {
   usage: "tune [file]",
   summary: "Search for the best settings that meet a scenario's expectations, and confirm them on new seeds",
-  positional: { name: "file", describe: "A scenario file" },
+  positional: { name: "file", describe: "A scenario file (default: a cluster of 20 nodes, which --set changes)" },
   options: {
     minimize: {
       type: "array",
@@ -37,14 +37,13 @@ export const tune: Command = {
   },
   valueOptional: ["queue"],
   examples: [
-    ["tune my.yaml --minimize bytes.wire", "the fewest bytes that meet expect; the same command resumes"],
-    ["tune my.yaml --minimize dissemination.t100.p50,bytes.wire", "the Pareto front of time and bytes"],
-    ["tune my.yaml --minimize bytes.wire --set 'tune.protocol.minPeers=[2, 3, 4]'", "vary only this"],
-    ["tune my.yaml --minimize bytes.wire --dry-run", "what varies, and about how long it takes"],
+    ["tune quickstart --minimize bytes.wire", "the fewest bytes that meet expect; the same command resumes"],
+    ["tune quickstart --minimize dissemination.t100.p50,bytes.wire", "the Pareto front of time and bytes"],
+    ["tune quickstart --minimize bytes.wire --set 'tune.protocol.minPeers=[2, 3, 4]'", "vary only this"],
+    ["tune quickstart --minimize bytes.wire --dry-run", "what varies, and about how long it takes"],
   ],
   prepare: (given) => {
-    const file = given.text("file");
-    if (file === undefined) throw new UserError("tune: expected a scenario file, found none");
+    const file = given.text("file") ?? defaultScenarioFile;
     const metrics = (option: string) =>
       given.list(option).flatMap((names) => names.split(",").map((name) => name.trim()));
     const request = {
@@ -68,6 +67,7 @@ export const tune: Command = {
     return async (io) => {
       const { planTuning } = await import("../../../studies/tune/plan/plan.ts");
       const { runTuning } = await import("./run-tuning.ts");
+      announceDefaults([file], given, io);
       return runTuning(planTuning(file, request, io), { ...options, executor: await executorIn(io) }, io);
     };
   },

@@ -25,6 +25,7 @@ import type { TuningResult } from "../../../studies/tune/report/result.ts";
 import { tuningTerminal } from "../../../studies/tune/report/terminal.ts";
 import { formatAim } from "../../../studies/tune/report/words.ts";
 import type { SearchStage } from "../../../studies/tune/search/problem.ts";
+import { Remarks } from "../../remarks.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import { formatRuns } from "../sweep/announce.ts";
 
@@ -52,6 +53,7 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
   checkReportFolder(resolve(io.cwd, folder), folder);
   const skipsTooLarge = !options.yes && options.executor.kind === "threads";
   if (skipsTooLarge) refuseIfTooLarge([scenario]);
+  new Remarks([scenario]).show(options, io);
   const work = { study: presentStudy(scenario), seed: assertDefined(seeds.search[0]), runs: budget, quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));

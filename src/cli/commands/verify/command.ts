@@ -1,7 +1,8 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import type { Arguments, Command } from "../../command.ts";
-import { setOption } from "../../scenario-arguments.ts";
+import { announceDefaults, setOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 import type { VerifyRequest } from "./verify-file.ts";
 
@@ -9,7 +10,7 @@ import type { VerifyRequest } from "./verify-file.ts";
 export const verify: Command = {
   usage: "verify [file]",
   summary: "Run a scenario in several ways and show the first event that differs, if any",
-  positional: { name: "file", describe: "A scenario file" },
+  positional: { name: "file", describe: "A scenario file (default: a cluster of 20 nodes, which --set changes)" },
   options: {
     seed: { type: "string", describe: "The run with this seed (default: the first of the scenario)" },
     set: setOption,
@@ -25,19 +26,20 @@ export const verify: Command = {
     against: { type: "string", describe: "Also compare with a file that --record has written on another machine" },
     events: { type: "string", describe: "Print these events, such as 1200-1230 (at most 40), and compare nothing" },
     json: { type: "boolean", describe: "Print as JSON what --record writes, or the events with their digests" },
-    quiet: { type: "boolean", alias: "q", describe: "Show no progress" },
+    quiet: { type: "boolean", alias: "q", describe: "Show no progress and no remarks" },
   },
   examples: [
-    ["verify my.yaml", "in two threads, measured or not: are the events the same?"],
-    ["verify my.yaml --wire encoded", "also with messages as bytes"],
-    ["verify my.yaml --node /opt/node24/bin/node", "also compare with another version of Node.js"],
-    ["verify my.yaml --record here.json", "on one machine, and then on another:"],
-    ["verify my.yaml --against here.json", "the same on both?"],
+    ["verify quickstart", "in two threads, measured or not: are the events the same?"],
+    ["verify quickstart --wire encoded", "also with messages as bytes"],
+    ["verify quickstart --node /opt/node24/bin/node", "also compare with another version of Node.js"],
+    ["verify quickstart --record here.json", "on one machine, and then on another:"],
+    ["verify quickstart --against here.json", "the same on both?"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
     return async (io) =>
       withSimulator(io, { min: Math.min(2, io.cores), max: 2 }, async (simulator) => {
+        announceDefaults([request.file], given, io);
         const { verifyFile } = await import("./verify-file.ts");
         return verifyFile(request, simulator, io);
       });
@@ -45,8 +47,7 @@ export const verify: Command = {
 };
 
 function readRequest(given: Arguments): VerifyRequest {
-  const file = given.text("file");
-  if (file === undefined) throw new UserError("verify: expected a scenario file");
+  const file = given.text("file") ?? defaultScenarioFile;
   const [record, against, events] = ["record", "against", "events"].map((name) => given.text(name) ?? null);
   if ([record, against, events].filter((value) => value !== null).length > 1) {
     throw new UserError("verify: --record, --against and --events do not go together");

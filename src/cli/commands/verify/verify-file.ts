@@ -7,7 +7,7 @@ import { differenceNear, type Replay } from "../../../report/compare/first-diffe
 import { countOf } from "../../../report/format.ts";
 import { settingsOf } from "../../../report/run/record.ts";
 import { visibleText } from "../../../report/safe-text.ts";
-import { codeOption } from "../../../runner/command-lines.ts";
+import { codeOption, fileArguments } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { EventsQuestion } from "../../../runner/explain.ts";
 import { parseEvents, type RecordedEvents, readEvents, serializeEvents } from "../../../runner/files/events-file.ts";
@@ -21,6 +21,7 @@ import type { Simulator } from "../../../runner/simulator.ts";
 import { isCockroach, isProgram, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mapApplication } from "../../../scenario/workload/settings.ts";
+import { Remarks } from "../../remarks.ts";
 import { runUnder } from "./other-node.ts";
 
 /** The options of `verify`. */
@@ -61,6 +62,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   if (first === undefined) throw new UserError(...problems);
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
+  new Remarks([scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(scenario, io);
   if (events !== null) return printEvents({ scenario, seed, events, json: request.json }, simulator, io);
 
@@ -89,7 +91,14 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     else writeReportFile(resolve(io.cwd, record), record, text);
     return exitCode.ok;
   }
-  const args = ["verify", file, "--seed", String(seed), "--quiet", ...overrides.flatMap((set) => ["--set", set])];
+  const args = [
+    "verify",
+    ...fileArguments([file]),
+    "--seed",
+    String(seed),
+    "--quiet",
+    ...overrides.flatMap((set) => ["--set", set]),
+  ];
   args.push(...codeOption(io));
   const variants = [
     plain,

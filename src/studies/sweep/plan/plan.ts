@@ -64,11 +64,16 @@ export function loadSweep(
  * Computes the key of every run. This resolves the scenario of every point, so mistakes at any point surface before the
  * first run. Rejects with a `UserError`, or with the reason of `interrupted`.
  */
-export async function planRuns(sweep: SeededStudy, interrupted: AbortSignal): Promise<Plan> {
+export async function planRuns(
+  sweep: SeededStudy,
+  interrupted: AbortSignal,
+  onPoint?: (point: number, scenario: Scenario) => void,
+): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
   const tooLarge = new Map<number, string>();
   for (const point of sweep.study.sweep.points.keys()) {
     const scenario = expectingScenarioOf(sweep.study, point);
+    onPoint?.(point, scenario);
     keys.push(runKeys(scenario));
     const why = memoryShortfall(scenario);
     if (why !== null) tooLarge.set(point, why);
