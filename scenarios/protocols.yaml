@@ -1,17 +1,18 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# How do CockroachDB's gossip, memberlist and push gossip compare on the same network, workload and fault?
+# How do CockroachDB's gossip, gossipsim's node, memberlist and push gossip compare on the same network, workload and fault?
 #
 # 30 nodes in three regions. Each publishes a 200 B value every 30 s, and one region is cut off for 5 s.
-# `gossipsim sweep protocols --allow-code` runs all three, since push gossip is a module; `gossipsim run` runs
+# `gossipsim sweep protocols --allow-code` runs all four, since push gossip is a module; `gossipsim run` runs
 # CockroachDB, and --set protocol.preset=memberlist-lan another.
 #
 # Look at the convergence curves. CockroachDB forwards at once over open connections, so it takes little more than the latency, and
-# pays with acknowledgements and high-water stamps. memberlist and push gossip wait for their 200 ms rounds. memberlist stops
+# pays with acknowledgements and high-water stamps. gossipsim's node does the same over a tree, which has fewer connections.
+# memberlist and push gossip wait for their 200 ms rounds. memberlist stops
 # retransmitting, so a value from during the partition misses the other side until the next one; this push gossip never stops, which heals the
 # partition at once and costs the most bytes.
 
 name: protocols
-description: How do CockroachDB's gossip, memberlist and push gossip compare on the same network, workload and fault?
+description: How do CockroachDB's gossip, gossipsim's node, memberlist and push gossip compare on the same network, workload and fault?
 seeds: 3
 duration: 120 s
 
@@ -24,7 +25,6 @@ network:
 
 workload:
   - { key: "load:{node}", size: 200 B, from: all, at: 10 s, every: 30 s, phase: random }
-  - { key: sentinel, size: 16 B, from: 1, at: 1 s, every: 5 s, ttl: 10 s } # without it, CockroachDB's nodes take themselves for cut off
 
 faults:
   - { partition: [[west], [east, central]], at: 40 s, for: 5 s }
@@ -32,6 +32,6 @@ faults:
 sweep:
   together:
     - label: protocol
-      labels: [CockroachDB 25.4, memberlist LAN, push gossip]
-      protocol: [{ preset: cockroach-25.4 }, { preset: memberlist-lan }, { module: ../examples/protocols/push.mjs }]
+      labels: [CockroachDB 25.4, gossipsim, memberlist LAN, push gossip]
+      protocol: [{ preset: cockroach-25.4 }, { preset: gossipsim }, { preset: memberlist-lan }, { module: ../examples/protocols/push.mjs }]
   metrics: [dissemination.t99.p50, dissemination.t100.p99, bytes.wire]

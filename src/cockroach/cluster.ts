@@ -18,12 +18,13 @@ import { founderOf } from "../scenario/cluster/founder.ts";
 import { tiersOfGroups } from "../scenario/cluster/placeholders.ts";
 import { clusterRelease, upgraded } from "../scenario/cockroach/group-releases.ts";
 import { workloadKeys } from "../scenario/cockroach/keys.ts";
-import { isLibraryCluster } from "../scenario/cockroach/library-defaults.ts";
+import { emptyApplication, hasOwnPreset, isLibraryCluster } from "../scenario/cockroach/library-nodes.ts";
 import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
-import { cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
+import { baseRelease, cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { fitsAny } from "../scenario/workload/published-keys.ts";
 import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
+import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import type { SystemRun } from "../simulation/code.ts";
 import type { Machine } from "../simulation/machine.ts";
@@ -34,7 +35,7 @@ import { JoinRound } from "./join-round.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
-import { type AppCode, Applications, type AppWorld } from "./workload/applications.ts";
+import { type AppCode, Applications, type AppWorld, noAppCode } from "./workload/applications.ts";
 import { AutoSentinel } from "./workload/auto-sentinel.ts";
 import { Background } from "./workload/background.ts";
 
@@ -98,6 +99,9 @@ export class CockroachCluster implements AppWorld {
   /** Library nodes describe themselves once they have joined, and close each connection with its stream. */
   readonly #isLibrary: boolean;
   readonly #app: AppCode | undefined;
+  readonly impliedWorkload: readonly OwnWorkloadItem[];
+  #applications: Applications | undefined;
+  readonly #write: CockroachNodeOptions["write"];
   readonly #createNode: Outside["createNode"];
 
   constructor(run: SystemRun, { app, policy, outside }: CockroachPlugins) {
@@ -125,7 +129,12 @@ export class CockroachCluster implements AppWorld {
     this.#compressedLength =
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
     this.#createNode = outside?.createNode ?? ((host, options) => new CockroachNode(host, options));
-    this.#app = app;
+    const isBare = hasOwnPreset(scenario) && applicationOf(scenario) === undefined;
+    this.impliedWorkload = isBare ? [emptyApplication] : [];
+    this.#app = isBare ? noAppCode(scenario.name) : app;
+    this.#write = hasOwnPreset(scenario)
+      ? (node, infos) => assertDefined(this.#applications).write(node, infos)
+      : undefined;
     this.#isLibrary = isLibraryCluster(scenario);
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
     this.#policyOf = policyChooser(scenario, policy);
@@ -143,9 +152,9 @@ export class CockroachCluster implements AppWorld {
   }
 
   workload(item: OwnWorkloadItem, random: Random): Workload {
-    return "module" in item
-      ? new Applications(item, assertDefined(this.#app), random, this, this.#run.scenario)
-      : new Background(item, random, this);
+    if ("use" in item) return new Background(item, random, this);
+    this.#applications = new Applications(item, assertDefined(this.#app), random, this, this.#run.scenario);
+    return this.#applications;
   }
 
   upgrade(id: number, to: Release, policy?: PolicyName): void {
@@ -175,6 +184,7 @@ export class CockroachCluster implements AppWorld {
       gossip: software.protocol,
       policy: this.#policyOf(id, software.protocol),
       extension: this.#app && { life: machine.life % lives, isRetained },
+      write: this.#write,
       records: this.#records,
       codec: this.#codecs?.[software.protocol.dialect] ?? null,
       compressedLength: this.#compressedLength,
@@ -289,7 +299,7 @@ export class CockroachCluster implements AppWorld {
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }
-    this.#sentinel?.nodeStarted(id, this.#softwareOf(id).protocol.preset);
+    this.#sentinel?.nodeStarted(id, baseRelease(this.#softwareOf(id).protocol.preset));
   }
 
   #joinAddresses({ id }: Machine): string[] {

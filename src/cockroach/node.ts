@@ -44,6 +44,8 @@ export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compre
   readonly policy: PolicyFactory;
   /** Only where an application runs. */
   readonly extension?: ExtensionSettings | undefined;
+  /** Takes the workload's values in place of the core. */
+  readonly write?: ((node: CockroachNode, publications: readonly Publication[]) => void) | undefined;
   /** What outlives the node's process; null: nothing does. */
   readonly storage: BootstrapStorage | null;
   readonly onConnected: () => void;
@@ -118,7 +120,8 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
   }
 
   publish(publications: readonly Publication[]): void {
-    this.wakeUp(() => this.gossip.addInfos(publications));
+    const { write } = this.options;
+    this.wakeUp(() => (write === undefined ? this.gossip.addInfos(publications) : write(this, publications)));
   }
 
   dispose(): void {

@@ -32,6 +32,7 @@ function protocolOf(cluster: CockroachCluster): SystemProtocol {
     start: (host) => cluster.start(host.id),
     hasId: (node) => cluster.hasId(node),
     workload: (item, random) => cluster.workload(item, random),
+    impliedWorkload: cluster.impliedWorkload,
     upgrade: (node, to, policy) => cluster.upgrade(node, to, policy),
     inspect: (node) => cluster.inspect(node),
     finish: dropFreeJobs,

@@ -1,6 +1,6 @@
 import { mustBeFunction } from "../node/app/listeners.ts";
-import { defaultFailureTimeout } from "../node/app/platform.ts";
 import { withLibraryDefaults } from "../scenario/cockroach/library-defaults.ts";
+import { emptyApplication } from "../scenario/cockroach/library-nodes.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf, mapApplication } from "../scenario/workload/settings.ts";
@@ -11,7 +11,7 @@ export function withApplication(caller: string, scenario: Scenario, { app }: { r
   if (app === undefined) return scenario;
   mustBeFunction(`${caller}: app`, app);
   if (item !== undefined) return mapApplication(scenario, () => ({ ...item, module: null }));
-  const added = { module: null, keys: ["*"], options: {}, failureTimeout: defaultFailureTimeout };
+  const added = { ...emptyApplication, keys: ["*"] };
   // Library nodes publish the sentinel themselves.
   const { autoSentinel: _, ...cluster } = scenario.cluster;
   const whole = withLibraryDefaults({ ...scenario, cluster, workload: [...scenario.workload, added] });

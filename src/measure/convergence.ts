@@ -9,16 +9,17 @@ const seriesStep = 0.005;
 /** A series with more points than this is thinned to every other one. */
 const maxPoints = 50_000;
 
-/** When every live node held the `node:` info of every live node. */
+/** When every live node knew every live node. */
 export function membershipProbe(options: {
   nodes: number;
+  hasMemberLists?: boolean;
   /** How long a node may take to be known again after a restart. */
   rejoin: Duration;
   onFirstComplete: (time: Time) => void;
 }): Probe & {
   measurement(): MembershipMeasurement;
 } {
-  const membership = new Membership(options.nodes);
+  const membership = new Membership(options.nodes, options.hasMemberLists);
   const changes: { time: Time; complete: boolean; planned?: true }[] = [];
   let series: { time: Time; share: number }[] = [];
   let first: Time | null = null;
@@ -64,6 +65,7 @@ export function membershipProbe(options: {
     nodeDown: (time, node) => membership.nodeDown(time, node),
     stored: (time, node, info) => membership.stored(time, node, info),
     viewChanged: (time, node, peer, state) => membership.viewChanged(time, node, peer, state),
+    memberChanged: (time, node, peer, state) => membership.memberChanged(time, node, peer, state),
     ended(time) {
       membership.ended(time);
       if (!complete && time - (changes.at(-1)?.time ?? 0) <= options.rejoin) excuseGap();

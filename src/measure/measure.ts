@@ -1,6 +1,7 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
+import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
@@ -56,6 +57,7 @@ export function measure(driver: Driver): {
   const membership = scenario.cluster.descriptors
     ? membershipProbe({
         nodes,
+        hasMemberLists: hasMemberLists(scenario),
         rejoin: deadlines.join + deadlines.delivery,
         onFirstComplete: (time) => {
           coldStart = bytes.soFar(time);

@@ -6,6 +6,7 @@ import { resolveJoin } from "./cluster/join.ts";
 import { resolveLocalities } from "./cluster/locality.ts";
 import { resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
+import { writtenFieldsOf } from "./cockroach/library-defaults.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { resolveExpectations } from "./expect/expectations.ts";
@@ -117,6 +118,10 @@ export function resolve(
     invariants: null,
     tolerances: resolveTolerances(declared.baseline?.tolerance, problems),
     remarks: [],
+    writtenFields: writtenFieldsOf(
+      tree,
+      (declared.cluster.groups ?? []).map(({ name }) => name),
+    ),
   });
   checkTimes(scenario, context, tree);
   checkTimePasses(scenario, context);

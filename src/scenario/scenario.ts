@@ -64,4 +64,9 @@ export interface Scenario {
   readonly tolerances: readonly { readonly metrics: string; readonly tolerance: number }[];
   /** The settings of the threshold check; absent without `baseline.threshold`. */
   readonly gate?: Gate;
+  /**
+   * The paths that the author wrote, such as `protocol.maxHops`, in the mappings whose defaults change when code adds an
+   * application. Reports leave them out.
+   */
+  readonly writtenFields?: readonly string[];
 }

@@ -6,8 +6,8 @@ import type { TracedInfo } from "./traced.ts";
 
 /**
  * Tracks which nodes know each other: the (holder, subject) pairs of live nodes in which the holder has the subject's
- * unexpired `node:` info, or sees it alive or suspect. All holders of one version of an info lose it at the same
- * moment, so only versions are watched for expiry.
+ * unexpired `node:` info, sees it alive or suspect, or lists it in `members()`. All holders of one version of an info
+ * lose it at the same moment, so only versions are watched for expiry.
  *
  * Nodes that have not had their start yet count as missing. After that a node that is down counts no more, whether it
  * was ever up or not.
@@ -33,8 +33,11 @@ export class Membership {
   readonly #leaving = new Map<number, Set<number>>();
   /** How often knowledge was lost without an announcement: a live node was dropped, or came back from a crash. */
   setbacks = 0;
+  /** Library nodes list their members, and keep the descriptors of others too. */
+  readonly #hasMemberLists: boolean;
 
-  constructor(nodeCount: number) {
+  constructor(nodeCount: number, hasMemberLists = false) {
+    this.#hasMemberLists = hasMemberLists;
     this.#nodeCount = nodeCount;
     this.#isUp = new Uint8Array(nodeCount + 1);
     this.#watched = new Array(nodeCount + 1).fill(undefined);
@@ -106,7 +109,7 @@ export class Membership {
 
   stored(time: Time, node: number, info: TracedInfo): void {
     const subject = info.record.key.nodeId;
-    if (subject === null) return;
+    if (subject === null || this.#hasMemberLists) return;
     // A stamp that is no number lies beyond all virtual time. With a wrong clock, it may have expired already.
     this.#knowsUntil(time, node, subject, info.isEmpty ? time : Number(info.ttlStamp));
   }
@@ -119,6 +122,10 @@ export class Membership {
     }
     dropped?.delete(node);
     this.#knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time);
+  }
+
+  memberChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    this.viewChanged(time, node, peer, state);
   }
 
   #knowsUntil(time: Time, node: number, subject: number, expiry: Time): void {

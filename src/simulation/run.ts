@@ -3,6 +3,7 @@ import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
+import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
@@ -65,7 +66,7 @@ export interface BegunRun {
 export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth } = options;
   const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
-  const membership = tracked ?? new Membership(scenario.cluster.nodes.length);
+  const membership = tracked ?? new Membership(scenario.cluster.nodes.length, hasMemberLists(scenario));
   const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
   const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);
   const world = new World(scenario, { seed, trace, encodes: wire === "encoded", onGrowth }, code);

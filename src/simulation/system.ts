@@ -55,6 +55,8 @@ export interface SystemProtocol extends Protocol<Record<string, unknown>, unknow
   hasId?(node: number): boolean;
   /** What nodes publish by themselves, and applications. */
   workload?(item: OwnWorkloadItem, random: Random): Workload;
+  /** What runs besides the scenario's workload. */
+  readonly impliedWorkload?: readonly OwnWorkloadItem[];
   /** Gives a machine another release, for its next process. */
   upgrade?(node: number, to: Release, policy?: PolicyName): void;
   /** What an inspection sees of a running node. */

@@ -58,6 +58,8 @@ export interface Probe<Of extends Traced = Traced> {
   connection?(time: Time, node: number, event: OverlayEvent): void;
   /** A node's view of a peer has changed; a node sees itself alive from its start. */
   viewChanged?(time: Time, node: number, peer: number, state: PeerState): void;
+  /** Likewise for a library node's `members()`. It follows from the other events, so fingerprints leave it out. */
+  memberChanged?(time: Time, node: number, peer: number, state: PeerState): void;
   /** A node has added to one of its protocol's counters. */
   counted?(time: Time, node: number, counter: string, amount: number): void;
   broke?(broken: BrokenInvariant): void;
@@ -272,6 +274,10 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
 
   fault(time: Time, effect: FaultEffect, active: boolean, source: number): void {
     for (const probe of this.#probes) probe.fault?.(time, effect, active, source);
+  }
+
+  memberChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    for (const probe of this.#probes) probe.memberChanged?.(time, node, peer, state);
   }
 
   leaving(time: Time, node: number): void {

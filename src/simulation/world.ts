@@ -77,7 +77,9 @@ export class World implements SystemRun, HostedRun, MachineOwner {
     this.items = new ItemMaker(cluster.nodes.length);
     this.machines = cluster.nodes.map((place, index) => this.#newMachine(index + 1, place));
     this.endpoints = this.machines.map(({ endpoint }) => endpoint);
-    this.workloads = workload.map((item, index) => this.#newWorkload(item, index));
+    this.workloads = [...workload, ...(this.protocol.impliedWorkload ?? [])].map((item, index) =>
+      this.#newWorkload(item, index),
+    );
   }
 
   launch(machine: Machine): HostedProcess {

@@ -40,3 +40,8 @@ cluster:
 network:
   sites: { names: [frankfurt, dallas], latency: 60 ms, within: 0.5 ms }
 `;
+
+/** For comparing scenarios that differ only in which defaults they spell out. */
+export function valuesOf({ writtenFields: _, ...values }: Scenario): Scenario {
+  return values;
+}

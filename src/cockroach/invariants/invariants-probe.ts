@@ -1,8 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import { isLibraryCluster } from "../../scenario/cockroach/library-defaults.ts";
+import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { recoveryOf } from "../../scenario/cockroach/recovery.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { BrokenInvariant } from "../../simulation/traced.ts";
 import type { CockroachProbe } from "../probe.ts";
 import { agreement } from "./agreement.ts";
@@ -43,7 +42,7 @@ export function invariantsProbe(scenario: Scenario): {
   const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
   const probes = [
     watch(ledger, fixed),
-    ...(invariants === "converge" && applicationOf(scenario) !== undefined
+    ...(invariants === "converge" && libraryNodesOf(scenario) !== undefined
       ? [agreement(ledger, isLibraryCluster(scenario))]
       : []),
     ...(invariants === "converge" && !isLibraryCluster(scenario) ? [convergence(ledger, recoveryOf(scenario))] : []),

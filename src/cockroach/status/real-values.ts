@@ -5,6 +5,7 @@ import { encodeValue, valueData } from "../../gossip/wire/checksum.ts";
 import { decodeNodeDescriptor, encodeNodeDescriptor, type ServerVersion } from "../../gossip/wire/descriptors.ts";
 import { readableValue } from "../../gossip/wire/readable-values.ts";
 import type { NodeRelease } from "../../scenario/cockroach/settings.ts";
+import { baseRelease } from "../../scenario/cockroach/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 /** These values are already valid, or are never read. */
@@ -57,7 +58,10 @@ const headerLength = 5;
 
 function withVersion(data: Uint8Array, { protocol }: NodeRelease): Uint8Array {
   const descriptor = decodeNodeDescriptor(data);
-  return encodeNodeDescriptor({ ...descriptor, serverVersion: versionOf(protocol.preset) }, protocol.descriptorFields);
+  return encodeNodeDescriptor(
+    { ...descriptor, serverVersion: versionOf(baseRelease(protocol.preset)) },
+    protocol.descriptorFields,
+  );
 }
 
 /** `cockroach-23.1` is 23.1; GreatDB goes back to 2.1. */

@@ -1,18 +1,23 @@
+import { clusterIdKey } from "../../gossip/keys.ts";
 import type { Random } from "../../kernel/random.ts";
+import { millisecond } from "../../kernel/time.ts";
+import { formatDuration } from "../../kernel/units.ts";
+import { UserError } from "../../kernel/user-error.ts";
 import { AppNode } from "../../node/app/app-node.ts";
 import type { App, AppOptions } from "../../node/app/interface.ts";
 import { asError } from "../../node/app/listeners.ts";
 import { type Platform, timingOf } from "../../node/app/platform.ts";
 import { runApp } from "../../node/app/run-app.ts";
-import { isLibraryCluster } from "../../scenario/cockroach/library-defaults.ts";
+import { isLibraryCluster } from "../../scenario/cockroach/library-nodes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
 import type { CodeMoment } from "../../simulation/hosted/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
-import type { Workload } from "../../simulation/workload/publishers.ts";
+import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
 import type { CockroachNode } from "../node.ts";
 import { MachinePlatform } from "./machine-platform.ts";
 import type { CockroachPublishers } from "./publishers.ts";
+import { traceMembers } from "./trace-members.ts";
 
 /** The code of an application, ready to run. A scenario has only its text: the runner makes this of it. */
 export interface AppCode {
@@ -24,6 +29,21 @@ export interface AppCode {
   warn(error: Error, at: CodeMoment): void;
   /** An error in one line, with its file, line, node and time. */
   describe(error: Error, at: CodeMoment): string;
+}
+
+/** For library nodes without an application. Nobody listens to their errors, so each ends the run. */
+export function noAppCode(scenarioName: string): AppCode {
+  const describe: AppCode["describe"] = ({ message }, { node, time }) =>
+    `${scenarioName}: node ${node} at ${formatDuration(time)}: ${message}`;
+  const failure: AppCode["failure"] = (error, at) => new UserError(describe(error, at));
+  return {
+    load: () => () => {},
+    describe,
+    failure,
+    warn(error, at) {
+      throw failure(error, at);
+    },
+  };
 }
 
 /** The world, as an application needs it. */
@@ -41,6 +61,8 @@ export class Applications implements Workload {
   readonly #world: AppWorld;
   readonly #cluster: { readonly isGuest: boolean; readonly hasFixedOverlay: boolean };
   readonly #running = new Map<number, AppNode>();
+  /** What the workload wrote before a process had started its library node. */
+  readonly #early = new WeakMap<CockroachNode, readonly Publication[]>();
 
   constructor(item: ApplicationItem, code: AppCode, random: Random, world: AppWorld, scenario: Scenario) {
     this.#item = item;
@@ -64,6 +86,24 @@ export class Applications implements Workload {
     return this.#running.get(id);
   }
 
+  /** Writes the workload's values as an application would. */
+  write(core: CockroachNode, publications: readonly Publication[]): void {
+    const node = this.#running.get(core.id);
+    if (node === undefined) {
+      this.#early.set(core, [...(this.#early.get(core) ?? []), ...publications]);
+      return;
+    }
+    if (node.hasStopped) return;
+    for (const { key, data, ttl } of publications) {
+      node.listeners.guard(() => {
+        // The founder's, where nodes wait for their ids.
+        if (key === clusterIdKey) core.gossip.addInfos([{ key, data, ttl }]);
+        else if (data.length === 0) node.removeInfo(key);
+        else node.addInfo(key, data, ttl === 0 ? {} : { ttl: ttl / millisecond });
+      }, true);
+    }
+  }
+
   nodeConnected(): void {}
 
   nodeStopping(id: number): void {
@@ -80,7 +120,10 @@ export class Applications implements Workload {
       this.#running.delete(id);
       node.crash();
     };
+    traceMembers(node, core);
     node.start();
+    this.write(core, this.#early.get(core) ?? []);
+    this.#early.delete(core);
     const own = random.fork("application");
     const fail = (error: unknown) => platform.unhandled(asError(error), true);
     try {

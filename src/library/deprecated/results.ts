@@ -1,5 +1,6 @@
 // The library's results as programs get them: today's, with the names of commit 2e5641a beside the present ones.
 
+import type { Release } from "../../gossip/releases/versions.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
 import type { BaselineFindings } from "../../report/check/baseline-comparison.ts";
@@ -39,8 +40,11 @@ interface OldMet {
   readonly kept: boolean;
 }
 
+/** The type of `preset` is the released union, although it holds the name of any preset. */
+type ReleasedProtocol = With<ProtocolSettings, { readonly preset: Release }>;
+
 /** No union, so that programs that read CockroachDB's options still compile. */
-type PublicProtocol = ProtocolSettings & {
+type PublicProtocol = ReleasedProtocol & {
   /** The options of a protocol other than CockroachDB's, which has only these and `preset`. */
   readonly options?: HostedSettings["options"];
 };
@@ -49,6 +53,7 @@ type ByKind = Measurements["bytes"]["byKind"];
 
 interface ScenarioMembers {
   readonly protocol: PublicProtocol;
+  readonly groupReleases: readonly With<Scenario["groupReleases"][number], { readonly protocol: ReleasedProtocol }>[];
   readonly expect: readonly (Expectation & OldMetric<Expectation["metric"]>)[];
   readonly tolerances: readonly (Tolerance & OldMetrics<string>)[];
 }

@@ -1,4 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
+import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { explainable } from "../../scenario/metrics/explainable.ts";
 import type { Driver } from "../../simulation/driver.ts";
@@ -95,8 +96,8 @@ function disseminationCases(threshold: Threshold): CaseProbe {
 }
 
 /** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */
-function membershipCases({ scenario: { cluster } }: Driver, add: (found: Case) => void): Probe {
-  const membership = new Membership(cluster.nodes.length);
+function membershipCases({ scenario }: Driver, add: (found: Case) => void): Probe {
+  const membership = new Membership(scenario.cluster.nodes.length, hasMemberLists(scenario));
   const published = new WeakMap<TracedVersion, Time>();
   let latest: Case | null = null;
   let isComplete = false;
@@ -104,6 +105,10 @@ function membershipCases({ scenario: { cluster } }: Driver, add: (found: Case) =
     if (membership.isComplete && !isComplete && latest?.time === time) add(latest);
     isComplete = membership.isComplete;
   });
+  const viewChanged: Probe["viewChanged"] = (time, node, peer, state) => {
+    latest = peer === node ? null : { time, took: null, what: { type: "view", node, peer, state } };
+    membership.viewChanged(time, node, peer, state);
+  };
   return {
     nodeUp: (time, node) => membership.nodeUp(time, node),
     leaving: (time, node) => membership.leaving(time, node),
@@ -123,10 +128,8 @@ function membershipCases({ scenario: { cluster } }: Driver, add: (found: Case) =
       }
       membership.stored(time, node, info);
     },
-    viewChanged(time, node, peer, state) {
-      latest = peer === node ? null : { time, took: null, what: { type: "view", node, peer, state } };
-      membership.viewChanged(time, node, peer, state);
-    },
+    viewChanged,
+    memberChanged: viewChanged,
     ended: (time) => membership.ended(time),
   };
 }

@@ -14,14 +14,16 @@ export function viewHistoryProbe(subject: number): Probe & { history(): ViewHist
   const own = (event: "up" | "down" | "paused" | "resumed") => (time: Time, node: number) => {
     if (node === subject) events.push({ time, event });
   };
+  const viewChanged: Probe["viewChanged"] = (time, observer, peer, event) => {
+    if (peer === subject && observer !== subject) events.push({ time, event, observer });
+  };
   return {
     nodeUp: own("up"),
     nodeDown: own("down"),
     paused: own("paused"),
     resumed: own("resumed"),
-    viewChanged(time, observer, peer, event) {
-      if (peer === subject && observer !== subject) events.push({ time, event, observer });
-    },
+    viewChanged,
+    memberChanged: viewChanged,
     history: () => events,
   };
 }

@@ -1,4 +1,5 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
+import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
@@ -52,6 +53,9 @@ export function recorder(
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
   const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };
+  const viewChanged: Probe["viewChanged"] = (time, node, peer, state) =>
+    knowledge?.knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time);
+  const followsDescriptors = !hasMemberLists(scenario);
   const knowsHops = !isProgram(scenario.protocol);
   const faults = new Map<FaultEffect, { readonly from: Time; to: Time | null }>();
   const formatFault = faultWords(scenario);
@@ -80,12 +84,12 @@ export function recorder(
     resumed: (time, node) => life(time, node, "up"),
     stored(time, node, info) {
       const subject = info.record.key.nodeId;
-      if (subject !== null) knowledge?.stored(time, node, info, subject);
+      if (subject !== null && followsDescriptors) knowledge?.stored(time, node, info, subject);
       arriving.stored(time, node, info);
       if (info.hops > 0 && knowsHops) traffic.arrived(time, info.hops);
     },
-    viewChanged: (time, node, peer, state) =>
-      knowledge?.knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time),
+    viewChanged,
+    memberChanged: viewChanged,
     borrowsMessages: true,
     messageSent: (time, node, message, to) => traffic.sent(time, node, to, message),
     messageReceived: connections.messageReceived,

@@ -27,6 +27,11 @@ export function isProtocolKey(key: string): boolean {
   return key.startsWith("gossip-") || key.startsWith("node:") || key === sentinelKey || key === clusterIdKey;
 }
 
+/** CockroachDB's nodes end their process at a key that contains "system-db", and the core does as they do. */
+export function isReservedKey(key: string): boolean {
+  return isProtocolKey(key) || key.includes(systemConfigKey);
+}
+
 /** @throws TypeError or RangeError if an application may not publish this key */
 export function checkKey(key: string): void {
   if (typeof key !== "string" || key === "") throw new TypeError(`expected a key, found ${quoted(key)}`);
@@ -35,8 +40,7 @@ export function checkKey(key: string): void {
     throw new RangeError(`the key ${quoted(key)} has ${bytes} bytes, at most ${limits.keyBytes} are allowed`);
   }
   if (!isWellFormed(key)) throw new TypeError(`the key ${quoted(key)} has half of a surrogate pair`);
-  // CockroachDB's nodes end their process at a key that contains "system-db", and the core does as they do.
-  if (isProtocolKey(key) || key.includes(systemConfigKey)) throw new RangeError(`the key ${quoted(key)} ${reserved}`);
+  if (isReservedKey(key)) throw new RangeError(`the key ${quoted(key)} ${reserved}`);
 }
 
 const reserved = `is reserved: the protocol owns "sentinel", "cluster-id", and all keys that begin with "node:" or "gossip-" or contain "${systemConfigKey}"`;

@@ -1,3 +1,4 @@
+import { runSettings } from "../../scenario/run-settings.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
@@ -18,9 +19,7 @@ export interface Inputs {
 
 /** A digest of each section that influences a run. */
 export function sectionDigests(scenario: ReportedScenario): Digests {
-  const { name, description, seeds, expect, invariants, tolerances, gate, faultTargets, remarks, ...sections } =
-    scenario;
-  const { cluster, groupReleases, groupHosts, protocol, customPolicy, workload, ...rest } = sections;
+  const { cluster, groupReleases, groupHosts, protocol, customPolicy, workload, ...rest } = runSettings(scenario);
   const withoutCode = (owner: object | undefined) => ({ ...owner, module: undefined });
   const asWritten = {
     ...rest,

@@ -2,6 +2,7 @@ import { formatDuration } from "../../kernel/units.ts";
 import { formatShape } from "../../scenario/overlay/overlay-words.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { runSettings } from "../../scenario/run-settings.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
@@ -20,9 +21,13 @@ export interface SettingsDifference {
 export function settingsDifferences(before: ReportedScenario, after: ReportedScenario): SettingsDifference[] {
   const isSameProtocol = familyOf(before) === familyOf(after);
   const leaves = (one: ReportedScenario) =>
-    leavesOf({ ...one, cluster: withOverlayNamed(one), protocol: asWritten(one, isSameProtocol) });
+    leavesOf({
+      ...runSettings(one, "invariants"),
+      cluster: withOverlayNamed(one),
+      protocol: asWritten(one, isSameProtocol),
+    });
   const [a, b] = [leaves(before), leaves(after)];
-  const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => !decidesNothing.test(path));
+  const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => path !== "network.remarks");
   return paths
     .filter((path) => a.get(path) !== b.get(path))
     .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
@@ -50,9 +55,6 @@ function asWritten({ protocol }: ReportedScenario, withOptions: boolean): object
   if (isCockroach(protocol)) return { policy: "shipped", ...protocol };
   return protocol.module === undefined ? { preset, ...protocol.options } : protocol;
 }
-
-/** Names, expectations, remarks, and lists of node ids that follow from the groups. */
-const decidesNothing = /^(?:name|description|seeds|expect|tolerances|gate|faultTargets|remarks|network\.remarks)\b/;
 
 /** Every single value by its path, as text; lists of plain values count as one. */
 function leavesOf(value: unknown, path = "", leaves = new Map<string, string>()): Map<string, string> {

@@ -1,5 +1,6 @@
 import { second, type Time } from "../../kernel/time.ts";
 import { openConnections } from "../../measure/open-connections.ts";
+import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
 import { Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
@@ -22,7 +23,7 @@ interface Family {
  * a metric in one place, so they are kept until the end: a few bytes a second.
  */
 export function openMetricsExporter({ scenario, driver, from, to, write }: ContentOptions): Exporter {
-  const membership = new Membership(scenario.cluster.nodes.length);
+  const membership = new Membership(scenario.cluster.nodes.length, hasMemberLists(scenario));
   const messages = new Map<string, number>();
   const bytes = new Map<string, number>();
   const wire = new Map<string, number>();
@@ -155,6 +156,10 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
       catchUp(time);
       membership.viewChanged(time, node, peer, state);
       if (peer !== node) add(views, state, 1);
+    },
+    memberChanged(time, node, peer, state) {
+      catchUp(time);
+      membership.memberChanged(time, node, peer, state);
     },
     counted(time, _, name, amount) {
       catchUp(time);

@@ -2,6 +2,7 @@ import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isOverlayRemark } from "../../scenario/overlay/file/named-graph.ts";
+import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
@@ -80,9 +81,8 @@ export function settingsOf(scenario: Scenario): string {
   return settingsDigest(reportedScenario(scenario));
 }
 
-/** Names, description, expectations, invariants, tolerances and the gate do not influence a run. */
 function settingsDigest(scenario: ReportedScenario): string {
-  const { name, description, seeds, expect, invariants, tolerances, gate, faultTargets, ...settings } = scenario;
+  const settings = { ...runSettings(scenario, "remarks") };
   // Released digests cover every remark but those on the overlay. The oldest reports have no remarks at all.
   if (settings.remarks !== undefined) settings.remarks = settings.remarks.filter((remark) => !isOverlayRemark(remark));
   return fnv1a(writeJson(settings));

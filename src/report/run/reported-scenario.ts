@@ -13,7 +13,7 @@ import { fnv1a } from "../fnv.ts";
 
 /** The scenario as a report keeps it: complete, with the big arrays in a compact form. Units as in `Scenario`. */
 export interface ReportedScenario
-  extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload" | "customPolicy"> {
+  extends Omit<Scenario, "cluster" | "network" | "protocol" | "workload" | "customPolicy" | "writtenFields"> {
   /** The custom policy, without its code. */
   readonly customPolicy?: Omit<CustomPolicy, "module"> & Pick<ReportedApplication, "module">;
   readonly protocol: ProtocolSettings | ReportedProtocol;
@@ -75,7 +75,7 @@ export type ReportedLatency =
 const sitesInFull = 64;
 
 export function reportedScenario(scenario: Scenario): ReportedScenario {
-  const { customPolicy, ...rest } = scenario;
+  const { customPolicy, writtenFields, ...rest } = scenario;
   const { cluster, workload } = scenario;
   const { positions: _, latencyChanges, ...network } = scenario.network;
   const last = latencyChanges?.at(-1);

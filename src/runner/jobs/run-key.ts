@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { writeJson } from "../../report/json.ts";
 import { isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts";
+import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ModuleCode, mapApplication } from "../../scenario/workload/settings.ts";
 import { installedCodeDigest } from "../code/packages.ts";
@@ -13,8 +14,7 @@ export function runKeys(scenario: Scenario): (seed: number) => string {
   const protocol = module === null ? scenario.protocol : { ...scenario.protocol, module: { ...module, folder: "" } };
   const policy = scenario.customPolicy && { customPolicy: withoutFolder(scenario.customPolicy) };
   const anywhere = mapApplication({ ...scenario, protocol, ...policy }, withoutFolder);
-  // These do not affect a run, but for some expectations. Nor does the folder of a module.
-  const { name, description, seeds, expect, tolerances, gate, remarks, ...settings } = anywhere;
+  const settings = runSettings(anywhere, ...shownInResults);
   const whole = createHash("sha256").update(`${engineVersion()}\n`).update(writeJson(settings));
   if (module !== null && isProgram(protocol)) whole.update(installedCodeDigest(module, process.cwd()));
   const measured = measuredExpectations(scenario);

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import * as z from "zod";
 import { UserError } from "../../kernel/user-error.ts";
+import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { measuredExpectations } from "../jobs/run-expectations.ts";
 
@@ -14,9 +15,9 @@ export interface ScenarioBody {
 }
 
 export function encodeScenario(scenario: Scenario): ScenarioBody {
-  // As in the key of a run: name, tolerances and most expectations do not affect it.
+  // What the key of a run covers, with blanks for the other required fields.
   const settings: Scenario = {
-    ...scenario,
+    ...runSettings(scenario, ...shownInResults),
     name: "",
     description: "",
     seeds: [],

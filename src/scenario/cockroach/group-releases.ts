@@ -1,4 +1,4 @@
-import { backgrounds, changeRelease, type Release, releases } from "../../gossip/releases/versions.ts";
+import { backgrounds, changeRelease, releases } from "../../gossip/releases/versions.ts";
 import type { DeclaredCluster } from "../cluster/schema.ts";
 import type { Context } from "../context.ts";
 import type { WorkloadItem } from "../workload/settings.ts";
@@ -6,6 +6,7 @@ import { resolveUse } from "./background.ts";
 import { withPolicy } from "./policy.ts";
 import { resolveProtocol } from "./release.ts";
 import type { GroupRelease, NodeRelease, PolicyName, ProtocolSettings } from "./settings.ts";
+import { baseRelease, type GossipPreset } from "./settings.ts";
 
 /** The release of the nodes that no group says otherwise of. */
 export function clusterRelease(protocol: ProtocolSettings, workload: readonly WorkloadItem[]): NodeRelease {
@@ -18,11 +19,15 @@ export function clusterRelease(protocol: ProtocolSettings, workload: readonly Wo
  */
 export function upgraded(
   { protocol, background }: NodeRelease,
-  to: Release,
+  preset: GossipPreset,
   policy: PolicyName = protocol.policy ?? "shipped",
 ): NodeRelease {
+  const to = baseRelease(preset);
   return {
-    protocol: withPolicy({ ...changeRelease(protocol, releases[protocol.preset], releases[to]), preset: to }, policy),
+    protocol: withPolicy(
+      { ...changeRelease(protocol, releases[baseRelease(protocol.preset)], releases[to]), preset },
+      policy,
+    ),
     background: background && { ...changeRelease(background, backgrounds[background.use], backgrounds[to]), use: to },
   };
 }

@@ -2,6 +2,7 @@ import { sentinelKey } from "../../gossip/keys.ts";
 import { memberPrefix, rollCallKey, suspectPrefix } from "../../node/app/keys.ts";
 import { type KeyForm, listedKeys, type Publishing, upTo } from "../workload/published-keys.ts";
 import { applicationOf } from "../workload/settings.ts";
+import { libraryNodesOf } from "./library-nodes.ts";
 import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
 
 /** All the keys that can be published in a scenario, by the nodes themselves or as its workload says. */
@@ -18,18 +19,16 @@ export function cockroachKeys(scenario: Publishing): KeyForm[] {
   ];
 }
 
-/** The keys that the workload has nodes publish, apart from an application's own. */
-export function workloadKeys(scenario: Omit<Publishing, "protocol">): KeyForm[] {
+/** The keys that the workload and library nodes publish, apart from an application's own. */
+export function workloadKeys(scenario: Publishing): KeyForm[] {
   const count = scenario.cluster.nodes.length;
-  return scenario.workload.flatMap((item): KeyForm[] => {
-    if ("module" in item)
-      return [sentinelKey, rollCallKey, `${memberPrefix}{node}`, `${suspectPrefix}{node}`].map((form) => ({
-        form,
-        nodes: upTo(count),
-        of: [],
-      }));
-    return "use" in item ? backgroundKeys(item, count) : listedKeys(item, scenario);
-  });
+  const ofLibrary = libraryNodesOf(scenario)
+    ? [sentinelKey, rollCallKey, `${memberPrefix}{node}`, `${suspectPrefix}{node}`]
+    : [];
+  return [
+    ...ofLibrary.map((form) => ({ form, nodes: upTo(count), of: [] })),
+    ...scenario.workload.flatMap((item) => ("use" in item ? backgroundKeys(item, count) : listedKeys(item, scenario))),
+  ];
 }
 
 function backgroundKeys(item: BackgroundSettings, count: number): KeyForm[] {

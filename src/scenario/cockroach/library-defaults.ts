@@ -1,56 +1,50 @@
-import { sentinelKey } from "../../gossip/keys.ts";
 import { connectionTimers, releases } from "../../gossip/releases/versions.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { libraryPreset, nodeProtocolDefaults } from "../../node/app/defaults.ts";
 import { type Timing, timingOf } from "../../node/app/platform.ts";
-import type { Context } from "../context.ts";
 import type { Scenario } from "../scenario.ts";
-import { fitsAny } from "../workload/published-keys.ts";
-import { applicationOf } from "../workload/settings.ts";
 import type { FieldPath } from "../written.ts";
-import { workloadKeys } from "./keys.ts";
+import { type WrittenMapping, writtenAt } from "../written.ts";
+import { isLibraryCluster, libraryNodesOf } from "./library-nodes.ts";
 import type { ProtocolSettings } from "./settings.ts";
+import { baseRelease } from "./settings.ts";
 
-/** Whether an application runs on library nodes of its own, and not as a guest among CockroachDB's. */
-export function isLibraryCluster(scenario: Scenario): boolean {
-  const item = applicationOf(scenario);
-  if (item === undefined) return false;
-  const workload = scenario.workload.filter((other) => other !== item);
-  return !fitsAny(sentinelKey, workloadKeys({ ...scenario, workload }));
+/** The mappings in which a library cluster has defaults of its own. */
+const mappings = [["protocol"], ["network"], ["network", "keepalive"], ["cluster", "start"]];
+
+/** `Scenario.writtenFields`. `groups` are the names of `cluster.groups`, in order. */
+export function writtenFieldsOf(tree: WrittenMapping, groups: readonly string[]): string[] {
+  const fieldsAt = (path: FieldPath, prefix: FieldPath) => {
+    const mapping = writtenAt(tree, path);
+    return mapping?.kind === "mapping" ? [...mapping.entries.keys()].map((key) => [...prefix, key].join(".")) : [];
+  };
+  return [
+    ...mappings.flatMap((path) => fieldsAt(path, path)),
+    ...groups.flatMap((name, index) => fieldsAt(groupProtocolPath(index), groupProtocolPath(name))),
+  ].sort();
 }
 
-interface Source {
-  readonly written: Context["written"];
-  /** The names of `cluster.groups`, in order. */
-  readonly groups: readonly string[];
-}
-
-/**
- * What each scenario's author wrote, by its nodes. Code can add an application to a finished scenario, which is plain
- * data with a digest, and cannot tell a default from a choice.
- */
-const sources = new WeakMap<Scenario["cluster"]["nodes"], Source>();
+const groupProtocolPath = (group: string | number): FieldPath => ["cluster", "groups", group, "protocol"];
 
 /** Gives a library cluster the defaults of `Gossip.start`, wherever its author has written nothing. */
-export function withLibraryDefaults(scenario: Scenario, source = sources.get(scenario.cluster.nodes)): Scenario {
-  const { cluster, network } = scenario;
-  const item = applicationOf(scenario);
-  if (source === undefined) return scenario;
-  sources.set(cluster.nodes, source);
-  if (item === undefined || "options" in scenario.protocol || !isLibraryCluster(scenario)) return scenario;
-  const timing = timingOf(item.failureTimeout);
+export function withLibraryDefaults(scenario: Scenario): Scenario {
+  const { cluster, network, writtenFields } = scenario;
+  if (writtenFields === undefined || "options" in scenario.protocol || !isLibraryCluster(scenario)) return scenario;
+  const timing = timingOf(assertDefined(libraryNodesOf(scenario)).failureTimeout);
   const unwritten: Unwritten = (defaults, ...paths) => {
-    const isFree = ([name]: [string, unknown]) => paths.every((path) => source.written([...path, name]) === "nothing");
+    const isFree = ([name]: [string, unknown]) =>
+      paths.every((path) => !writtenFields.includes([...path, name].join(".")));
     return Object.fromEntries(Object.entries(defaults).filter(isFree)) as typeof defaults;
   };
   const protocol = protocolOf(scenario.protocol, timing, (defaults) => unwritten(defaults, ["protocol"]));
   const groupReleases = scenario.groupReleases.map((own) => {
-    const path = ["cluster", "groups", source.groups.indexOf(own.group), "protocol"];
+    const path = groupProtocolPath(own.group);
     return {
       ...own,
       protocol: protocolOf(own.protocol, timing, (defaults) => unwritten(defaults, ["protocol"], path)),
     };
   });
-  const { connectTimeout } = connectionTimers[protocol.preset];
+  const { connectTimeout } = connectionTimers[baseRelease(protocol.preset)];
   const at = ["network", "keepalive"];
   const { heartbeat } = { ...network.keepalive, ...unwritten({ heartbeat: timing.ping }, at) };
   const { silence } = { ...network.keepalive, ...unwritten({ silence: Math.max(timing.silence, 2 * heartbeat) }, at) };
@@ -82,8 +76,13 @@ export function libraryDefaultsAt(path: string, scenario: Scenario): { preset: s
 type Unwritten = <Defaults extends object>(defaults: Defaults, ...paths: FieldPath[]) => Defaults;
 
 function protocolOf(given: ProtocolSettings, timing: Timing, unwritten: Unwritten): ProtocolSettings {
-  const { preset } = { ...given, ...unwritten({ preset: libraryPreset }) };
-  const settings = { ...given, preset, ...unwritten({ ...releases[preset], ...nodeProtocolDefaults(preset, timing) }) };
+  const { preset } = { ...given, ...unwritten<Pick<ProtocolSettings, "preset">>({ preset: libraryPreset }) };
+  const release = baseRelease(preset);
+  const settings = {
+    ...given,
+    preset,
+    ...unwritten({ ...releases[release], ...nodeProtocolDefaults(release, timing) }),
+  };
   // Changed stamps alone say nothing to a peer that replaces what it knew.
   return settings.resend === "replace" ? { ...settings, highWaterStamps: "full" } : settings;
 }

@@ -4,6 +4,7 @@ import type { FieldPath } from "../written.ts";
 import { withPolicy } from "./policy.ts";
 import type { DeclaredRelease } from "./schema.ts";
 import type { ProtocolSettings } from "./settings.ts";
+import { baseRelease } from "./settings.ts";
 
 /** Fills in the options that the scenario leaves to its preset, and finds those that contradict each other. */
 export function resolveProtocol(
@@ -13,7 +14,7 @@ export function resolveProtocol(
 ): ProtocolSettings {
   const { policy = "shipped" } = declared;
   const settings = withPolicy(
-    { ...releases[declared.preset], ...declared },
+    { ...releases[baseRelease(declared.preset)], ...declared },
     typeof policy === "string" ? policy : "custom",
   );
   if (settings.highWaterStamps === "delta" && settings.resend === "replace") {

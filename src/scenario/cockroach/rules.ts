@@ -19,7 +19,7 @@ import { resolveProtocol } from "./release.ts";
 import { cockroachRemarks } from "./remarks.ts";
 import type { DeclaredRelease } from "./schema.ts";
 import { withAutoSentinel } from "./sentinel.ts";
-import { cockroachSettings } from "./settings.ts";
+import { baseRelease, cockroachSettings } from "./settings.ts";
 
 export const cockroachRules: ScenarioRules = {
   assignsIds: true,
@@ -28,21 +28,21 @@ export const cockroachRules: ScenarioRules = {
     const settings = resolveProtocol(declared, ["protocol"], context);
     return {
       settings,
-      timers: connectionTimers[settings.preset],
+      timers: connectionTimers[baseRelease(settings.preset)],
       ownWorkload: (item, path) =>
         "use" in item ? resolveUse(item.use, [...path, "use"], context) : resolveApplication(item, path, reading),
       complete(scenario) {
         const groupReleases = resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context);
-        const source = { written: context.written, groups: groups.map(({ name }) => name) };
-        const whole = withLibraryDefaults({ ...scenario, groupReleases }, source);
+        const whole = withLibraryDefaults({ ...scenario, groupReleases });
         return completePolicy(autoSentinel ? withAutoSentinel(whole) : whole, declared, reading);
       },
     };
   },
-  usualWorkload: (scenario) => [{ use: cockroachSettings(scenario).preset }],
+  usualWorkload: (scenario) => [{ use: baseRelease(cockroachSettings(scenario).preset) }],
   supplied(path, scenario) {
     const { preset } = cockroachSettings(scenario);
-    if (path === "network" || path === "network.keepalive") return { preset, options: connectionTimers[preset] };
+    if (path === "network" || path === "network.keepalive")
+      return { preset, options: connectionTimers[baseRelease(preset)] };
     const use = path === "workload[].use" ? scenario.workload.find((item) => "use" in item)?.use : undefined;
     return use === undefined ? null : { preset: use, options: backgrounds[use] };
   },

@@ -14,9 +14,10 @@ import {
   share,
   whole,
 } from "../fields.ts";
-import { suggestion } from "../nearest-name.ts";
+import { nearestName, suggestion } from "../nearest-name.ts";
 import { show } from "../written.ts";
 import { policyField, policyName, regionalFields } from "./policy-schema.ts";
+import { type GossipPreset, ownPreset } from "./settings.ts";
 
 /** The releases whose protocol can be simulated, by name or by number: `cockroach-25.4`, `25.4`. */
 export const version = () =>
@@ -24,6 +25,20 @@ export const version = () =>
     releaseName,
     z.enum(releaseNames, { error: ({ input }) => unknownRelease(input) }),
   ) as z.ZodType as z.ZodType<Release, Release | number | `${number}`>;
+
+const gossipPreset = (allPresets: readonly string[]) =>
+  z.preprocess(
+    releaseName,
+    z.enum([...releaseNames, ownPreset], { error: ({ input }) => unknownPreset(input, allPresets) }),
+  ) as z.ZodType as z.ZodType<GossipPreset, GossipPreset | number | `${number}`>;
+
+/** A name that is no preset of any protocol ends up here. */
+function unknownPreset(value: unknown, names: readonly string[]): string {
+  if (typeof value !== "string" || /^(?:c[a-z]*[- ]?)?v?\d/i.test(value)) return unknownRelease(value);
+  const nearest = nearestName(value, names);
+  const hint = nearest === undefined ? `known: ${names.join(", ")}` : `did you mean ${show(nearest)}?`;
+  return `expected a preset, found ${show(value)}; ${hint}`;
+}
 
 /**
  * The full name for the number of a release; any other value as it is. YAML reads an unquoted 2.0 as 2, which is the
@@ -124,15 +139,18 @@ const noRounds = (key: string): [string, string] => [
   `there is no "${key}": this protocol has no rounds: nodes send new infos immediately over open connections; see "minPeers", "peersRoot" and "batchDelay"`,
 ];
 
-/** `protocol` with a release of CockroachDB. */
-export const releaseSchema = mapping(
-  {
-    preset: version().prefault(defaults.preset).describe("The release that supplies the defaults."),
-    ...options,
-    policy: policyField,
-    ...regionalFields,
-  },
-  new Map(["fanout", "gossipInterval", "interval", "rounds", "period", "gossipNodes"].map(noRounds)),
-);
+/** `protocol` with a release of CockroachDB, or the library's node. Errors list `allPresets`. */
+export const releaseSchema = (allPresets: readonly string[]) =>
+  mapping(
+    {
+      preset: gossipPreset(allPresets)
+        .prefault(defaults.preset)
+        .describe("The release that supplies the defaults, or `gossipsim` for the library's own node."),
+      ...options,
+      policy: policyField,
+      ...regionalFields,
+    },
+    new Map(["fanout", "gossipInterval", "interval", "rounds", "period", "gossipNodes"].map(noRounds)),
+  );
 
-export type DeclaredRelease = z.output<typeof releaseSchema>;
+export type DeclaredRelease = z.output<ReturnType<typeof releaseSchema>>;

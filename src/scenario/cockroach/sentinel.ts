@@ -4,7 +4,7 @@ import { backgrounds } from "../../gossip/releases/versions.ts";
 import type { Scenario } from "../scenario.ts";
 import { fitsAny } from "../workload/published-keys.ts";
 import { workloadKeys } from "./keys.ts";
-import { cockroachSettings } from "./settings.ts";
+import { baseRelease, cockroachSettings } from "./settings.ts";
 
 /** Nodes without the sentinel are stalled for good (protocol rule Q1), except in a fixed overlay. */
 export function needsSentinel(scenario: Scenario): boolean {
@@ -21,5 +21,5 @@ export function autoSentinelTimers(scenario: Scenario): Pick<BackgroundOptions, 
   if (!scenario.cluster.autoSentinel) return [];
   const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   const upgrades = scenario.faults.flatMap((fault) => (fault.kind === "upgrade" ? fault.to : []));
-  return [...settings.map(({ preset }) => preset), ...upgrades].map((release) => backgrounds[release]);
+  return [...settings.map(({ preset }) => preset), ...upgrades].map((release) => backgrounds[baseRelease(release)]);
 }

@@ -2,10 +2,22 @@ import type { RegionalSettings } from "../../gossip/policy/regional/settings.ts"
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import type { GossipOptions } from "../../gossip/releases/options.ts";
 import type { Release } from "../../gossip/releases/versions.ts";
+import { libraryPreset } from "../../node/app/defaults.ts";
+
+/** The preset that runs the library's own node. */
+export const ownPreset = "gossipsim";
+
+/** The presets that speak CockroachDB's protocol. */
+export type GossipPreset = Release | typeof ownPreset;
+
+/** The release whose wire format and options a preset builds on. */
+export function baseRelease(preset: GossipPreset): Release {
+  return preset === ownPreset ? libraryPreset : preset;
+}
 
 /** The options of a release, with those of the scenario laid over them. */
 export interface ProtocolSettings extends GossipOptions, Partial<RegionalSettings> {
-  readonly preset: Release;
+  readonly preset: GossipPreset;
   /** Absent: the shipped one. */
   readonly policy?: Exclude<PolicyName, "shipped">;
 }

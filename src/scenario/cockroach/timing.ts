@@ -3,7 +3,7 @@ import { second } from "../../kernel/time.ts";
 import { doublings, type PeriodicTraffic, type Timing } from "../../protocols/timing.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
-import { applicationOf } from "../workload/settings.ts";
+import { libraryNodesOf } from "./library-nodes.ts";
 import { policiesOf } from "./policy.ts";
 import { autoSentinelTimers } from "./sentinel.ts";
 import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
@@ -21,7 +21,7 @@ export function cockroachTiming(scenario: Scenario): Timing {
   const isChain = ["line", "ring", "lists"].includes(cluster.join.kind);
   const depth = cluster.overlay ? overlayDepth(cluster.overlay, nodes) : isChain ? nodes : doublings(nodes);
   const backgrounds = workload.filter((item) => "use" in item);
-  const failureTimeout = applicationOf(scenario)?.failureTimeout ?? 0;
+  const failureTimeout = libraryNodesOf(scenario)?.failureTimeout ?? 0;
   // A node without an id relays nothing, so that a chain may join one redial at a time.
   const redials = 3 + (cluster.start.ids !== "at-start" && (isChain || cluster.overlay) ? 2 * depth : 0);
   return {
@@ -40,7 +40,7 @@ export function cockroachTiming(scenario: Scenario): Timing {
       ...autoSentinelTimers(scenario)
         .slice(0, 1)
         .map(({ sentinelTtl }) => ({ name: "the sentinel", period: sentinelTtl / 2, updates: { count: 1, size: 16 } })),
-      { name: "the application's `failureTimeout`", period: failureTimeout },
+      { name: "the library's `failureTimeout`", period: failureTimeout },
     ],
   };
 }

@@ -84,9 +84,11 @@ const shippedSchemas = Object.fromEntries(
   ),
 ) as Record<"shipped", ReturnType<typeof shippedSchema>>;
 
+const allPresets = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
+
 /** `protocol`. */
 export const protocolSchema = oneOf(
-  { release: releaseSchema, ...shippedSchemas, module: moduleSchema, program: programSchema },
+  { release: releaseSchema(allPresets), ...shippedSchemas, module: moduleSchema, program: programSchema },
   (value) => {
     if (hasKey(value, "program")) return "program";
     if (hasKey(value, "module")) return "module";
@@ -99,9 +101,8 @@ export const protocolSchema = oneOf(
 );
 
 function nearestPreset(preset: string): string | undefined {
-  const names = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
-  if (names.includes(preset)) return preset;
-  return nearestName(preset, names) ?? names.find((name) => name.split("-")[0] === preset);
+  if (allPresets.includes(preset)) return preset;
+  return nearestName(preset, allPresets) ?? allPresets.find((name) => name.split("-")[0] === preset);
 }
 
 export type DeclaredProtocol = z.output<typeof protocolSchema>;

@@ -21,7 +21,9 @@ test("a scenario with an application has the defaults of Gossip.start, unless it
   expect(await protocolOf({ protocol: { preset: "cockroach-2.1", maxHops: 5 } })).toMatchObject(own);
   const text =
     "{ name: a, duration: 9 s, cluster: { nodes: 3 }, network: { sites: { latency: 1 ms } }, workload: [appKeys: [k]] }";
-  expect(parseScenario(printScenario({ file: "a", text, read: () => "", overrides: [] }))).toEqual(parseScenario(text));
+  expect(valuesOf(parseScenario(printScenario({ file: "a", text, read: () => "", overrides: [] })))).toEqual(
+    valuesOf(parseScenario(text)),
+  );
 });
 
 test("a short ttl that replaces a value during a partition removes it everywhere", async () => {

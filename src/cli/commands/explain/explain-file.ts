@@ -19,6 +19,7 @@ import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
+import { hasMemberLists } from "../../../scenario/cockroach/library-nodes.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
@@ -121,13 +122,16 @@ function wordsOf({ cluster, network }: Scenario) {
   return nodeWords(nodeSitesOf(cluster.nodes, network.sites));
 }
 
-function checkMetric(metric: string, { cluster, protocol }: Scenario, isDrawn: boolean): void {
+function checkMetric(metric: string, scenario: Scenario, isDrawn: boolean): void {
+  const { cluster, protocol } = scenario;
   const hasViews = !hasOverlay(protocol);
   // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
   const lack = whyNotApplicable(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
   if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);
-  if (isDrawn && hasViews && !metric.startsWith("dissemination."))
-    throw new UserError("--picture shows how an info spread: it does not go with views");
+  const isOfViews = hasViews
+    ? !metric.startsWith("dissemination.")
+    : hasMemberLists(scenario) && metric.includes("membership");
+  if (isDrawn && isOfViews) throw new UserError("--picture shows how an info spread: it does not go with views");
 }
 
 function checkNode(node: number, { cluster }: Scenario): void {

@@ -4,6 +4,7 @@ import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import type { Trial } from "../../../runner/trial.ts";
+import { runSettings, shownInResults } from "../../../scenario/run-settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { FinishedTrial } from "./trial-journal.ts";
 
@@ -56,7 +57,7 @@ export function createTrials(options: {
 
 /** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
 function keyOf({ scenario, seed, wire }: TrialJob): string {
-  const { name: _, description: __, seeds: ___, remarks: ____, ...settings } = scenario;
+  const settings = runSettings(scenario, ...shownInResults, "expect", "tolerances", "gate");
   const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${wire}\n`;
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }

@@ -13,6 +13,7 @@ import { csvLines, type Table } from "../../../report/tables/table.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { formatOfJournal, type JournalFormat } from "../../../runner/jobs/journal.ts";
 import { withJournals } from "../../../runner/jobs/open-journals.ts";
+import { runSettings } from "../../../scenario/run-settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Plan, type PlannedRun, scenarioOf } from "./plan.ts";
 
@@ -59,7 +60,7 @@ export async function readOlderJournals(
  * defaults are unchanged.
  */
 function olderKeys(scenario: Scenario): (seed: number) => string {
-  const { name, description, seeds, expect, tolerances, remarks, faultTargets, ...settings } = scenario;
+  const settings = runSettings(scenario, "invariants");
   const { autoSentinel: _, ...cluster } = scenario.cluster;
   const whole = createHash("sha256")
     .update(`${engineOfLaterBuild}\n`)

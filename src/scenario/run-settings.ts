@@ -1,0 +1,33 @@
+import type { Scenario } from "./scenario.ts";
+
+/**
+ * The fields that describe or judge runs, and do not change the events of any seed. A caller that also depends on what
+ * is measured or reported keeps some of them.
+ */
+const inertFields = [
+  "name",
+  "description",
+  "seeds",
+  "expect",
+  "invariants",
+  "tolerances",
+  "gate",
+  "faultTargets",
+  "remarks",
+  "writtenFields",
+] as const satisfies readonly (keyof Scenario)[];
+
+type InertField = (typeof inertFields)[number];
+
+/** The fields that affect a run, and those in `kept`. They stay in their order, on which digests depend. */
+export function runSettings<Whole extends object, Kept extends InertField = never>(
+  scenario: Whole,
+  ...kept: Kept[]
+): Omit<Whole, Exclude<InertField, Kept>> {
+  const dropped = new Set<string>(inertFields);
+  for (const field of kept) dropped.delete(field);
+  return Object.fromEntries(Object.entries(scenario).filter(([field]) => !dropped.has(field))) as Whole;
+}
+
+/** A run's result holds the violated invariants, and names the targets of its faults. */
+export const shownInResults = ["invariants", "faultTargets"] as const;
