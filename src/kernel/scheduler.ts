@@ -61,6 +61,11 @@ export class Scheduler {
     return this.#executed;
   }
 
+  /** Whether no event is left. */
+  get isIdle(): boolean {
+    return this.#queue.size === 0;
+  }
+
   /**
    * Runs `action` `delay` nanoseconds from now, after everything that this node has scheduled earlier for that moment.
    */

@@ -1,6 +1,6 @@
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
-import { formatPercent } from "../kernel/units.ts";
+import { formatCount } from "../kernel/units.ts";
 
 /** Everything that was owed ends in exactly one state: `owed` = `done` + `underWay` + `missed` + `excused`. */
 export interface Account {
@@ -20,6 +20,10 @@ export interface DeliveryAccount extends Account {
   readonly outranked: number;
   /** When the last one under way is due; null without any. */
   readonly lastDue: Time | null;
+  /** When the account was closed: after the end of the run, if deliveries were open then. Absent before 0.4.0. */
+  readonly closedAt?: Time;
+  /** Why some are still under way, although the run went on for them. */
+  readonly obstacle?: string;
   /** The missed ones by what the run shows of their cause, the most frequent first. */
   readonly misses: readonly Miss[];
 }
@@ -34,13 +38,14 @@ export interface Miss {
   readonly origin: number;
   readonly publishedAt: Time;
   readonly node: number;
+  /** How many nodes wrote the key; absent for one. */
+  readonly writers?: number;
 }
 
-/** A run that ends in the middle of a steady workload leaves fewer of its deliveries under way. */
-const usuallyUnderWay = 0.2;
-
-/** Says so if too much is under way for the delivery ratio to mean much; otherwise null. */
-export function formatUndecided(accounts: readonly Account[]): string | null {
-  const share = sumBy(accounts, ({ underWay }) => underWay) / sumBy(accounts, ({ owed }) => owed);
-  return share > usuallyUnderWay ? `${formatPercent(share)} of the deliveries were still under way at the end` : null;
+/** Says which deliveries were left undecided, in runs that could not go on; null for none. */
+export function formatUndecided(accounts: readonly DeliveryAccount[]): string | null {
+  const count = sumBy(accounts, ({ underWay }) => underWay);
+  if (count === 0) return null;
+  const why = accounts.find(({ obstacle }) => obstacle)?.obstacle ?? "the run was stopped before their deadline";
+  return `${formatCount(count)} of ${formatCount(sumBy(accounts, ({ owed }) => owed))} deliveries undecided: ${why}`;
 }

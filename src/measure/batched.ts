@@ -5,11 +5,14 @@ import { NumberLog } from "./number-log.ts";
 
 const batchSize = 8192;
 
+type BatchedProbe = Pick<Probe, "stored" | "wrote" | "nodeUp" | "nodeDown" | "fault" | "ended" | "isWaiting">;
+
 /**
- * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only `stored`,
- * `nodeUp`, `nodeDown`, `fault` and `ended`, in their original order.
+ * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only the events
+ * of `BatchedProbe`, in their original order.
  */
-export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "nodeDown" | "fault" | "ended">[]) {
+export function batched(all: readonly BatchedProbe[]) {
+  let probes = all;
   const times = new NumberLog();
   const nodes: number[] = [];
   const infos: TracedInfo[] = [];
@@ -27,6 +30,10 @@ export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "node
       times.push(time);
       if (times.length === batchSize) flush();
     },
+    wrote(...event) {
+      flush();
+      for (const probe of probes) probe.wrote?.(...event);
+    },
     nodeUp(...event) {
       flush();
       for (const probe of probes) probe.nodeUp?.(...event);
@@ -42,6 +49,11 @@ export function batched(probes: readonly Pick<Probe, "stored" | "nodeUp" | "node
     ended(time) {
       flush();
       for (const probe of probes) probe.ended?.(time);
+      probes = probes.filter(({ isWaiting }) => isWaiting !== undefined);
+    },
+    isWaiting(moment) {
+      flush();
+      return probes.filter((probe) => probe.isWaiting?.(moment)).length > 0;
     },
   } satisfies Probe;
 }

@@ -4,8 +4,9 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { LimitsBetween } from "../network/fabric/host-queue.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { KeyGroups } from "./key-group.ts";
+import { infoCounters } from "./info-bytes.ts";
 import { LinkBytes } from "./link-bytes.ts";
+import { keyClassesOf } from "./measured-keys.ts";
 import type { BytesMeasurement } from "./measurements.ts";
 import { NodeSums } from "./node-sums.ts";
 import { summarize, summarizeTally } from "./statistics.ts";
@@ -52,7 +53,7 @@ export function bytesProbe(options: {
   const backlog = new WireBacklog(bin);
   let limitsBetween: LimitsBetween = () => [];
   const byKind = kinds.map((): Counter => ({ messages: 0, bytes: 0, infos: 0 }));
-  const groups = new KeyGroups((key) => ({ key, bytes: 0, infos: 0 }));
+  const { groups, measurement: infoBytes } = infoCounters(keyClassesOf(scenario));
   const component = { stamps: 0, identity: 0, envelope: 0, infos: 0 };
   const wire = noWireBytes();
   const moments: { time: Time; total: number; wire: number }[] = [];
@@ -169,10 +170,7 @@ export function bytesProbe(options: {
         crossSite,
         byKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])) as Measured["byKind"],
         byComponent: { ...component },
-        infosByKey: groups
-          .all()
-          .map((group) => ({ ...group }))
-          .sort((a, b) => b.bytes - a.bytes || (a.key < b.key ? -1 : 1)),
+        ...infoBytes(),
         wire: { total: wireTotal(), ...wire },
         sentPerNode: [...sentPerNode],
         receivedPerNode: [...receivedPerNode],

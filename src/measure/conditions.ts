@@ -2,9 +2,11 @@ import type { Time } from "../kernel/time.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { boundProbe, type PathBound } from "./bound.ts";
+import { clocksProbe, type WallTime } from "./clocks.ts";
 import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
+import { type KeyClasses, keyClassesOf } from "./measured-keys.ts";
 import type { Measurements } from "./measurements.ts";
-import { reachProbe } from "./reach.ts";
+import { type Reach, reachProbe } from "./reach.ts";
 import { saturationProbe } from "./saturation.ts";
 import type { Closing } from "./spread/deliveries.ts";
 
@@ -16,7 +18,10 @@ export interface Conditions {
   readonly clusters: readonly number[];
   readonly bound: PathBound;
   readonly deadlines: AccountDeadlines;
-  closing(time: Time, isEnd: boolean): Closing;
+  readonly keys: KeyClasses;
+  readonly wallTime: WallTime;
+  readonly partitioned: Reach["partitioned"];
+  closing(time: Time, reason: Closing["reason"]): Closing;
   measurement(): Pick<Measurements, "isSplit" | "saturated" | "leftOverlay">;
 }
 
@@ -25,16 +30,21 @@ export function conditionsOf(driver: Driver): Conditions {
   const reach = reachProbe(driver);
   const paths = boundProbe(scenario);
   const saturation = saturationProbe(driver);
+  const clocks = clocksProbe();
   return {
-    probes: [reach, paths, saturation],
+    // Only CockroachDB's nodes and the library's read a wall clock.
+    probes: [reach, paths, saturation, ...(driver.hasOverlay ? [clocks] : [])],
     clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
     bound: paths.bound,
     deadlines: deadlinesOf(driver),
-    closing: (time, isEnd) => ({
+    keys: keyClassesOf(scenario),
+    wallTime: clocks.wallTime,
+    partitioned: reach.partitioned,
+    closing: (time, reason) => ({
       time,
-      isEnd,
+      reason,
       isCutOff: reach.cutOff(),
-      isSaturated: isEnd && saturation.measurement().some(({ atEnd }) => atEnd),
+      isSaturated: saturation.measurement().some(({ atEnd }) => atEnd),
     }),
     measurement: () => ({
       isSplit: reach.isSplit(),

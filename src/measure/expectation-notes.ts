@@ -52,18 +52,17 @@ export function totalOutage(
 /** Why no detection has a time, although none was missed. */
 function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): string | null {
   if (account === undefined || account.missed > 0) return null;
-  if (account.underWay > 0) return formatUnderWay(endTime + account.deadline);
+  const enough = Math.floor((endTime + account.deadline) / second) + 1;
+  if (account.underWay > 0) return `still under way when the run ended; \`duration: ${enough} s\` would decide it`;
   return account.excused > 0 ? "the outage was over before all live nodes had to notice it" : null;
-}
-
-function formatUnderWay(due: Time): string {
-  return `still under way when the run ended; \`duration: ${Math.floor(due / second) + 1} s\` would decide it`;
 }
 
 /** Why updates were published and none of them has a time; null if the account does not tell. */
 export function whyUntimed({ published, account }: DisseminationMeasurement): string | null {
   if (published === 0 || account === undefined) return null;
-  if (account.lastDue !== null) return formatUnderWay(account.lastDue);
+  if (account.underWay > 0) return formatUndecided([account]);
+  if (account.outranked > 0)
+    return "several nodes wrote one key at the same instant, so no value won everywhere; use `phase: random`";
   return account.done > 0 && account.missed === 0
     ? "published before the other nodes started, so there is no time to measure; publish later (`at`)"
     : null;

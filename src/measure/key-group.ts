@@ -10,17 +10,15 @@ export function groupOf(key: string): string {
 
 /** What is counted by the group of a key. A key's group is found once. */
 export class KeyGroups<T> {
-  readonly #make: (group: string) => T;
-  readonly #groups = new Map<string, T>();
+  readonly #find: (key: string) => T;
   readonly #byKey = new ByKey<T>();
 
-  /** `make` makes what is counted for a group that has not been there. */
-  constructor(make: (group: string) => T) {
-    this.#make = make;
+  constructor(find: (key: string) => T) {
+    this.#find = find;
   }
 
   of(info: TracedInfo): T {
-    return this.#byKey.get(info.keyIndex) ?? this.#find(info.record.key);
+    return this.#byKey.get(info.keyIndex) ?? this.#add(info.record.key);
   }
 
   /** The group of the info at this place in the delta. Reads the infos as objects only if the key is new. */
@@ -29,15 +27,8 @@ export class KeyGroups<T> {
     return this.#byKey.get(index) ?? assertDefined(message.delta.map(this.of, this)[place]);
   }
 
-  /** All groups, in the order in which they came. */
-  all(): T[] {
-    return [...this.#groups.values()];
-  }
-
-  #find(key: TracedKey): T {
-    const name = groupOf(key.text);
-    const group = this.#groups.get(name) ?? this.#make(name);
-    this.#groups.set(name, group);
+  #add(key: TracedKey): T {
+    const group = this.#find(key.text);
     this.#byKey.set(key, group);
     return group;
   }

@@ -192,6 +192,8 @@ export interface MembershipMeasurement {
 }
 
 export interface DisseminationMeasurement {
+  /** Patterns of the measured keys that were published, such as `load:*`. Absent where all keys are measured. */
+  readonly keys?: readonly string[];
   /** Info versions published. */
   readonly published: number;
   /**
@@ -225,9 +227,15 @@ export interface DisseminationMeasurement {
    * were not made.
    */
   readonly cdf: readonly { readonly time: Duration; readonly share: number }[];
+  /** By kind of key; where all keys are measured, by prefix. */
   readonly byKey: readonly {
+    /** The part before the first colon. */
     readonly key: string;
+    /** Absent where all keys are measured. */
+    readonly pattern?: string;
     readonly published: number;
+    /** `overtaken`: those of `done` that only a newer value made. Absent from reports before 0.4.0. */
+    readonly deliveries?: { readonly done: number; readonly missed: number; readonly overtaken: number };
     readonly t50: Summary<Duration>;
     readonly t99: Summary<Duration>;
   }[];
@@ -260,6 +268,8 @@ export interface BytesMeasurement {
   readonly changedStamps: number | null;
   /** Sorted by bytes, descending. */
   readonly infosByKey: readonly { readonly key: string; readonly bytes: number; readonly infos: number }[];
+  /** The part of `byComponent.infos` that carried the user's keys. Absent from reports before 0.4.0. */
+  readonly workload?: number;
   /** What left for the wire, by parts that add up to the total exactly. */
   readonly wire: {
     readonly total: number;

@@ -135,7 +135,7 @@ export function disseminationValues(measured: Measurements["dissemination"]): Va
   const { published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
   const done = measured.account?.done ?? deliveries;
   return {
-    ...named("dissemination", { published, complete, incomplete, overtaken }),
+    ...named("dissemination", { published, complete, incomplete, overtaken, deliveries: done }),
     "dissemination.delivered": ratioOf(done, done + undelivered),
     ...spreadTimeValues(measured),
   };

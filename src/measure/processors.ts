@@ -7,7 +7,7 @@ import { summarize } from "./statistics.ts";
 /** How busy each node's processor was while the node was up. A processor that nodes share counts for each of them. */
 export function processorsProbe(options: { nodes: number }): Probe & { measurement(): ProcessorsMeasurement } {
   const latest = new Array<Life | null>(options.nodes).fill(null);
-  let endTime: Time | null = null;
+  let measured: ProcessorsMeasurement = { busy: summarize([]), backlog: summarize([]) };
   return {
     nodeUp(time, node, _, load) {
       latest[node - 1] = { load, before: load.busy, from: time, to: null, earlier: latest[node - 1] ?? null };
@@ -16,14 +16,13 @@ export function processorsProbe(options: { nodes: number }): Probe & { measureme
       const life = latest[node - 1];
       if (life != null) life.to ??= time;
     },
-    ended(time) {
-      endTime = time;
-    },
-    measurement() {
+    // The loads are live, and the run may go on after its end.
+    ended(endTime) {
       const ran = latest.filter((life) => life !== null);
       const busy = ran.map((life) => busyShare(life, endTime));
-      return { busy: summarize(busy), backlog: summarize(ran.map(longestBacklog)) };
+      measured = { busy: summarize(busy), backlog: summarize(ran.map(longestBacklog)) };
     },
+    measurement: () => measured,
   };
 }
 
@@ -36,11 +35,11 @@ interface Life {
   readonly earlier: Life | null;
 }
 
-function busyShare(latest: Life, endTime: Time | null): number {
+function busyShare(latest: Life, endTime: Time): number {
   let [busy, up] = [0, 0];
   for (let life: Life | null = latest; life !== null; life = life.earlier) {
     busy += life.load.busy - life.before;
-    up += (life.to ?? endTime ?? life.from) - life.from;
+    up += (life.to ?? endTime) - life.from;
   }
   return up === 0 ? 0 : Math.min(1, busy / up);
 }

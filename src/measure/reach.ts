@@ -16,6 +16,8 @@ export interface Reach {
    * so any split separates them.
    */
   cutOff(): (origin: number, node: number) => boolean;
+  /** Tells whether a partition leaves no path between two nodes, in either direction and over any relay. */
+  partitioned(): (a: number, b: number) => boolean;
 }
 
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
@@ -72,6 +74,15 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
       isSplit = new Set(componentsOver(hasOverlay ? live : null).values()).size > clusters.size;
     },
     isSplit: () => isSplit,
+    isWaiting: () => false,
+    partitioned() {
+      const total = [...cuts.keys()].flatMap((effect) => {
+        if (effect.kind !== "partition") return [];
+        const sideOf = new Map(effect.sides.flatMap((side, index) => side.map((node) => [node, index] as const)));
+        return [...live.keys()].every((node) => sideOf.has(node)) ? sideOf : [];
+      });
+      return (a, b) => total.some((sideOf) => sideOf.get(a) !== sideOf.get(b));
+    },
     cutOff() {
       if (!hasCuts() && !(isFixed && wasAnyDown)) return () => false;
       const components = componentsOver(isFixed ? fixedPeers() : null);

@@ -1,6 +1,8 @@
+import { namedPatterns } from "../measure/measured-keys.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { shortList } from "./format.ts";
 import type { ReportedScenario } from "./run/reported-scenario.ts";
 import { visibleLine } from "./safe-text.ts";
 
@@ -20,6 +22,22 @@ export function formatSubject(scenarios: readonly Simulated[]): string {
       .filter(Boolean)
       .join(", "),
   );
+}
+
+/** The same, with the measured keys as far as the scenarios name them. */
+export function formatSubjectAndKeys(scenarios: readonly Scenario[]): string {
+  return formatSubject(scenarios) + keysClause(formatPatterns(scenarios.flatMap(namedPatterns)));
+}
+
+/** `config, load:*`; null for none. */
+export function formatPatterns(patterns: readonly string[]): string | null {
+  const distinct = [...new Set(patterns)].map((pattern) => visibleLine(pattern, 48));
+  return distinct.length === 0 ? null : shortList(distinct, maxValues);
+}
+
+/** Appends the measured keys to what was simulated. */
+export function keysClause(keys: string | null): string {
+  return keys === null ? "" : `; keys ${keys}`;
 }
 
 const maxValues = 4;

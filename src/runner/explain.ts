@@ -1,10 +1,13 @@
+import { conditionsOf } from "../measure/conditions.ts";
 import { type EventMarks, marksProbe } from "../measure/event-marks.ts";
 import { type DecidingCase, decidingCaseProbe } from "../measure/explain/cases.ts";
 import { type ConnectionHistory, connectionProbe } from "../measure/explain/connection-history.ts";
 import { type FollowedKey, type FollowedVersion, spreadProbe } from "../measure/explain/spread.ts";
 import { type ViewHistory, viewHistoryProbe } from "../measure/explain/view-history.ts";
 import { measure } from "../measure/measure.ts";
+import { everything } from "../measure/part.ts";
 import { recorder } from "../measure/recording/recorder.ts";
+import { DisseminationProbe } from "../measure/spread/dissemination.ts";
 import type { MetricName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, run } from "../simulation/run.ts";
@@ -64,7 +67,13 @@ export function explain({ scenario, seed, question }: ExplainJob, onProgress: On
   switch (question.about) {
     case "key": {
       const probe = spreadProbe(scenario, question);
-      run(driver, { ...options, probes: [probe] });
+      // These keep the run going until the key's last deliveries are decided.
+      const conditions = conditionsOf(driver);
+      const part = { ...everything, hasKey: (key: string) => key === question.key };
+      run(driver, {
+        ...options,
+        probes: [probe, new DisseminationProbe({ ...conditions, part }), ...conditions.probes],
+      });
       return probe.followed();
     }
     case "connection": {

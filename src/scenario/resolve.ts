@@ -21,13 +21,14 @@ import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
 import { Problems } from "./problems.ts";
-import { chooseProtocol, rulesOf } from "./protocol/choice.ts";
+import { chooseProtocol, publishedKeys, rulesOf } from "./protocol/choice.ts";
 import type { Scenario } from "./scenario.ts";
 import type { Declared } from "./schema.ts";
 import type { Sites } from "./sites/settings.ts";
 import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
 import { resolveTuning, type Tuning } from "./tune/tuning.ts";
+import { checkKeys } from "./workload/published-keys.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -129,6 +130,9 @@ export function resolve(
   const isRead = (item: object) => !("use" in item);
   if (workload.filter(isRead).length < items.filter(isRead).length) problems.throwIfAny();
   checkCallbacks(scenario, context);
+  for (const pattern of scenario.measure.keys ?? []) {
+    if (pattern !== "*") checkKeys(pattern, publishedKeys(scenario), ["measure", "keys"], problems);
+  }
   const { invariants = null, ...expectations } = declared.expect;
   const expect = resolveExpectations(expectations, scenario, names, context);
   for (const problem of invariants === "converge" ? rules.convergenceProblems(scenario, context) : [])
@@ -200,6 +204,7 @@ function resolveMeasure({ measure, duration }: Declared, context: Context): Scen
     ...(from === 0 ? {} : { from }),
     ...(to === Number.POSITIVE_INFINITY ? {} : { to }),
     ...(measure.deadline === undefined ? {} : { deadline: measure.deadline }),
+    ...(measure.keys === undefined ? {} : { keys: [measure.keys].flat() }),
   };
 }
 

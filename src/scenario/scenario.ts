@@ -47,6 +47,8 @@ export interface Scenario {
     readonly to?: Time;
     /** When a delivery or a detection counts as missed; absent: derived from the scenario. */
     readonly deadline?: Duration;
+    /** Patterns of the keys whose dissemination is measured; absent: the user's keys, or all if there are none. */
+    readonly keys?: readonly string[];
   };
   /** Bounds that the run must keep. */
   readonly expect: readonly Expectation[];

@@ -81,6 +81,14 @@ export const scenarioSchema = mapping({
     bin: positiveDurationOr("auto")
       .prefault(defaults.bin)
       .describe("Bin width of time series. `auto` is 1 s, widened to keep at most 10,800 bins."),
+    keys: oneOf(
+      { one: text("a pattern of keys"), several: listOf(text("a pattern of keys"), "a list of patterns", 1) },
+      (value) => (Array.isArray(value) ? "several" : "one"),
+    )
+      .exactOptional()
+      .describe(
+        'Patterns of the keys whose dissemination is measured; `"*"` for all. By default, your own (metrics.md#which-keys-are-measured).',
+      ),
     from: duration().exactOptional().describe("Start of the measurement window (metrics.md#measuring-a-window)."),
     deadline: positiveDuration()
       .exactOptional()

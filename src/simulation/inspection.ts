@@ -20,8 +20,11 @@ export function scheduleInspection(world: World, inspection: Inspection | undefi
   };
   const next = () => {
     visitAll();
-    scheduler.schedule(inspection.interval, next);
+    timer = scheduler.schedule(inspection.interval, next);
   };
-  scheduler.schedule(inspection.interval, next);
-  return visitAll;
+  let timer = scheduler.schedule(inspection.interval, next);
+  return () => {
+    timer.cancel();
+    visitAll();
+  };
 }

@@ -14,10 +14,13 @@ export function scheduleInvariants(world: World): () => void {
   if (scenario.invariants === null || protocol.invariants === undefined) return () => {};
   const next = () => {
     checkInvariants(world);
-    scheduler.schedule(scenario.measure.bin, next);
+    timer = scheduler.schedule(scenario.measure.bin, next);
   };
-  scheduler.schedule(scenario.measure.bin, next);
-  return () => checkInvariants(world);
+  let timer = scheduler.schedule(scenario.measure.bin, next);
+  return () => {
+    timer.cancel();
+    checkInvariants(world);
+  };
 }
 
 function checkInvariants({ scheduler, protocol, machines, trace }: World): void {

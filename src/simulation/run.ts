@@ -7,6 +7,7 @@ import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
+import { drain } from "./drain.ts";
 import type { Driver } from "./driver.ts";
 import { RunFaults } from "./faults/faults.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
@@ -40,7 +41,7 @@ export interface RunOptions {
 
 export interface RunResult {
   readonly endTime: Time;
-  /** Events executed. */
+  /** Events executed until then. */
   readonly events: number;
 }
 
@@ -48,7 +49,7 @@ export interface RunResult {
 export function run(driver: Driver, options: RunOptions): RunResult {
   const { scheduler, isOver, finish } = begin(driver, options);
   scheduler.run(driver.scenario.duration, isOver);
-  return finish();
+  return finish({ drains: true });
 }
 
 /** A run before its first event. */
@@ -58,8 +59,8 @@ export interface BegunRun {
   readonly faults: RunFaults;
   /** To be called after each event: whether the run is over before its time. */
   readonly isOver: () => boolean;
-  /** Ends the run and returns its result. */
-  readonly finish: () => RunResult;
+  /** Ends the run and returns its result. With `drains`, it goes on unmeasured while probes wait for something. */
+  readonly finish: (options?: { readonly drains: boolean }) => RunResult;
 }
 
 /** Prepares a run, for a caller that runs its scheduler. */
@@ -84,16 +85,17 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
     world,
     faults,
     isOver: onProgress === undefined ? isOver : reporting(onProgress, world, membership, isOver),
-    finish() {
+    finish({ drains } = { drains: false }) {
       finishInspection();
       finishInvariants();
-      world.protocol.finish?.();
-      const endTime = scheduler.now;
+      const { now: endTime, executed: events } = scheduler;
       network.messages.check();
       network.settle();
       trace.queues(endTime, network.limitedQueues());
       trace.ended(endTime);
-      return { endTime, events: scheduler.executed };
+      if (drains) drain(world, faults.timeline, () => onProgress?.(endTime, membership.share, scheduler.executed));
+      world.protocol.finish?.(endTime);
+      return { endTime, events };
     },
   };
 }

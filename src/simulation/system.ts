@@ -3,6 +3,7 @@
 
 import type { Release } from "../gossip/releases/versions.ts";
 import type { Random } from "../kernel/random.ts";
+import type { Time } from "../kernel/time.ts";
 import type { Host, Node, Protocol } from "../protocols/protocol.ts";
 import type { PolicyName } from "../scenario/cockroach/settings.ts";
 import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
@@ -64,7 +65,7 @@ export interface SystemProtocol extends Protocol<Record<string, unknown>, unknow
   /** Calls a method of a running node for a test. Without it, nodes offer `publish`. */
   call?(node: number, method: string, values: readonly unknown[], reply: CallReply): void;
   /** Called after the last event. */
-  finish?(): void;
+  finish?(endTime: Time): void;
 }
 
 /** Takes the result of a test's call. */

@@ -13,6 +13,7 @@ import type {
   TracedMessage,
   TracedNode,
   TracedStreamEnd,
+  TracedWrite,
 } from "./traced.ts";
 
 /**
@@ -38,6 +39,8 @@ export interface Probe<Of extends Traced = Traced> {
   resumed?(time: Time, node: number): void;
   /** An info entered a node's store: published there (hops 0) or accepted from a peer. */
   stored?(time: Time, node: number, info: Of["info"]): void;
+  /** An application has written a key. Whatever else its node publishes under that key is a repair. */
+  wrote?(time: Time, node: number, write: TracedWrite): void;
   /** A node could not publish an info, since it holds a value that looks newer. */
   refused?(time: Time, node: number, key: string): void;
   /** `count` of the node's callbacks ran. */
@@ -89,6 +92,22 @@ export interface Probe<Of extends Traced = Traced> {
   /** The links with a limited rate, right before `ended`. */
   queues?(time: Time, queues: readonly LimitedQueue[]): void;
   ended?(time: Time): void;
+  /**
+   * Asked again and again after `ended`: whether the run should go on for this probe (drain.ts). Only probes with this
+   * method get the events of that time. A run that cannot go on never asks.
+   */
+  isWaiting?(moment: DrainMoment): boolean;
+}
+
+/** The state of a run that goes on after its end. */
+export interface DrainMoment {
+  readonly time: Time;
+  /** No event is left. */
+  readonly isIdle: boolean;
+  /** When a fault last began or ended; null while one is still to do so. */
+  readonly faultsOverSince: Time | null;
+  /** Why the run stops here in any case; null if it can go on. */
+  readonly obstacle: string | null;
 }
 
 /**
@@ -116,6 +135,8 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
   /** Whether anybody wants `messageReached`. */
   readonly followsMessages: boolean;
   readonly #probes: readonly Probe[];
+  /** Every list of probes that this has. */
+  readonly #lists: Probe[][] = [];
   readonly #stored: Wanting<"stored">;
   readonly #calledBack: Wanting<"calledBack">;
   readonly #combined: Wanting<"combined">;
@@ -130,9 +151,14 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
   readonly #packetReceived: Wanting<"packetReceived">;
 
   constructor(probes: readonly Probe[]) {
-    const wanting = <K extends keyof Probe>(name: K) =>
-      probes.filter((probe): probe is Wanting<K>[number] => probe[name] !== undefined);
-    this.#probes = probes;
+    const wanting = <K extends keyof Probe>(name: K) => {
+      const list = probes.filter((probe): probe is Wanting<K>[number] => probe[name] !== undefined);
+      this.#lists.push(list);
+      return list;
+    };
+    const all = [...probes];
+    this.#lists.push(all);
+    this.#probes = all;
     this.#stored = wanting("stored");
     this.#calledBack = wanting("calledBack");
     this.#combined = wanting("combined");
@@ -240,6 +266,10 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
     for (const probe of this.#probes) probe.nodeUp?.(time, node, state, load);
   }
 
+  wrote(time: Time, node: number, write: TracedWrite): void {
+    for (const probe of this.#probes) probe.wrote?.(time, node, write);
+  }
+
   refused(time: Time, node: number, key: string): void {
     for (const probe of this.#probes) probe.refused?.(time, node, key);
   }
@@ -294,5 +324,16 @@ export class Trace implements Required<Omit<Probe, "borrowsMessages" | "membersh
 
   ended(time: Time): void {
     for (const probe of this.#probes) probe.ended?.(time);
+  }
+
+  /** Drops the probes whose work ends with the run. In place, so that V8 can keep treating the fields as constants. */
+  beginDrain(): void {
+    for (const list of this.#lists)
+      list.splice(0, list.length, ...list.filter(({ isWaiting }) => isWaiting !== undefined));
+  }
+
+  /** Asks every probe, since each closes its own account. */
+  isWaiting(moment: DrainMoment): boolean {
+    return this.#probes.filter((probe) => probe.isWaiting?.(moment)).length > 0;
   }
 }

@@ -42,6 +42,9 @@ export interface TracedInfo {
   readonly entryLength: number;
 }
 
+/** A write of an application. Its node may hold it back from the store until it has joined. */
+export interface TracedWrite extends Pick<TracedInfo, "key" | "ttlStamp" | "isEmpty">, Pick<TracedVersion, "time"> {}
+
 export interface TracedMessage {
   readonly kind: string;
   readonly length: number;

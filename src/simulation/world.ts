@@ -27,6 +27,7 @@ import type { Trace } from "./trace.ts";
 import type { Publication, Workload } from "./workload/publishers.ts";
 import { publishing } from "./workload/publishing.ts";
 import { replay } from "./workload/replay.ts";
+import { SequenceNumbers } from "./workload/sequence-numbers.ts";
 
 export interface WorldOptions extends SystemRunOptions {
   readonly seed: number;
@@ -53,6 +54,7 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   readonly machines: readonly Machine[];
   readonly endpoints: readonly Endpoint[];
   readonly workloads: readonly Workload[];
+  readonly #numbers = new SequenceNumbers();
   readonly #groupHosts: ReadonlyMap<string, GroupHost>;
   /** The processor of all nodes; null when each has its own. */
   readonly #sharedProcessor: Processor | null;
@@ -158,9 +160,9 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   }
 
   #newWorkload(item: WorkloadItem, index: number): Workload {
-    if ("replay" in item) return replay(item, this);
+    if ("replay" in item) return replay(item, this, this.#numbers);
     const random = this.random.fork(`workload ${index}`);
-    if ("infos" in item) return publishing(item, random, this);
+    if ("infos" in item) return publishing(item, random, this, this.#numbers);
     const own = this.protocol.workload?.(item, random);
     if (own === undefined) throw new Error(`${this.protocol.name} has neither background traffic nor applications`);
     return own;

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageVersion } from "../../src/report/package-folder.ts";
+import { metricByName } from "../../src/scenario/metrics/catalog.ts";
 import { folderWith, repository } from "../cli/support.ts";
 import { releases, samples } from "./samples.ts";
 import { type TypeGraph, typeBreaks, typeGraph } from "./type-graph.ts";
@@ -23,6 +24,12 @@ function publicTypes(): TypeGraph {
   return typeGraph(folder, entries);
 }
 
+/** The two exceptions of docs/compatibility.md: new metrics, and the version of a format. */
+function isOpenEnded(text: string): boolean {
+  const added = /\.name gained '(.*)'$/.exec(text)?.[1] ?? "";
+  return metricByName.has(added) || /\.format (?:lost|gained) 'gossipsim-[a-z]+\/\d+'$/.test(text);
+}
+
 test("released types keep their fields, and the unions that programs receive stay as they are", {
   tags: "slow",
 }, () => {
@@ -40,7 +47,9 @@ test("released types keep their fields, and the unions that programs receive sta
       .split("\n")
       .map((line) => JSON.parse(line));
     expect(
-      typeBreaks(graph, present, ["type Protocol", "type Program", "type Policy", "type GossipPolicy"]),
+      typeBreaks(graph, present, ["type Protocol", "type Program", "type Policy", "type GossipPolicy"]).filter(
+        (text) => !isOpenEnded(text),
+      ),
       release,
     ).toEqual([]);
   }

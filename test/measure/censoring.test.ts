@@ -74,7 +74,14 @@ describe("a version that a live node lacks at the end", () => {
 
   test("counts in the parts of a run that it belongs to, and in no others", () => {
     const limit = (part: object) => ({ max: "1 s", ...part });
-    const parts = [{ keys: "x" }, { nodes: [3] }, { from: "8 s" }, { keys: "sentinel" }, { nodes: [2] }, { to: "8 s" }];
+    const parts = [
+      { keys: "x" },
+      { nodes: [3] },
+      { from: "8 s" },
+      { keys: "sentinel" },
+      { nodes: [2] },
+      { to: "8 s", keys: "*" },
+    ];
     const { verdicts } = star([x("10 s")], {
       faults: [cutOff3("5 s")],
       expect: { "dissemination.t100": parts.map(limit) },
@@ -111,16 +118,16 @@ describe("no sample is", () => {
   const spread = ({ metrics }: ReturnType<typeof reportOf>) =>
     Object.entries(metrics).filter(([name]) => /^dissemination\.(?!published)|^bound\.stretch/.test(name));
 
-  test("a version that is under way when a healthy run ends", () => {
+  test("lost to the end of a healthy run", () => {
     const report = star([x("10 s"), x("19.95 s", { key: "y" })], { expect: { "dissemination.t99": { max: "1 s" } } });
-    expect(spread(report)).toEqual(spread(star([x("10 s")])));
+    expect(spread(report)).toEqual(spread(star([x("10 s"), x("15 s", { key: "y" })])));
     expect([report.censored, report.verdicts[0]!.met]).toEqual([undefined, true]);
   });
 
-  test("but it violates a limit that it has outlived", () => {
+  test("met by an update that misses its deadline after the end", () => {
     const slow = { degrade: { nodes: [3], latency: "x20" }, at: "19 s" };
     const report = star([x("19.5 s")], { faults: [slow], expect: { "dissemination.t99": { max: "300 ms" } } });
-    expect(findings(report)).toEqual([[false, "> 500 ms, at most 300 ms expected (it never finished)"]]);
+    expect(findings(report)).toEqual([[false, expect.stringMatching(/^> 1\.\d+ s, at most 300 ms expected/)]]);
   });
 
   test("a version that only a dead node lacks", () => {

@@ -188,7 +188,12 @@ const worlds: [string, object, Known][] = [
       workload: [sentinel, publish("x", 1, "0.1 s"), publish("x", 1, "0.2 s"), publish("z", 1, "10 s")],
       faults: [{ partition: [[1], [2]], at: "5 s" }],
     },
-    { "dissemination.overtaken": 1, "dissemination.incomplete": 1, "dissemination.delivered": 3 / 4 },
+    {
+      "dissemination.overtaken": 1,
+      "dissemination.incomplete": 1,
+      "dissemination.deliveries": 2,
+      "dissemination.delivered": 2 / 3,
+    },
   ],
   [
     "a message into a short partition",
@@ -280,6 +285,7 @@ const worlds: [string, object, Known][] = [
       cluster: cluster({ descriptors: true, overlay: "line" }),
       workload: [publish("liveness:{node}", "all", "0 s", { every: "2 s" })],
       faults: [{ crash: [2], at: "10.5 s", restart: "5 s" }],
+      measure: { keys: "*" },
     },
     {
       "membership.lost": 1,

@@ -3,7 +3,7 @@ import { summarize } from "../../src/measure/statistics.ts";
 import { measure, run } from "../running.ts";
 import { measured, type Recorded, smallWorld } from "./support.ts";
 
-const scenario = smallWorld();
+const scenario = smallWorld('measure: { keys: "*" }');
 const { recorded, measurements } = measured(scenario);
 const nodes = scenario.cluster.nodes.length;
 const end = measurements.endTime;
@@ -162,13 +162,14 @@ function replayMembership({ stored, life }: Recorded) {
   return { firstComplete, changes };
 }
 
-function replayDissemination({ stored, life }: Recorded) {
+function replayDissemination({ stored: measured, storedLater, life }: Recorded) {
+  const stored = [...measured, ...storedLater];
   const lives = Array.from({ length: nodes + 1 }, () => [] as { from: number; to: number }[]);
   for (const { time, node, up } of life) {
     if (up) lives[node]!.push({ from: time, to: Number.POSITIVE_INFINITY });
     else lives[node]!.at(-1)!.to = time;
   }
-  const versions = stored.filter(({ node, info }) => info.nodeId === node && info.peerId === 0);
+  const versions = measured.filter(({ node, info }) => info.nodeId === node && info.peerId === 0);
   const result = {
     published: versions.length,
     complete: 0,

@@ -34,6 +34,8 @@ ${changes}`,
 
 export interface Recorded {
   readonly stored: { time: number; node: number; info: Info }[];
+  /** After the end, while the run went on for its open deliveries. */
+  readonly storedLater: Recorded["stored"];
   readonly sent: { time: number; node: number; message: Request | Response }[];
   /** What left for the wire, by the time at which it left. */
   readonly wire: { time: number; node: number; bytes: number }[];
@@ -43,7 +45,7 @@ export interface Recorded {
 /** Runs it and keeps everything. */
 export function measured(scenario: Scenario, options: { seed?: number; wire?: "counted" | "encoded" } = {}) {
   const measurement = measure(scenario);
-  const recorded: Recorded = { stored: [], sent: [], wire: [], life: [] };
+  const recorded: Recorded = { stored: [], storedLater: [], sent: [], wire: [], life: [] };
   const recorder: Probe = {
     stored: (time, node, info) => recorded.stored.push({ time, node, info }),
     messageSent: (time, node, message) => recorded.sent.push({ time, node, message }),
@@ -53,8 +55,12 @@ export function measured(scenario: Scenario, options: { seed?: number; wire?: "c
     nodeUp: (time, node) => recorded.life.push({ time, node, up: true }),
     nodeDown: (time, node) => recorded.life.push({ time, node, up: false }),
   };
+  const later: Probe = {
+    stored: (time, node, info) => time > scenario.duration && recorded.storedLater.push({ time, node, info }),
+    isWaiting: () => false,
+  };
   const seed = options.seed ?? 1;
-  run(scenario, { seed, probes: [...measurement.probes, recorder], wire: options.wire ?? "counted" });
+  run(scenario, { seed, probes: [...measurement.probes, recorder, later], wire: options.wire ?? "counted" });
   return { recorded, measurements: measurement.measurements(), fingerprint: measurement.fingerprint() };
 }
 

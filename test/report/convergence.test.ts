@@ -98,12 +98,12 @@ describe("a comparison", () => {
   });
 
   test("says that a saving came with fewer deliveries, unless they are too few to explain it", () => {
-    const usual = { "bytes.total": 1000, "bytes.infos": 1000, "infos.fresh": 100 };
+    const usual = { "bytes.total": 1000, "bytes.infos": 1000, "dissemination.deliveries": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
-    expect(formatChange(compared(usual, { ...halved, "infos.fresh": 50 }))).toMatch(
-      /^better and worse: .*; had less to deliver: 50 % fewer fresh/,
+    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 50 }))).toMatch(
+      /^better and worse: .*; had less to deliver: 50 % fewer deliveries/,
     );
-    expect(formatChange(compared(usual, { ...halved, "infos.fresh": 94 }))).toBe(
+    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe(
       "better: payload bytes -50 %, mainly infos",
     );
   });

@@ -182,7 +182,7 @@ describe.each([{ tolerances: [] }, { tolerances: [], gate: gateOn(...headlineMet
       for (const baseline of [old, { ...old, settings: "other" }, record(1, "a", "0.2.9")]) {
         const comparison = compareToBaseline(baseline, record(0.5, "a"), rules);
         expect(comparison).toMatchObject({ verdict: "same", shortfall: null });
-        expect(comparisonDetails(comparison).notes).toEqual([
+        expect(comparisonDetails(comparison).notes.filter((note) => !note.startsWith("since "))).toEqual([
           `definition changed since the baseline (not compared): ${delivered}`,
         ]);
       }

@@ -102,7 +102,7 @@ describe("a mistake in it", () => {
       '2:7: a key that contains "system-db" and is another one stops every node (K6)',
     ],
     [`${header}1 s,1,k{nod},1 B,\n`, '2:7: unknown placeholder "{nod}"; did you mean "{node}"?'],
-    [`${header}1 s,1,k{of},1 B,\n`, '2:7: unknown placeholder "{of}"; known: {node}, {site}, {group}'],
+    [`${header}1 s,1,k{of},1 B,\n`, '2:7: unknown placeholder "{of}"; known: {node}, {site}, {group}, {seq}'],
     [`${header}1 s,1,k,64,\n`, '2:9: expected a size with its unit such as "64 KiB", found "64"; did you mean "64 B"?'],
     [`${header}1 s,1,k,1 GB,\n`, '2:9: expected a size from 0 B to 67108864 B, found "1 GB"'],
     [`${header}1 s,1,k, 1 B,0 s\n`, "2:14: expected a duration longer than 0 s, or never"],

@@ -1,10 +1,12 @@
 import type { Gossip } from "../../gossip/gossip.ts";
 import type { NewInfo } from "../../gossip/node-services.ts";
 import type { Stamp } from "../../gossip/stamp.ts";
+import { hasData } from "../../gossip/wire/checksum.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { Cancel } from "../../node/app/interface.ts";
 import type { Platform, Timing } from "../../node/app/platform.ts";
+import type { KeyVersion } from "../../node/app/store/expiries.ts";
 import type { Machine } from "../../simulation/machine.ts";
 import type { CockroachNode } from "../node.ts";
 
@@ -93,6 +95,11 @@ export class MachinePlatform implements Platform {
 
   dial(address: string): void {
     if (!this.#options.hasFixedOverlay) this.gossip.connectOnce(address);
+  }
+
+  wrote(key: string, { value: { bytes, time }, ttlStamp }: KeyVersion): void {
+    const { trace, scheduler } = this.#options.node;
+    trace.wrote(scheduler.now, this.id, { key, time, ttlStamp, isEmpty: !hasData(bytes) });
   }
 
   publish(info: NewInfo): void {

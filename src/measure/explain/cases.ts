@@ -91,7 +91,7 @@ function disseminationCases(threshold: Threshold): CaseProbe {
         if (reached === threshold) add(found);
       },
     });
-    return [spread, ...conditions.probes, { ended: () => void spread.samples() }];
+    return [spread, ...conditions.probes];
   };
 }
 

@@ -119,6 +119,7 @@ export function spreadProbe(
    */
   const heardAt = new Map<TracedStreamEnd, Time>();
   let version: Version | null = null;
+  let hasEnded = false;
   /** What the node that stores something at this moment has just received. */
   let received: CopyOnItsWay | null = null;
 
@@ -129,7 +130,7 @@ export function spreadProbe(
   };
 
   const published = (time: Time, node: number, { record }: TracedInfo) => {
-    if (at === null ? version !== null : time > at) {
+    if (hasEnded || (at === null ? version !== null : time > at)) {
       if (version !== null && !version.newerAt.has(node)) version.newerAt.set(node, time);
       return;
     }
@@ -147,13 +148,13 @@ export function spreadProbe(
 
   return {
     nodeUp(time, node) {
-      live.add(node);
+      if (!hasEnded) live.add(node);
       upAt.set(node, time);
       if (node === restarted && version !== null) version.afterRestart = null;
     },
     nodeDown: (_time, node) => void live.delete(node),
     stored(time, node, info) {
-      if (info.peerId === 0) keys.add(info.key);
+      if (info.peerId === 0 && !hasEnded) keys.add(info.key);
       if (info.key !== key) return;
       if (info.peerId === 0) {
         published(time, node, info);
@@ -192,6 +193,10 @@ export function spreadProbe(
       const ended = active ? undefined : faults.find((fault) => fault.effect === effect && fault.to === null);
       if (ended !== undefined) ended.to = time;
     },
+    ended() {
+      hasEnded = true;
+    },
+    isWaiting: () => false,
     followed: () => ({ spread: version === null ? null : spreadOf(version), keys: [...keys] }),
   };
 

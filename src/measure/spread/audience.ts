@@ -35,6 +35,7 @@ export class Audience {
   }
 
   nodeDown(node: number): void {
+    if (!Number.isFinite(this.#upSince[node])) return;
     this.#upSince[node] = Number.POSITIVE_INFINITY;
     this.#startNumber[node] = Number.POSITIVE_INFINITY;
     this.#count(node, -1);

@@ -1,18 +1,26 @@
 import type { Time } from "../../kernel/time.ts";
 import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
+import type { WallTime } from "../clocks.ts";
 import type { AccountDeadlines } from "../deadlines.ts";
 import type { Audience } from "./audience.ts";
+import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
 /** The moment at which a node stops waiting: it goes down, or the run ends. */
 export interface Closing {
   readonly time: Time;
-  readonly isEnd: boolean;
+  /** `idle`: the run ends with no event left, so nothing can arrive any more. */
+  readonly reason: "down" | "end" | "idle";
   /** Whether a fault separates the node from an origin. */
   isCutOff(origin: number, node: number): boolean;
   /** Whether a link or a processor cannot keep up. */
   readonly isSaturated: boolean;
+}
+
+export interface OwedDelivery {
+  readonly node: number;
+  readonly version: SpreadVersion;
 }
 
 /** Puts each delivery into exactly one state. Only versions of the measured window are counted. */
@@ -20,11 +28,16 @@ export class Deliveries {
   readonly #deadlines: AccountDeadlines;
   readonly #audience: Audience;
   readonly #bound: PathBound;
+  readonly #wallTime: WallTime;
   readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
 
-  constructor(deadlines: AccountDeadlines, audience: Audience, bound: PathBound) {
+  constructor(
+    { deadlines, bound, wallTime }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime },
+    audience: Audience,
+  ) {
+    this.#wallTime = wallTime;
     this.#deadlines = deadlines;
     this.#audience = audience;
     this.#bound = bound;
@@ -34,27 +47,48 @@ export class Deliveries {
     if (version.group !== null) this.#counts.owed += nodes;
   }
 
-  arrived(time: Time, node: number, version: SpreadVersion): void {
-    if (version.group === null) return;
+  isExpired(time: Time, node: number, version: SpreadVersion): boolean {
+    return version.isPerishable && node !== version.origin && version.expiry <= this.#wallTime(node, time);
+  }
+
+  /** Whether a delivery that was owed has yet to be made, and could still be made in time. */
+  isUndecided(time: Time, node: number, version: SpreadVersion): boolean {
+    if (hasVersion(node, version) || version.isOutranked) return false;
+    const isLive = Number.isFinite(this.#audience.upSince(node));
+    return isLive && !this.isExpired(time, node, version) && time <= this.#dueAt(node, version);
+  }
+
+  /** `isExact`: the node got this very version, and not a newer one. */
+  arrived(time: Time, node: number, version: SpreadVersion, isExact: boolean): void {
     const isLate = time - version.publishedAt > this.#deadlines.delivery && time > this.#dueAt(node, version);
     if (isLate) this.#counts.late++;
     if (isLate && this.#deadlines.isStrict) this.#miss("late", node, version);
-    else this.#counts.done++;
+    else this.#done(version, isExact);
+  }
+
+  /** A newer version has reached the node, but too late to stand in for this one. */
+  expire(time: Time, node: number, version: SpreadVersion): void {
+    version.expiredAt ??= new Set();
+    version.expiredAt.add(node);
+    this.close(node, version, { time, reason: "end", isCutOff: () => false, isSaturated: false });
   }
 
   /** Settles the latest version of a key at a node that started after its publication. */
-  closeLate(node: number, version: SpreadVersion, holds: boolean, closing: Closing): void {
+  closeLate(node: number, version: SpreadVersion, closing: Closing): void {
+    const holds = hasVersion(node, version);
+    if (!holds && version.expiry <= closing.time) return;
     this.owe(version, 1);
     version.lateNodes++;
-    if (!holds) this.close(node, version, closing);
-    else if (version.group !== null) this.#counts.done++;
+    if (holds) this.#done(version, true);
+    else this.close(node, version, closing);
   }
 
   /** Settles a delivery that has not been made. */
   close(node: number, version: SpreadVersion, closing: Closing): void {
     if (version.group === null || node === version.origin) return;
-    const reason = version.isOutranked ? null : this.#whyMissed(node, version, closing);
-    if (reason === null && (version.isOutranked || !closing.isEnd)) {
+    const isDown = closing.reason === "down";
+    const reason = this.#whyMissed(node, version, closing);
+    if (reason === null && (version.isOutranked || isDown)) {
       this.#counts.excused++;
       if (version.isOutranked) this.#counts.outranked++;
       return;
@@ -68,7 +102,7 @@ export class Deliveries {
       return;
     }
     this.#miss(reason, node, version);
-    shortfall[this.#audience.isLateFor(node, version) ? "late" : closing.isEnd ? "awaited" : "departed"]++;
+    shortfall[this.#audience.isLateFor(node, version) ? "late" : isDown ? "departed" : "awaited"]++;
     shortfall.node ||= node;
     shortfall.bound = Math.max(shortfall.bound, this.#bound(origin, node));
   }
@@ -86,21 +120,40 @@ export class Deliveries {
   #whyMissed(node: number, version: SpreadVersion, closing: Closing): MissReason | null {
     const { origin, publishedAt } = version;
     const waited = closing.time - Math.max(publishedAt, this.#audience.upSince(node));
-    if (waited > 0 && closing.isCutOff(origin, node)) return "cutOff";
-    if (closing.isSaturated && waited > this.#bound(origin, node)) return "saturated";
+    if ((waited > 0 || closing.reason !== "down") && closing.isCutOff(origin, node)) return "cutOff";
+    if (version.isOutranked) return null;
     const due = this.#dueAt(node, version);
-    if (closing.time <= due) return null;
+    if (closing.time <= due && closing.reason !== "idle" && !this.isExpired(closing.time, node, version)) return null;
+    if (closing.isSaturated) return "saturated";
     if (this.#audience.isLateFor(node, version)) return "startedLater";
     if (version.exact <= 1 && version.originDownAt <= due) return "originDown";
-    return version.expiry < publishedAt + this.#deadlines.delivery ? "expired" : "overdue";
+    const isShortLived = version.expiry < this.#wallTime(node, publishedAt + this.#deadlines.delivery);
+    return isShortLived || version.expiredAt?.has(node) ? "expired" : "overdue";
+  }
+
+  #done({ group }: SpreadVersion, isExact: boolean): void {
+    if (group === null) return;
+    this.#counts.done++;
+    group.deliveries.done++;
+    if (!isExact) group.deliveries.overtaken++;
   }
 
   #miss(reason: MissReason, node: number, version: SpreadVersion): void {
-    const { key, origin, publishedAt } = version;
-    const miss = this.#misses.get(reason) ?? { reason, count: 0, key, origin, publishedAt, node };
+    const { key, origin, publishedAt, group, sequence } = version;
+    const writers = sequence.key.sequences.length;
+    const miss = this.#misses.get(reason) ?? {
+      reason,
+      count: 0,
+      key,
+      origin,
+      publishedAt,
+      node,
+      ...(writers > 1 && { writers }),
+    };
     this.#misses.set(reason, miss);
     miss.count++;
     this.#counts.missed++;
+    if (group !== null) group.deliveries.missed++;
     version.isMissed = true;
   }
 }

@@ -1,10 +1,9 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
-import type { TracedInfo } from "../../simulation/traced.ts";
 import type { DeliveryAccount } from "../account.ts";
 import { Histogram } from "../histogram.ts";
-import { KeyGroups } from "../key-group.ts";
+import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
 import { Sample } from "../sample.ts";
 import {
@@ -26,20 +25,21 @@ export class SpreadSamples {
   readonly arrivals = new Histogram();
   /** The bytes of the entries that arrived. */
   deliveredBytes = 0;
-  readonly #groups = new KeyGroups<GroupSamples>((key) => ({
-    key,
-    published: 0,
-    t50: new Sample(),
-    t99: new Sample(),
-  }));
+  readonly #groups = new Map<string, GroupSamples>();
   /** Over all versions, for each of `thresholds`. */
   readonly #times = thresholds.map(() => new Sample());
   readonly #bounds = new Sample();
   readonly #stretches = new Sample({ unit: stretchUnit });
   readonly #counts = { complete: 0, incomplete: 0, overtaken: 0 };
 
-  groupOf(info: TracedInfo): GroupSamples {
-    return this.#groups.of(info);
+  /** The samples of the keys that match a pattern. */
+  kind(pattern: string): GroupSamples {
+    return this.#group(pattern, { key: groupOf(pattern), pattern });
+  }
+
+  /** The samples of the keys with a prefix. */
+  prefix(key: string): GroupSamples {
+    return this.#group(key, { key });
   }
 
   /** Once for each version. */
@@ -63,7 +63,7 @@ export class SpreadSamples {
   }
 
   measurement(account: DeliveryAccount): DisseminationMeasurement {
-    const groups = this.#groups.all().sort((a, b) => (a.key < b.key ? -1 : 1));
+    const groups = [...this.#groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, group]) => group);
     const { complete, incomplete, overtaken } = this.#counts;
     const deliveries = this.arrivals.total;
     const delivered = account.done / (account.done + account.missed);
@@ -77,7 +77,7 @@ export class SpreadSamples {
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
       cdf: this.arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
-      byKey: groups.map(({ key, published, t50, t99 }) => ({ key, published, t50: t50.summary(), t99: t99.summary() })),
+      byKey: groups.map(({ t50, t99, ...counts }) => ({ ...counts, t50: t50.summary(), t99: t99.summary() })),
     };
   }
 
@@ -99,6 +99,18 @@ export class SpreadSamples {
       bytes: this.deliveredBytes,
       overhead: this.deliveredBytes === 0 ? null : bytes / this.deliveredBytes,
     };
+  }
+
+  #group(id: string, names: Pick<GroupSamples, "key" | "pattern">): GroupSamples {
+    const group = this.#groups.get(id) ?? {
+      ...names,
+      published: 0,
+      deliveries: { done: 0, missed: 0, overtaken: 0 },
+      t50: new Sample(),
+      t99: new Sample(),
+    };
+    this.#groups.set(id, group);
+    return group;
   }
 
   #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {

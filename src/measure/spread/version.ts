@@ -6,12 +6,12 @@ import type { Sample } from "../sample.ts";
 export const thresholds = [500, 900, 990, 999, 1000] as const;
 export type Threshold = (typeof thresholds)[number];
 
-/**
- * Versions of the keys of one prefix: how many there were, and how long they took to reach half and 99 % of the nodes.
- */
+/** Versions of one kind of key: their number, their deliveries, and their times to half and 99 % of the nodes. */
 export interface GroupSamples {
   readonly key: string;
+  readonly pattern?: string;
   published: number;
+  readonly deliveries: { done: number; missed: number; overtaken: number };
   readonly t50: Sample;
   readonly t99: Sample;
 }
@@ -21,8 +21,11 @@ export interface GroupSamples {
  * publication.
  */
 export interface SpreadVersion {
-  /** Position among the versions of its key, from 1. */
+  readonly sequence: Sequence;
+  /** Position in its sequence, from 1. */
   readonly index: number;
+  /** With several writers, a version vector: for each of the key's sequences, the last index that this replaces. */
+  replaces: number[] | null;
   readonly key: string;
   readonly origin: number;
   readonly originUpSince: Time;
@@ -33,16 +36,20 @@ export interface SpreadVersion {
   readonly starts: number;
   readonly valueTime: ClockTime;
   readonly expiry: Time;
-  /** Another node had published a value that is as new, so stores reject this one. */
-  readonly isOutranked: boolean;
+  /** Whether it is missed at a node that has neither it nor a newer one by its expiry. */
+  readonly isPerishable: boolean;
+  /** Another node's value is as new and was not published later, so stores that hold it reject this one. */
+  isOutranked: boolean;
   /** The length of its entry in a delta, at the origin, where it is shortest. */
-  readonly length: number;
+  length: number;
   /** Null: it was published outside of the window, and is followed for the sake of others. */
   readonly group: GroupSamples | null;
   /** The size of its audience; of those, how many have it or a newer one, and how many had this very one. */
   audience: number;
   reached: number;
   exact: number;
+  /** The nodes of its audience that got a newer one only after it had expired. */
+  expiredAt: Set<number> | null;
   /** How long it took to each of `thresholds` that it has crossed. */
   readonly times: Duration[];
   /**
@@ -62,6 +69,45 @@ export interface SpreadVersion {
   isMissed: boolean;
   /** Null unless a delivery was never made, or is still under way at the end. */
   shortfall: Shortfall | null;
+}
+
+/** What is known of a measured key. */
+export interface TrackedKey {
+  readonly text: string;
+  /**
+   * A user's key has a sequence for each writer, and each value must arrive before it expires. Housekeeping is renewed
+   * by whoever holds a lease, so it has one sequence, in which any newer version will do.
+   */
+  readonly isUsers: boolean;
+  readonly group: GroupSamples;
+  readonly sequences: Sequence[];
+  /**
+   * The last one before the end of the run. It becomes a sample only when the next one is published or the probe
+   * closes, since nodes that start later are owed it too.
+   */
+  latest: SpreadVersion | null;
+  /** The version whose value is the newest, which wrong clocks can make another than the latest. */
+  newest: SpreadVersion | null;
+  /**
+   * Only for an application's key: the versions that the library has published again on behalf of their writers, by
+   * their new times.
+   */
+  republished: Map<ClockTime, SpreadVersion> | null;
+}
+
+/** Versions of a key of which each replaces all before it. */
+export interface Sequence {
+  readonly key: TrackedKey;
+  /** 0 if all writers share it. */
+  readonly writer: number;
+  /** The versions that some node of their audience still waits for, ascending by index. */
+  readonly open: SpreadVersion[];
+  /** The time of the value of each open version, in one array since each arrival searches them. */
+  readonly valueTimes: ClockTime[];
+  last: SpreadVersion | null;
+  /** By node id, from `heldAt` on: the index of the last version that it holds, or holds a replacement for. */
+  readonly held: Int32Array;
+  readonly heldAt: number;
 }
 
 export interface Shortfall {
@@ -89,6 +135,11 @@ export function firstBlocked({ audience, lateNodes, shortfall }: SpreadVersion):
 /** Whether `reached` of `audience` nodes cross the threshold with this index. */
 export function crosses(reached: number, audience: number, threshold: number): boolean {
   return 1000 * reached >= (thresholds[threshold] ?? 0) * audience;
+}
+
+/** Whether no node of its audience waits for it any more. */
+export function isSettled({ reached, expiredAt, audience }: SpreadVersion): boolean {
+  return reached + (expiredAt?.size ?? 0) >= audience;
 }
 
 export function isComplete({ times }: SpreadVersion): boolean {

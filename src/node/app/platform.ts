@@ -1,4 +1,5 @@
 import type { Gossip } from "../../gossip/gossip.ts";
+import type { Info } from "../../gossip/info.ts";
 import type { NewInfo } from "../../gossip/node-services.ts";
 import type { Stamp } from "../../gossip/stamp.ts";
 import { type Duration, millisecond, second } from "../../kernel/time.ts";
@@ -45,6 +46,8 @@ export interface Platform {
   foreignOwner(): string | null;
   /** The node is about to publish for the first time. */
   admitted(): void;
+  /** Tells a simulation of a write, which may reach the core later or never. */
+  wrote?(key: string, version: Pick<Info, "value" | "ttlStamp">): void;
   /** Hands an info to the core. The application's code may be on the stack. */
   publish(info: NewInfo): void;
   /** Publishes the node's descriptor again. */

@@ -1,6 +1,7 @@
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Comparison, compareRecords } from "../compare/comparison.ts";
 import type { Baseline } from "./baseline.ts";
+import { type Correction, correctionsSince } from "./corrections.ts";
 import { changedInputs } from "./inputs.ts";
 import { compareWithThreshold, type GateResult } from "./threshold/gate.ts";
 import { minSeeds } from "./threshold/sensitivity.ts";
@@ -13,6 +14,8 @@ export interface BaselineFindings {
   readonly changedInputs?: readonly string[];
   /** Metrics that differ, and that the recording gossipsim defined differently. Identical events excuse them. */
   readonly redefined?: readonly string[];
+  /** The corrected results of later releases that may explain a difference. */
+  readonly corrections?: readonly string[];
 }
 
 export interface BaselineComparison extends Comparison, BaselineFindings {}
@@ -20,13 +23,18 @@ export interface BaselineComparison extends Comparison, BaselineFindings {}
 type Rules = Pick<Scenario, "tolerances" | "gate">;
 
 /** The one verdict behind `gossipsim check` and `compareWithBaseline`. */
-export function compareToBaseline(baseline: Baseline, current: Baseline, rules: Rules): BaselineComparison {
+export function compareToBaseline(
+  baseline: Baseline,
+  current: Baseline,
+  rules: Rules,
+  scenario?: Scenario,
+): BaselineComparison {
   const whole = compareBy(rules, baseline, current);
-  const changed = causesOf(baseline, current, whole);
-  const redefined = redefinedMetrics(baseline, current, whole);
-  if (redefined.length === 0 || !hasSameEvents(whole)) return { ...whole, changedInputs: changed, redefined };
-  const rest = compareBy(rules, remeasured(baseline, current, redefined), current);
-  return { ...rest, shortfall: null, changedInputs: changed, redefined };
+  const changedInputs = causesOf(baseline, current, whole);
+  const findings = { changedInputs, ...correctedSince(baseline, current, whole, scenario) };
+  if (findings.redefined.length === 0 || !hasSameEvents(whole)) return { ...whole, ...findings };
+  const rest = compareBy(rules, remeasured(baseline, current, findings.redefined), current);
+  return { ...rest, shortfall: null, ...findings };
 }
 
 function compareBy({ gate, tolerances }: Rules, baseline: Baseline, current: Baseline): BaselineComparison {
@@ -39,12 +47,30 @@ export function hasSameEvents({ fingerprintsCompared, divergences }: Comparison)
   return fingerprintsCompared && divergences.length === 0;
 }
 
-function redefinedMetrics({ inputs, isBefore03 }: Baseline, current: Baseline, comparison: Comparison): string[] {
-  const names = comparison.changes.map(({ metric }) => metric.name);
+/** What differs because another gossipsim recorded the baseline, and why. */
+function correctedSince(
+  baseline: Baseline,
+  current: Baseline,
+  comparison: Comparison,
+  scenario: Scenario | undefined,
+): Required<Pick<BaselineFindings, "redefined" | "corrections">> {
+  const { inputs, isBefore03 } = baseline;
   const isOtherVersion = isBefore03 || (inputs !== undefined && inputs.gossipsim !== current.inputs?.gossipsim);
-  if (!hasSameEvents(comparison) || !comparison.sameSettings) return isBefore03 ? names.filter(isRedefinedSince02) : [];
-  // With the same events and settings, only the measuring can differ. A table does not name its version.
-  return isOtherVersion ? names : inputs === undefined ? names.filter(isRedefinedSince02) : [];
+  // With the same events and settings, only the measuring can differ.
+  const isSameRun = hasSameEvents(comparison) && comparison.sameSettings;
+  // A table does not name its version, so only identical events show that it is old.
+  const mayBeOld = isOtherVersion || (inputs === undefined && isSameRun);
+  const names = comparison.changes.map(({ metric }) => metric.name);
+  const redefines = ({ changes }: Correction, name: string) => changes !== "events" && changes.test(name);
+  const found = (mayBeOld ? correctionsSince(baseline, scenario) : []).filter((correction) =>
+    correction.changes === "events"
+      ? comparison.divergences.length > 0
+      : names.some((name) => redefines(correction, name)),
+  );
+  return {
+    redefined: names.filter((name) => (isOtherVersion && isSameRun) || found.some((one) => redefines(one, name))),
+    corrections: found.map(({ since, reason }) => `since ${since}, ${reason}`),
+  };
 }
 
 /** The baseline as today's gossipsim would have measured it, which is known since the events are the same. */
@@ -104,11 +130,4 @@ export function formatSeedList(seeds: readonly number[]): string {
   return seeds.length > 5 && seeds.every((seed, index) => seed === first + index)
     ? `${first} to ${seeds.at(-1)}`
     : seeds.join(", ");
-}
-
-/** Whether 0.3.0 changed the definition of a metric, so that the same events can give another value than in 0.2.0. */
-function isRedefinedSince02(name: string): boolean {
-  return /^(?:dissemination\.(?!published)|detection\.|steady\.|recovery\.|membership\.|bound\.(?:time|stretch))/.test(
-    name,
-  );
 }

@@ -77,10 +77,10 @@ function notesOn(comparison: BaselineComparison): string[] {
 }
 
 function redefinitions(comparison: BaselineComparison): string[] {
-  const { redefined = [] } = comparison;
-  if (redefined.length === 0) return [];
+  const { redefined = [], corrections = [] } = comparison;
+  if (redefined.length === 0) return [...corrections];
   const effect = hasSameEvents(comparison) ? "not compared" : "may differ for that reason alone";
-  return [`definition changed since the baseline (${effect}): ${someNames(redefined)}`];
+  return [`definition changed since the baseline (${effect}): ${someNames(redefined)}`, ...corrections];
 }
 
 function adviceOn(checked: CheckedScenario, recording: Recording): string[] {

@@ -43,12 +43,13 @@ function scenario(checked: CheckedScenario) {
 }
 
 function baselineFields(comparison: BaselineComparison) {
-  const { gate, changedInputs, redefined } = comparison;
+  const { gate, changedInputs, redefined, corrections } = comparison;
   const metrics = gate?.metrics.map((judged) => ({ ...judged, metric: judged.metric.name }));
   return {
     ...comparisonFields(comparison),
     changedInputs,
     redefined,
+    corrections,
     gate: gate && { threshold: gate.threshold, result: gate.result, metrics },
   };
 }

@@ -5,8 +5,9 @@ import { formatChange } from "../check/headline.ts";
 import { countOf } from "../format.ts";
 import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
+import { formatKeys } from "../run/key-kinds.ts";
 import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
-import { formatSubject } from "../subject.ts";
+import { formatSubject, keysClause } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { alignedTable } from "../text-table.ts";
 import { attribute } from "./attribution.ts";
@@ -49,7 +50,7 @@ export function comparisonName({ table: { sides } }: ComparedReports): string {
 /** The seeds, and what was simulated. */
 export function formatConditions({ seeds, sides }: SideBySide): string {
   const subject = formatSubject(sides.map(({ report }) => report.scenario));
-  return `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}; ${subject}`;
+  return `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}; ${subject}${keysClause(formatKeys(sides.flatMap(({ runs }) => runs)))}`;
 }
 
 /** The answer, in a line or a few. */

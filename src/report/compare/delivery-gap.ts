@@ -10,6 +10,8 @@ export interface DeliveryGap {
    * less to deliver, as with fewer nodes or a lighter workload, and where both sides lost about as much.
    */
   readonly isLoss: boolean;
+  /** Set where there was merely less to deliver. */
+  readonly isLighter?: true;
   /** `787 of 902 updates did not reach every node`. */
   readonly words: string;
 }
@@ -50,14 +52,14 @@ export function formatDeliveryGap(gap: DeliveryGap): string {
   return `${gapLabel(gap)}: ${gap.words}`;
 }
 
-/** Tells a lighter workload from missed deliveries. It goes by the words, since stored gaps have no field for it. */
-export function gapLabel({ words }: DeliveryGap): "had less to deliver" | "delivered less" {
-  return volumes.some(([, what]) => words.endsWith(what)) ? "had less to deliver" : "delivered less";
+/** Tells a lighter workload from missed deliveries. */
+export function gapLabel({ isLighter }: DeliveryGap): "had less to deliver" | "delivered less" {
+  return isLighter ? "had less to deliver" : "delivered less";
 }
 
 /** The metrics from which a shortfall is judged. */
 export function isDeliveryMetric(name: string): boolean {
-  return /^(?:dissemination\.(?:published|complete|incomplete|delivered)|membership\.share|infos\.fresh)$/.test(name);
+  return /^(?:dissemination\.(?:published|complete|incomplete|delivered|deliveries)|membership\.share)$/.test(name);
 }
 
 /**
@@ -114,14 +116,14 @@ function lessToDeliver(runs: Delivery, others: Delivery): DeliveryGap | null {
   for (const [name, what] of volumes) {
     const [is, was] = [meanOf(runs, name), meanOf(others, name)];
     if (!was || is === null || is >= was * (1 - least)) continue;
-    return { isLoss: false, words: `${formatPercent(1 - is / was)} fewer ${what}` };
+    return { isLoss: false, isLighter: true, words: `${formatPercent(1 - is / was)} fewer ${what}` };
   }
   return null;
 }
 
 const volumes = [
   ["dissemination.published", "updates were published"],
-  ["infos.fresh", "fresh infos arrived"],
+  ["dissemination.deliveries", "deliveries were made"],
 ] as const;
 
 /** Null: no run has a value. */

@@ -3,11 +3,14 @@ import { formatSeedsToShow, isSignificant, seedsToShow } from "../../measure/sig
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { formatMetric, shortList } from "../format.ts";
+import { kindIn, kindMetric, kindsOf, maxKinds } from "../run/key-kinds.ts";
+import { metricNamed } from "../run/record.ts";
 import type { ReportedRun } from "../run/report.ts";
+import { formatPatterns } from "../subject.ts";
 import { formatRelative } from "./change-words.ts";
 import type { Change, Comparison } from "./comparison.ts";
 import { deliveryGapOf, gapLabel } from "./delivery-gap.ts";
-import type { MeanValue } from "./mean-value.ts";
+import { type MeanValue, meanValueOf } from "./mean-value.ts";
 import type { SideBySide, SideFigures } from "./sides.ts";
 
 /** Bytes are ranked on the wire, since protocols differ in what they add to their payload. */
@@ -41,7 +44,7 @@ export function winnersOf(table: SideBySide, metric: string): SideFigures[] {
 
 /** A line for each metric of the verdict; then which winners had less to deliver. One seed gives no ranking. */
 export function formatRanking(table: SideBySide): string[] {
-  const lines = contests.flatMap(({ metric, topic, best }) => {
+  const lines = contestsIn(table).flatMap(({ metric, topic, best }) => {
     const [first, ...others] = entriesIn(table, metric);
     if (first === undefined || others.length === 0) return [];
     if (others.every(({ figure }) => figure.value === first.figure.value && figure.words === first.figure.words))
@@ -79,10 +82,21 @@ export function withoutNoise(comparison: Comparison, sides: number): Comparison 
   return { ...comparison, changes };
 }
 
+/** Several kinds of key are also ranked one by one, so that a frequent one cannot hide a slow one. */
+function contestsIn({ sides }: SideBySide): Record<"metric" | "topic" | "best", string>[] {
+  const kinds = kindsOf(sides.flatMap(({ runs }) => runs));
+  const ofKinds = kinds.slice(0, kinds.length > 1 ? maxKinds : 0).map(({ pattern }) => ({
+    metric: kindMetric(pattern),
+    topic: `dissemination of ${formatPatterns([pattern])}`,
+    best: "fastest",
+  }));
+  return contests.flatMap((contest) => (contest.topic === "dissemination" ? [contest, ...ofKinds] : [contest]));
+}
+
 function entriesIn({ columns, sides }: SideBySide, metric: string): Entry[] {
   const column = columns.findIndex((one) => one.metric === metric);
   return sides.flatMap((side) => {
-    const figure = side.figures[column];
+    const figure = kindIn(metric) === null ? side.figures[column] : meanValueOf(side.runs, metricNamed(metric));
     return figure !== undefined && isApplicable(metric, side.report.scenario) ? { side, figure } : [];
   });
 }

@@ -1,11 +1,11 @@
-import { formatUndecided } from "../../measure/account.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { isOverlayRemark } from "../../scenario/overlay/file/named-graph.ts";
+import { formatKeys, withKindMetrics } from "../run/key-kinds.ts";
 import { metricNamed } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
-import { rateWarnings } from "../run/unfinished.ts";
+import { rateWarnings, undecidedIn } from "../run/unfinished.ts";
 import { type DeliveryGap, deliveryGapOf, formatDeliveryGap, formatLoss } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 
@@ -50,7 +50,10 @@ const sideColumns: readonly SideColumn[] = [
 
 export function sideBySide(named: readonly NamedReport[]): SideBySide {
   const seeds = commonSeeds(named.map(({ report }) => report.runs.map(({ seed }) => seed)));
-  const all = named.map((side) => ({ ...side, runs: side.report.runs.filter(({ seed }) => seeds.includes(seed)) }));
+  const all = named.map((side) => ({
+    ...side,
+    runs: side.report.runs.filter(({ seed }) => seeds.includes(seed)).map(withKindMetrics),
+  }));
   const columns = sideColumns.filter(({ metric }) =>
     all.some(({ report, runs }) =>
       metric === "membership.time"
@@ -58,26 +61,14 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
         : runs.some(({ metrics }) => metrics[metric] != null),
     ),
   );
-  const unfinished = (runs: readonly ReportedRun[]): DeliveryGap | null => {
-    const words = undecidedIn(runs);
-    // A run that stops by itself does so in the middle of whatever is going on.
-    if (all.some(({ report }) => report.scenario.stop !== null)) return null;
-    return words === null || all.every((side) => undecidedIn(side.runs) !== null) ? null : { isLoss: true, words };
-  };
   const sides = all.map((side) => ({
     ...side,
     figures: columns.map(({ metric }) =>
       meanValueOf(isApplicable(metric, side.report.scenario) ? side.runs : [], metricNamed(metric)),
     ),
-    loss:
-      all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ??
-      unfinished(side.runs),
+    loss: all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
   }));
   return { seeds, columns, sides };
-}
-
-function undecidedIn(runs: readonly ReportedRun[]): string | null {
-  return formatUndecided(runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []));
 }
 
 /** The seeds that are in every list, in the order of the first. */
@@ -107,7 +98,9 @@ export function formatCaveats({ sides, columns }: SideBySide): string[] {
     .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
     .filter(({ label }) => hasRates || label === "saturated")
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
+  const keys = sides.map(({ runs }) => formatKeys(runs) ?? "all");
   return [
+    ...(new Set(keys).size > 1 ? [`the sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`)`] : []),
     ...new Set(
       sides.flatMap(({ report }) => [...report.scenario.remarks.filter(isOverlayRemark), ...runRemarks(report)]),
     ),

@@ -7,7 +7,7 @@ import { changedAt, isMembers, type Members, withNewNames } from "../../scenario
 const version2 = "gossipsim-report/2";
 
 /** The formats of earlier releases that `migratedReport` takes. */
-export const oldReportFormats: readonly unknown[] = [version2, "gossipsim-report/3"];
+export const oldReportFormats: readonly unknown[] = [version2, "gossipsim-report/3", "gossipsim-report/4"];
 
 /** It needs no migration: version 2 only adds a cause of connections. */
 export const oldRecordingFormat = "gossipsim-recording/1";
@@ -22,7 +22,6 @@ export function migratedReport<Report>(report: Report): Report {
   return [
     ...(hasOnlyFigures(report) ? addedByLaterBuild : []),
     ...(report.format === version2 ? addedByVersion3 : []),
-    ...addedByVersion4,
   ].reduce(
     (result, [path, absent]) => changedAt(result, path, (members) => ({ ...members, ...without(absent, members) })),
     renamed,
@@ -43,9 +42,7 @@ const noSample = { count: 0, mean: null, min: null, p50: null, p90: null, p99: n
 /** Members by the path of their parent. */
 type Additions = readonly (readonly [path: string, members: Members])[];
 
-/** Optional members need no entry. */
-const addedByVersion4: Additions = [];
-
+/** Later versions added only optional members. */
 const addedByVersion3: Additions = [
   ["runs[].measurements.settled", { beforeFaults: null }],
   ["runs[].measurements.bytes", { steadyBeforeFaults: null, recovery: null }],

@@ -4,6 +4,7 @@ import { whyUntimed } from "../../measure/expectation-notes.ts";
 import { formatShortfall } from "../delivery.ts";
 import { absentMetric, countOf } from "../format.ts";
 import { billRows } from "./bill.ts";
+import { formatWorkloadShare, keyRows, kindRows } from "./key-kinds.ts";
 import { formatTypical } from "./key-metrics.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
@@ -17,9 +18,11 @@ export function answersOf(report: Report): Row[] {
   return [
     ...(report.scenario.cluster.descriptors ? [["membership", membership(report)] as const] : []),
     ...viewRows(report),
+    ...keyRows(report),
     ["dissemination", dissemination(report)],
+    ...kindRows(report),
     ...accountRows(report),
-    ["traffic", traffic(report)],
+    ["traffic", [traffic(report), formatWorkloadShare(report)].filter(Boolean).join("; ")],
     ...billRows(report),
     ...rateWarnings(report),
     ...faultRows(report),

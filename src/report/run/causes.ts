@@ -105,14 +105,11 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
   if (found !== null) return found;
   const lacked = `node ${miss.node} never got ${formatUpdate(miss)}`;
   if (miss.reason === "startedLater") return `${lacked}: it started later, and no peer sent it`;
-  const fault = run.faults.find(
-    ({ from, to, impact }) =>
-      from <= miss.publishedAt + account.deadline &&
-      (to ?? run.endTime) > miss.publishedAt &&
-      (!impact?.nodes.length || impact.nodes.includes(miss.node)),
-  );
+  const fault = faultDuring(miss, run);
   if (fault !== undefined) return `${lacked}, which was due during the ${fault.words}`;
   if (miss.reason === "cutOff") return `${lacked}: a fault had cut it off`;
+  if (miss.writers !== undefined)
+    return `${lacked}; ${miss.writers} nodes write that key, and a node ignores values older than the one it holds`;
   if (miss.publishedAt < (run.membership.time ?? 0)) return `${lacked}, published before all nodes knew each other`;
   if (run.policy !== undefined) return obstacleOf(run, scenario);
   const loss = scenario.network.loss > 0 ? `, but ${formatPercent(scenario.network.loss)} of packets are lost` : "";
@@ -126,11 +123,24 @@ function directCauseOf(run: Measurements, scenario: ReportedScenario): string | 
   if (miss.reason === "late") return `${formatUpdate(miss)} reached node ${miss.node} after \`measure.deadline\``;
   const found = formatOversized(run, scenario) ?? (miss.reason === "saturated" ? overload(run, scenario) : null);
   if (found !== null || run.isSplit) return found;
-  if (miss.reason === "expired") return `${formatUpdate(miss)} expired before it reached node ${miss.node} (\`ttl\`)`;
+  if (miss.reason === "expired") {
+    const words = faultDuring(miss, run)?.words;
+    return `${formatUpdate(miss)} expired before it reached node ${miss.node} (\`ttl\`)${words ? `, during the ${words}` : ""}`;
+  }
   if (miss.reason !== "originDown") return null;
   const fault = run.faults.find(({ from, impact }) => from >= miss.publishedAt && impact?.nodes.includes(miss.origin));
   const how = fault === undefined ? "" : ` (${fault.words})`;
   return `node ${miss.origin} went down${how} before it had passed on ${formatUpdate(miss)}`;
+}
+
+/** A fault that concerned either end of a delivery before its deadline. */
+function faultDuring({ publishedAt, node, origin }: Miss, { faults, dissemination }: Measurements) {
+  return faults.find(
+    ({ from, to, impact }) =>
+      from <= publishedAt + (dissemination.account?.deadline ?? 0) &&
+      (to === null || to > publishedAt) &&
+      (!impact?.nodes.length || impact.nodes.includes(node) || impact.nodes.includes(origin)),
+  );
 }
 
 function formatUpdate({ key, publishedAt }: Miss): string {

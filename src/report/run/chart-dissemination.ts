@@ -2,8 +2,10 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import type { ChartAxis, Picture, Point } from "../charts/picture.ts";
+import { keysClause } from "../subject.ts";
 import { shareAxis } from "./chart-membership.ts";
 import { headingOf, markAt, measurementsOf, runConditions, seedCurves } from "./chart-parts.ts";
+import { formatKeys } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
 
 /** How long infos take to arrive: share of all arrivals within a time of the publication. Null without any arrival. */
@@ -19,7 +21,7 @@ export function disseminationPicture(report: Report): Picture | null {
     title,
     heading: headingOf(report, title),
     notes: [
-      runConditions(report),
+      runConditions(report) + keysClause(formatKeys(report.runs)),
       `${sum("published")} updates published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} never did, `}${sum("overtaken")} overtaken on the way`,
     ],
     panels: [

@@ -71,9 +71,12 @@ export function longerRun({ endTime }: Measurements, { duration, stop }: Reporte
   return `try a longer \`${stop !== null && endTime < duration ? "stop.settle" : "duration"}\``;
 }
 
-export function lacksSentinel({ dissemination }: Measurements, { cluster, workload }: ReportedScenario): boolean {
+export function lacksSentinel({ bytes }: Measurements, { cluster, workload }: ReportedScenario): boolean {
   if (cluster.overlay !== undefined || cluster.autoSentinel || workload.some((item) => "use" in item)) return false;
-  return !dissemination.byKey.some(({ key }) => key === "sentinel");
+  const named = workload.flatMap((item) => ("infos" in item ? item.infos : []));
+  return (
+    !workload.some((item) => "module" in item) && ![...named, ...bytes.infosByKey].some(({ key }) => key === "sentinel")
+  );
 }
 
 function noPath({ nodes, nodesAtEnd }: Measurements, { cluster: { overlay, join, start } }: ReportedScenario) {

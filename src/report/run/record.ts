@@ -6,6 +6,7 @@ import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
+import { kindIn } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
 import { type ReportedScenario, reportedScenario } from "./reported-scenario.ts";
 
@@ -52,6 +53,9 @@ export type RecordedMetric = Pick<Metric, "name" | "unit" | "label" | "worse">;
 export function metricNamed(name: string): RecordedMetric {
   const known = metricByName.get(name);
   if (known !== undefined) return known;
+  const kind = kindIn(name);
+  if (kind !== null)
+    return { name, unit: "ns", label: `99 % of nodes reached, median update of ${kind}`, worse: "higher" };
   const [, what, keys] = /^infos\.(bytes|sent)\.(.*)$/s.exec(name) ?? [];
   if (keys === undefined) return { name, unit: "count", label: name, worse: "neither" };
   const label = `infos of ${keys}${what === "sent" ? " sent" : ""}`;

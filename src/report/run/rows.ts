@@ -4,10 +4,11 @@ import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf } from "../format.ts";
 import { formatSubject } from "../subject.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
+import { overtakenRows } from "./key-kinds.ts";
 import { formatClock, formatLateRuns } from "./real-time.ts";
 import { runRemarks } from "./remarks.ts";
 import { countSeeds, type Report } from "./report.ts";
-import { formatDeliveries, formatDetections } from "./unfinished.ts";
+import { formatDeliveries, formatDetections, undecidedIn } from "./unfinished.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -54,6 +55,8 @@ export function warningRows(report: Report, shownRemarks: readonly string[] = []
 export function accountRows(report: Report): Row[] {
   const rows = [
     ["deliveries", formatDeliveries(report)],
+    ["undecided", undecidedIn(report.runs)],
+    ...overtakenRows(report),
     ["detections", formatDetections(report)],
   ] as const;
   return rows.flatMap(([label, text]): Row[] => (text === null ? [] : [[label, text]]));

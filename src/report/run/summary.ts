@@ -244,7 +244,12 @@ function disseminationTable({
     (["p50", "p99"] as const).map((name) => formatStatistic(times, name, "ns") ?? "–");
   const rows = byKey
     .slice(0, maxKeys)
-    .map((entry) => [code(entry.key), formatCount(entry.published), ...cells(entry.t50), ...cells(entry.t99)]);
+    .map((entry) => [
+      code(entry.pattern ?? entry.key),
+      formatCount(entry.published),
+      ...cells(entry.t50),
+      ...cells(entry.t99),
+    ]);
   const head = ["key", "updates", "t50, median", "t50, p99", "t99, median", "t99, p99"];
   const rest = byKey.length > maxKeys ? `\n\nAnd ${countOf(byKey.length - maxKeys, "other key")}.` : "";
   return `${counts}\n\n${markdownTable("lrrrrr", head, rows)}${rest}`;

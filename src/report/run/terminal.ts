@@ -18,6 +18,7 @@ import { aligned, columns, hanging } from "../text-layout.ts";
 import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
+import { formatWorkloadShare, keyRows, kindRows } from "./key-kinds.ts";
 import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
 import { formatLag } from "./real-time.ts";
@@ -97,7 +98,11 @@ function eventRows(report: Report): Row[] {
     .slice(0, maxOccurrences)
     .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
   const more = andMore(occurrences, maxOccurrences).map((text): Row => ["", text]);
+  const share = formatWorkloadShare(report);
   return [
+    ...keyRows(report),
+    ...kindRows(report),
+    ...(share === null ? [] : [["workload", share] as const]),
     ...accountRows(report),
     ...rateWarnings(report),
     ...faultRows(report),

@@ -1,6 +1,6 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
-import type { Account } from "../../measure/account.ts";
+import { type Account, formatUndecided } from "../../measure/account.ts";
 import type { Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
 import type { Report } from "./report.ts";
@@ -18,6 +18,11 @@ export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null 
   ];
   const text = formatAccounts(accounts, excuses.join(", or "));
   return text === null || late === 0 ? text : `${text}, ${formatCount(late)} arrived after it`;
+}
+
+/** The deliveries that runs left open because they could not go on; null for none. */
+export function undecidedIn(runs: Report["runs"]): string | null {
+  return formatUndecided(runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []));
 }
 
 /** Describes how many outages and returns were detected. */

@@ -4,14 +4,14 @@ import { basename } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { moduleResolve } from "import-meta-resolve";
 import { assertDefined } from "../../kernel/assert.ts";
-import { second } from "../../kernel/time.ts";
+import { second, type Time } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import type { Program } from "../../protocols/program.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
 import { protocolModuleOf, writtenOptionsOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ModuleCode } from "../../scenario/workload/settings.ts";
-import type { ProtocolCode, SystemRun } from "../../simulation/code.ts";
+import type { ProtocolCode } from "../../simulation/code.ts";
 import type { HostedProcess } from "../../simulation/hosted/process.ts";
 import type { SystemProtocol } from "../../simulation/system.ts";
 import { failureIn } from "../code/loader.ts";
@@ -65,12 +65,12 @@ function programProtocol(
       return program;
     },
     call: (node, ...call) => assertDefined(programs.get(node)).call(...call),
-    finish: () => checkStarts(shared.run, [...programs.values()], module),
+    finish: (endTime) => checkStarts(endTime, [...programs.values()], module),
   };
 }
 
 /** A node that was restarted near the end may still be starting; one that took half the run, or a minute, is stuck. */
-function checkStarts({ scheduler: { now } }: SystemRun, programs: readonly RunningProgram[], module: ModuleCode): void {
+function checkStarts(now: Time, programs: readonly RunningProgram[], module: ModuleCode): void {
   const stuck = programs.find(
     ({ hasStarted, life }) =>
       !hasStarted && !life.host.isPaused && life.startedAt < Math.max(now / 2, now - 60 * second),

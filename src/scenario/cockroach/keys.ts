@@ -1,5 +1,5 @@
-import { sentinelKey } from "../../gossip/keys.ts";
-import { memberPrefix, rollCallKey, suspectPrefix } from "../../node/app/keys.ts";
+import { clusterIdKey, sentinelKey } from "../../gossip/keys.ts";
+import { isProtocolKey, memberPrefix, rollCallKey, suspectPrefix } from "../../node/app/keys.ts";
 import { type KeyForm, listedKeys, type Publishing, upTo } from "../workload/published-keys.ts";
 import { applicationOf } from "../workload/settings.ts";
 import { libraryNodesOf } from "./library-nodes.ts";
@@ -30,6 +30,19 @@ export function workloadKeys(scenario: Publishing): KeyForm[] {
     ...scenario.workload.flatMap((item) => ("use" in item ? backgroundKeys(item, count) : listedKeys(item, scenario))),
   ];
 }
+
+/** The keys that a workload may name only to keep the protocol running: they are not its data. */
+export function isProtocolsOwn(key: string): boolean {
+  return key === sentinelKey || key === clusterIdKey;
+}
+
+/** Whether the protocol or the scenario's background traffic publishes such a key. */
+export function isHousekeepingKey(key: string, { workload }: Pick<Publishing, "workload">): boolean {
+  return isProtocolKey(key) || (backgroundKey.test(key) && workload.some((item) => "use" in item));
+}
+
+/** Those of any release, since an upgrade changes them. */
+const backgroundKey = /^(?:first-range|system-db|(?:liveness|store|distsql-\w+|table-stat-added):\d+)$/;
 
 function backgroundKeys(item: BackgroundSettings, count: number): KeyForm[] {
   const { storesPerNode, systemConfig, distsqlVersion, tableStatistics, tables, droppedTables, removedNodes } = item;

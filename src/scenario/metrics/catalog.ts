@@ -46,6 +46,7 @@ const list = [
         ),
         metric("dissemination.complete", "count", "versions that reached every node", { worse: "lower" }),
         metric("dissemination.incomplete", "count", "versions that did not reach every node"),
+        metric("dissemination.deliveries", "count", "deliveries made", { worse: "neither" }),
         metric("dissemination.overtaken", "count", "versions overtaken somewhere"),
       ]),
       metric("dissemination.delivered", "share", "delivery ratio", { worse: "lower" }),

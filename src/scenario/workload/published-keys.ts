@@ -63,7 +63,7 @@ function byPlace(
 /** Finds a pattern that no key fits. */
 export function checkKeys(pattern: string, keys: readonly KeyForm[], path: FieldPath, problems: Problems): void {
   if (fitsAny(pattern, keys)) return;
-  const known = [...new Set(keys.map(({ form }) => form.replace(/\{(?:node|of)\}/g, "*")))];
+  const known = [...new Set(keys.map(({ form }) => form.replace(/\{(?:node|of|seq)\}/g, "*")))];
   problems.add(path, `no key of this scenario fits ${show(pattern)}${suggestion(pattern, known)}`);
 }
 
@@ -78,7 +78,7 @@ export function fitsAny(pattern: string, keys: readonly KeyForm[]): boolean {
   return keys.some(({ form, nodes, of, isPattern }) => {
     const start = before(form, isPattern ? "*" : "{");
     if (!start.startsWith(head) && !head.startsWith(start)) return false;
-    if (isPattern && start !== form) return true;
+    if ((isPattern && start !== form) || form.includes("{seq}")) return true;
     if (isPattern) return fits(form);
     let tries = 0;
     for (const node of form.includes("{node}") ? nodes : [0]) {

@@ -22,7 +22,7 @@ import { maxValueSize } from "./settings.ts";
 
 const published = {
   key: text("the key of an info").describe(
-    "The info's key; `{node}`, `{group}` and `{site}` stand for the publisher's.",
+    "The info's key; `{node}`, `{group}` and `{site}` stand for the publisher's. `{seq}` numbers the publications from 1, which makes each a message of its own.",
   ),
   size: drawn(() => size(0, maxValueSize), "64 B").describe(
     "Size of the value, or a distribution whose `kind` is `uniform`, `exponential` or `lognormal`. `0 B` is a tombstone, which deletes the info.",

@@ -13,7 +13,7 @@ export type WorkloadItem =
   | {
       /**
        * What is published together. `{node}`, `{group}` and `{site}` in a key are those of the node that publishes it,
-       * `{of}` is one of `of`.
+       * `{of}` is one of `of`, and `{seq}` numbers the publications.
        */
       readonly infos: readonly PublishedInfo[];
       /** Node ids. */

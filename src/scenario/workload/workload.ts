@@ -36,7 +36,7 @@ export function resolveWorkload(
       checkBeforeEnd(item.at, [...path, "at"], context);
       const { duration, problems } = context;
       if (item.at >= duration) return [];
-      const options = { at: item.at, duration, names, placeholders: known };
+      const options = { at: item.at, duration, names, placeholders: [...known, "{seq}"] };
       return problems.attempt(() => parseReplay(readFileAt([...path, "replay"]), options), []);
     }
     if ("module" in item || "appKeys" in item) {
@@ -73,7 +73,7 @@ function resolvePublishing(
     }
   }
   checkBeforeEnd(item.at, [...path, "at"], context);
-  const known = item.of === undefined ? ofNode : [...ofNode, "{of}"];
+  const known = [...ofNode, "{seq}", ...(item.of === undefined ? [] : ["{of}"])];
   const infos =
     "key" in item
       ? [resolveInfo(item, path, known, context)]

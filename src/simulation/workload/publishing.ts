@@ -5,11 +5,12 @@ import { meanOf } from "../../scenario/workload/volume.ts";
 import { draw } from "../draw.ts";
 import { filledValue } from "./filled-value.ts";
 import type { Publishers, Workload } from "./publishers.ts";
+import type { SequenceNumbers } from "./sequence-numbers.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
 
 /** Publishes the infos of a scenario's workload. */
-export function publishing(item: Custom, random: Random, publishers: Publishers): Workload {
+export function publishing(item: Custom, random: Random, publishers: Publishers, numbers: SequenceNumbers): Workload {
   const { infos, from, of, at, every, burst, phase, jitter } = item;
   const interval = every === null ? 0 : meanOf(every);
   const drawsSizes = infos.some(({ size }) => typeof size === "object");
@@ -27,7 +28,7 @@ export function publishing(item: Custom, random: Random, publishers: Publishers)
     for (const [index, subject] of (of ?? [node]).entries()) {
       const publish = () => {
         const publications = own.map(({ key: pattern, size, ttl }) => {
-          const key = pattern.replaceAll("{of}", String(subject));
+          const key = numbers.next(pattern.replaceAll("{of}", String(subject)));
           return {
             key,
             data: filledValue(draw(sizes, size, maxValueSize), ++counter, key),

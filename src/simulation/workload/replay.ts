@@ -1,6 +1,7 @@
 import type { WorkloadItem } from "../../scenario/workload/settings.ts";
 import { filledValue } from "./filled-value.ts";
 import type { Publication, Publishers, Workload } from "./publishers.ts";
+import type { SequenceNumbers } from "./sequence-numbers.ts";
 
 /**
  * Publishes the infos of a recording at their times; those of one node at one moment together. What a node should have
@@ -9,6 +10,7 @@ import type { Publication, Publishers, Workload } from "./publishers.ts";
 export function replay(
   { replay: infos }: Extract<WorkloadItem, { replay: unknown }>,
   publishers: Publishers,
+  numbers: SequenceNumbers,
 ): Workload {
   const { scheduler } = publishers;
   const waiting = new Map<number, Map<string, Publication>>();
@@ -27,7 +29,7 @@ export function replay(
     const together = new Map<number, Publication[]>();
     for (let info = infos[due]; info !== undefined && info.at === at; info = infos[++due]) {
       const { node, key: pattern, size, ttl } = info;
-      const key = publishers.filledIn(pattern, node);
+      const key = numbers.next(publishers.filledIn(pattern, node));
       const publications = together.get(node) ?? [];
       publications.push({ key, data: filledValue(size, ++counter, key), ttl: Number.isFinite(ttl) ? ttl : 0 });
       together.set(node, publications);

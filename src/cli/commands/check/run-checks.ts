@@ -7,7 +7,7 @@ import { nextSeeds, sensitivityOf } from "../../../report/check/threshold/sensit
 import { formatMoreSeeds } from "../../../report/check/threshold/text.ts";
 import { recordOf } from "../../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report, type Run } from "../../../report/run/report.ts";
-import { formatSubject } from "../../../report/subject.ts";
+import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
@@ -120,7 +120,7 @@ async function judged(
     record !== null &&
     missingValues(scenario, baseline) === null &&
     baseline.runs.some(({ seed }) => seeds.includes(seed));
-  const comparison = isComparable ? compareToBaseline(baseline, record, scenario) : null;
+  const comparison = isComparable ? compareToBaseline(baseline, record, scenario, scenario) : null;
   // Under a threshold, other events are no news.
   const divergence =
     comparison === null || update || gate !== undefined
@@ -128,7 +128,7 @@ async function judged(
       : await locateDivergence(comparison, { before: original, after: scenario }, simulator);
   const checked: CheckedScenario = {
     ...{ name, file, seeds, current, comparison, divergence },
-    subject: formatSubject([scenario]),
+    subject: formatSubjectAndKeys([scenario]),
     failed: report.failed ?? [],
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),

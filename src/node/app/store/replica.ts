@@ -87,7 +87,9 @@ export class Replica {
     const slot = base > now ? this.#platform.id % 65_521 : this.#platform.tieBreaker;
     // The checksum takes part, so that a run's fingerprint, which has the times of values, depends on their content.
     const time = later(base, writeSpacing * (1 + slot) + ((bytes[0] ?? 0) % writeSpacing));
-    this.#put(key, { value: { bytes, time }, ttlStamp: expiryOf(now, time, ttl) });
+    const version = { value: { bytes, time }, ttlStamp: expiryOf(now, time, ttl) };
+    if (!isProtocolKey(key)) this.#platform.wrote?.(key, version);
+    this.#put(key, version);
     this.count(key, bytes);
   }
 

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import { settingRemarks } from "../../../report/run/remarks.ts";
-import { formatSubject } from "../../../report/subject.ts";
+import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
@@ -36,7 +36,7 @@ export function sweepResult({ study, seeds, runs }: Plan, { finished, failed }: 
   const kinds = kindsOfPoints(study);
   return {
     name: scenario.name,
-    subject: formatSubject(kinds),
+    subject: formatSubjectAndKeys(kinds),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep)))].slice(0, 2),
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),

@@ -1,10 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatLoss } from "../../../report/compare/delivery-gap.ts";
-import { formatSubject } from "../../../report/subject.ts";
+import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
-import { formatUnderWay } from "../report/under-way.ts";
 import type { Levels, SearchStage } from "../search/problem.ts";
 import type { Candidate } from "../search/race.ts";
 import type { Searched } from "../search/search.ts";
@@ -41,7 +40,7 @@ export function tuningResult(
   return {
     format: "gossipsim-tuning/1",
     name: scenario.name,
-    subject: formatSubject([scenario]),
+    subject: formatSubjectAndKeys([scenario]),
     outcome: nearest !== null ? "infeasible" : isTuned ? "tuned" : usual.meets ? "unchanged" : "unconfirmed",
     objectives: objectives.map(({ metric: { name, unit }, direction }) => ({ metric: name, unit, direction })),
     axes: space.axes.map(({ path, values, presentValue }) => ({ path, values, present: presentValue })),
@@ -92,7 +91,7 @@ function described(plan: TuningPlan, runsOf: RunsOf, candidate: Candidate, stage
     meets,
     requirements: requirements.map(({ excess: _, isRefuted: __, ...requirement }) => requirement),
     warnings: warningsOn(plan, settings, runs, usual),
-    loss: formatLoss(runs) ?? formatUnderWay(runs, usual),
+    loss: formatLoss(runs),
     metrics: comparedMetrics(
       objectives.map(({ metric }) => metric.name),
       runs,

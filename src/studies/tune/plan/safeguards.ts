@@ -3,7 +3,6 @@ import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
-import { underWayIn, underWayTolerance } from "../report/under-way.ts";
 import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
 
 // The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is
@@ -29,7 +28,7 @@ const mostLost = 0.01;
 const times = /^dissemination\.t\d/;
 const losses = /^dissemination\.(?:delivered|(?:in)?complete)/;
 
-function safeguardsOf({ expect, cluster, stop }: Scenario): Safeguard[] {
+function safeguardsOf({ expect }: Scenario): Safeguard[] {
   // An expectation on some keys or nodes says nothing of the others.
   const general = expect.filter(({ scope }) => scope.keys === null && scope.nodes === null);
   const limits = (names: RegExp) => general.some(({ metric }) => names.test(metric));
@@ -46,12 +45,7 @@ function safeguardsOf({ expect, cluster, stop }: Scenario): Safeguard[] {
     count("membership.falseDeaths"),
     count("detection.undetected"),
   ];
-  // A run that stops by itself does so in the middle of whatever is going on.
-  const isFree = stop !== null || limits(times) || limits(/^dissemination\.complete/);
-  return [
-    ...replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject)),
-    ...(cluster.nodes.length > 1 ? [underWay(isFree ? 1 : underWayTolerance)] : []),
-  ];
+  return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
 }
 
 function countsLosses({ metric, share }: Expectation): boolean {
@@ -81,18 +75,6 @@ function count(metric: string): Safeguard {
     allowed: (usual) => noise * usual,
     unit: 1,
     finding: (loss, allowed) => `${formatMean(loss)}, at most ${formatMean(allowed)} ${unlessExpected}`,
-  };
-}
-
-/** A run in which no version arrives shows nothing, whatever the present settings do. */
-function underWay(tolerance: number): Safeguard {
-  return {
-    subject: "versions under way at the end",
-    lossIn: underWayIn,
-    allowed: (usual) => Math.min(usual + tolerance, 0.9999),
-    unit: 0.001,
-    finding: (loss, allowed) =>
-      `${percentDown(loss)}${loss < 1 ? `, at most ${percentDown(allowed)} allowed` : ""}; give them time with a longer duration, or an earlier measure.to`,
   };
 }
 

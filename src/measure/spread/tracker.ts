@@ -1,0 +1,313 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { Slabs } from "../../kernel/slabs.ts";
+import type { Time } from "../../kernel/time.ts";
+import type { TracedWrite } from "../../simulation/traced.ts";
+import type { Conditions } from "../conditions.ts";
+import type { Case } from "../explain/case.ts";
+import type { Part } from "../part.ts";
+import type { CompletedSpread } from "../spread-watch.ts";
+import type { Audience } from "./audience.ts";
+import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
+import { SpreadSamples } from "./samples.ts";
+import { hasVersion, heldIndex, positionAfter, sequenceOf } from "./sequence.ts";
+import {
+  crosses,
+  firstBlocked,
+  isComplete,
+  isSettled,
+  type Sequence,
+  type SpreadVersion,
+  type Threshold,
+  type TrackedKey,
+  thresholds,
+} from "./version.ts";
+
+export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime"> {
+  readonly part: Part;
+  /** Called when a version, of the window or not, has reached every node before the end of the run. */
+  readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
+  /**
+   * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
+   */
+  readonly onReached?: (threshold: Threshold, found: Case) => void;
+}
+
+/** Follows each version from its publication until every node has it, or has stopped waiting for it. */
+export class SpreadTracker {
+  readonly samples = new SpreadSamples();
+  readonly deliveries: Deliveries;
+  readonly keys = new Map<string, TrackedKey>();
+  readonly #options: TrackerOptions;
+  readonly #audience: Audience;
+  readonly #nodes: readonly number[];
+  readonly #open = new Set<Sequence>();
+  readonly #slabs = new Slabs<Int32Array>(Int32Array);
+  #endTime: Time | null = null;
+
+  constructor(options: TrackerOptions, audience: Audience) {
+    this.#options = options;
+    this.#audience = audience;
+    this.#nodes = options.clusters.map((_, index) => index + 1);
+    this.deliveries = new Deliveries(options, audience);
+  }
+
+  isInWindow(time: Time): boolean {
+    const { from, to } = this.#options.part;
+    return this.#endTime === null && time >= from && time < to;
+  }
+
+  /** Later versions are followed only because they may replace earlier ones. */
+  ended(time: Time): void {
+    this.#endTime = time;
+  }
+
+  publish(time: Time, origin: number, key: TrackedKey, write: Omit<TracedWrite, "key">): SpreadVersion {
+    const { latest, newest } = key;
+    const sequence = sequenceOf(key, origin) ?? this.#newSequence(key, origin);
+    const isNewest = newest === null || write.time > newest.valueTime;
+    const version: SpreadVersion = {
+      sequence,
+      index: (sequence.last?.index ?? 0) + 1,
+      replaces: null,
+      key: key.text,
+      origin,
+      originUpSince: this.#audience.upSince(origin),
+      originDownAt: Number.POSITIVE_INFINITY,
+      publishedAt: time,
+      starts: this.#audience.starts,
+      valueTime: write.time,
+      // A stamp that is no number lies beyond all virtual time.
+      expiry: Number(write.ttlStamp),
+      // A tombstone deletes its key however late it comes.
+      isPerishable: key.isUsers && !write.isEmpty,
+      isOutranked: !isNewest && newest.origin !== origin,
+      length: 0,
+      group: this.isInWindow(time) ? key.group : null,
+      audience: this.#audience.sizeFor(origin),
+      reached: 0,
+      exact: 0,
+      expiredAt: null,
+      times: [],
+      wasAwaited: false,
+      reachedLateNode: false,
+      bound: 0,
+      lateNodes: 0,
+      isMissed: false,
+      shortfall: null,
+    };
+    this.deliveries.owe(version, version.audience - Number(this.#options.part.hasNode(origin)));
+    if (version.group !== null) version.group.published++;
+    if (isNewest) key.newest = version;
+    else if (newest.sequence !== sequence && newest.valueTime === write.time) newest.isOutranked = true;
+    if (this.#endTime === null) {
+      if (latest !== null && isSettled(latest)) this.#finish(time, latest);
+      key.latest = version;
+    }
+    sequence.last = version;
+    this.#cross(time, version);
+    if (!isSettled(version)) {
+      sequence.open.push(version);
+      sequence.valueTimes.push(write.time);
+      this.#open.add(sequence);
+    }
+    this.arrive(time, origin, version);
+    return version;
+  }
+
+  /** Returns whether the version was news to the node, and still spreading. */
+  arrive(time: Time, node: number, version: SpreadVersion): boolean {
+    const { sequence, index } = version;
+    if (hasVersion(node, version) || this.deliveries.isExpired(time, node, version)) return false;
+    const wasOpen = !isSettled(version);
+    if (!wasOpen && this.#audience.isLateFor(node, version)) version.reachedLateNode = true;
+    this.#advance(time, node, sequence, index, version);
+    if (sequence.key.sequences.length > 1) this.#replaceOthers(time, node, version);
+    return wasOpen;
+  }
+
+  nodeDown(node: number, closing: Closing): void {
+    const { time } = closing;
+    for (const sequence of this.#open) {
+      for (const version of sequence.open) {
+        if (version.origin === node) version.originDownAt = Math.min(version.originDownAt, time);
+        if (!this.#audience.awaits(node, version) || version.expiredAt?.has(node)) continue;
+        version.audience--;
+        if (hasVersion(node, version)) version.reached--;
+        else this.#giveUp(node, version, closing);
+        this.#cross(time, version);
+      }
+      this.#retire(time, sequence);
+    }
+    for (const key of this.keys.values()) {
+      this.#closeLate(key, [node], closing);
+      for (const sequence of key.sequences) sequence.held[sequence.heldAt + node] = 0;
+    }
+  }
+
+  /** The counted deliveries that have not been made. Lazy, since there may be millions. */
+  *unmade(time: Time): Generator<OwedDelivery, void> {
+    for (const key of this.keys.values()) {
+      const late = this.#owedToLateNodes(key, time);
+      for (const version of new Set([...key.sequences.flatMap(({ open }) => open), late])) {
+        if (version === null || version.group === null) continue;
+        for (const node of this.#nodes) {
+          if (hasVersion(node, version)) continue;
+          if (this.#audience.awaits(node, version) || (version === late && this.#audience.isLateFor(node, version)))
+            yield { node, version };
+        }
+      }
+    }
+  }
+
+  /** Settles all that is left. */
+  close(closing: Closing): void {
+    for (const key of this.keys.values()) {
+      this.#closeLate(key, this.#nodes, closing);
+      for (const version of key.sequences.flatMap(({ open }) => open)) {
+        for (const node of this.#nodes) {
+          if (!hasVersion(node, version) && this.#audience.awaits(node, version))
+            this.deliveries.close(node, version, closing);
+        }
+        this.#finish(closing.time, version);
+      }
+      if (key.latest !== null && isSettled(key.latest)) this.#finish(closing.time, key.latest);
+    }
+  }
+
+  #newSequence(key: TrackedKey, writer: number): Sequence {
+    const heldAt = this.#slabs.take(this.#nodes.length + 1);
+    const held = this.#slabs.current;
+    const sequence = { key, writer: key.isUsers ? writer : 0, open: [], valueTimes: [], last: null, held, heldAt };
+    key.sequences.push(sequence);
+    return sequence;
+  }
+
+  /** A node that started after a publication is owed a key's latest version, if that is unexpired and still held. */
+  #owedToLateNodes({ latest }: TrackedKey, time: Time): SpreadVersion | null {
+    if (latest === null || latest.starts === this.#audience.starts) return null;
+    if (latest.isOutranked || latest.expiry <= (this.#endTime ?? time)) return null;
+    const holds = (node: number) => hasVersion(node, latest);
+    return this.#audience.hasRunSince(latest.origin, latest) || this.#nodes.some(holds) ? latest : null;
+  }
+
+  #closeLate(key: TrackedKey, nodes: readonly number[], closing: Closing): void {
+    const version = this.#owedToLateNodes(key, closing.time);
+    if (version === null) return;
+    for (const node of nodes) {
+      if (this.#audience.isLateFor(node, version)) this.deliveries.closeLate(node, version, closing);
+    }
+  }
+
+  /**
+   * Another writer's value stands in for a version only once it has replaced that version at some node. Otherwise two
+   * writers on either side of a partition would deliver each other's updates.
+   */
+  #replaceOthers(time: Time, node: number, arrived: SpreadVersion): void {
+    arrived.replaces ??= [];
+    const { replaces, sequence: own } = arrived;
+    let holders: number[] | undefined;
+    for (const [position, sequence] of own.key.sequences.entries()) {
+      const [held, replaced] = [heldIndex(sequence, node), replaces[position] ?? 0];
+      replaces[position] = Math.max(held, replaced);
+      if (sequence === own) continue;
+      if (held < replaced) this.#advance(time, node, sequence, replaced, arrived);
+      if (held <= replaced) continue;
+      holders ??= this.#nodes.filter((holder) => hasVersion(holder, arrived));
+      for (const holder of holders) {
+        if (heldIndex(sequence, holder) < held) this.#advance(time, holder, sequence, held, arrived);
+      }
+    }
+  }
+
+  /** By holding `arrived`, the node has all versions of the sequence up to `index`. */
+  #advance(time: Time, node: number, sequence: Sequence, index: number, arrived: SpreadVersion): void {
+    const { open } = sequence;
+    const first = positionAfter(sequence, heldIndex(sequence, node));
+    sequence.held[sequence.heldAt + node] = index;
+    let isAnySettled = false;
+    for (let position = first; position < open.length; position++) {
+      const version = assertDefined(open[position]);
+      if (version.index > index) break;
+      if (!this.#audience.awaits(node, version)) continue;
+      if (version === arrived || !this.deliveries.isExpired(time, node, version))
+        this.#reach(time, node, version, arrived);
+      else this.deliveries.expire(time, node, version);
+      isAnySettled ||= isSettled(version);
+    }
+    if (isAnySettled) this.#retire(time, sequence);
+  }
+
+  #reach(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {
+    const { origin, publishedAt } = version;
+    const { bound, part, onReached } = this.#options;
+    const isExact = version === arrived;
+    version.reached++;
+    if (isExact) version.exact++;
+    if (node !== origin) version.wasAwaited = true;
+    const own = bound(origin, node);
+    // The value of a nearer node can be there sooner than this one could.
+    const least = arrived.origin === origin ? own : Math.min(own, bound(arrived.origin, node));
+    if (least > version.bound) version.bound = least;
+    const crossed = version.times.length;
+    this.#cross(time, version);
+    if (version.group === null) return;
+    if (onReached !== undefined) this.#tell(time, node, version, { arrived, crossed });
+    if (node === origin) return;
+    this.deliveries.arrived(time, node, version, isExact);
+    this.samples.arrivals.add(time - publishedAt);
+    if (isExact && time < part.to && this.#endTime === null) this.samples.deliveredBytes += version.length;
+  }
+
+  /** The node goes down without the version, which has taken this long at least. */
+  #giveUp(node: number, version: SpreadVersion, closing: Closing): void {
+    this.deliveries.close(node, version, closing);
+    if (version.isOutranked) return;
+    const waited = closing.time - version.publishedAt;
+    if (waited > 0) version.wasAwaited = true;
+    const least = this.#options.bound(version.origin, node);
+    if (least <= waited && least > version.bound) version.bound = least;
+  }
+
+  /** Notes the thresholds that the version has crossed. */
+  #cross(time: Time, version: SpreadVersion): void {
+    const { times, publishedAt } = version;
+    const took = time - publishedAt;
+    while (times.length < thresholds.length && crosses(version.reached, version.audience, times.length))
+      times.push(took);
+    if (isComplete(version) && version.wasAwaited && version.shortfall === null && this.#endTime === null)
+      this.#options.onSpread?.(time, { publishedAt, took });
+  }
+
+  #retire(time: Time, sequence: Sequence): void {
+    const { open, key } = sequence;
+    for (let position = open.length - 1; position >= 0; position--) {
+      const version = assertDefined(open[position]);
+      if (!isSettled(version)) continue;
+      if (version !== key.latest) this.#finish(time, version);
+      open.splice(position, 1);
+      sequence.valueTimes.splice(position, 1);
+    }
+    if (open.length === 0) this.#open.delete(sequence);
+  }
+
+  /** `crossed`: how many thresholds the version had crossed before this arrival. */
+  #tell(time: Time, node: number, version: SpreadVersion, event: { arrived: SpreadVersion; crossed: number }): void {
+    const { key, publishedAt } = version;
+    const newerFrom = version === event.arrived ? null : event.arrived.publishedAt;
+    const what = { type: "arrival", key, publishedAt, newerFrom, node, subject: null } as const;
+    for (const threshold of thresholds.slice(event.crossed, version.times.length)) {
+      this.#options.onReached?.(threshold, { time, took: time - publishedAt, what });
+    }
+  }
+
+  #finish(time: Time, version: SpreadVersion): void {
+    this.samples.add(version);
+    if (version.shortfall === null) return;
+    const { key, publishedAt } = version;
+    const { age, node } = version.shortfall;
+    const what = { type: "arrival", key, publishedAt, newerFrom: null, node, isLacking: true, subject: null } as const;
+    for (const threshold of thresholds.slice(firstBlocked(version))) {
+      this.#options.onReached?.(threshold, { time, took: age, what });
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import { namedPatterns } from "../../measure/measured-keys.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
+import type { Baseline } from "./baseline.ts";
+
+/** A wrong result that a release corrected, so that an older baseline may differ for that reason alone. */
+export interface Correction {
+  readonly since: string;
+  /** What `check` says beside such a baseline, with the setting that restores the old result if there is one. */
+  readonly reason: string;
+  /** The metrics that the same events now give another value; `"events"` if runs take another course. */
+  readonly changes: RegExp | "events";
+  /** Absent: any scenario may be affected. */
+  readonly affects?: (scenario: Scenario) => boolean;
+}
+
+const ofSpread = /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination)/;
+
+const corrections: readonly Correction[] = [
+  {
+    since: "0.3.0",
+    reason: "deliveries and detections have deadlines, and steady rates span whole periods",
+    changes: /^(?:dissemination\.(?!published)|detection\.|steady\.|recovery\.|membership\.|bound\.(?:time|stretch))/,
+  },
+  {
+    since: "0.4.0",
+    reason: 'dissemination covers only your own keys (`measure.keys: "*"` restores all)',
+    changes: ofSpread,
+    affects: (scenario) =>
+      scenario.measure.keys === undefined &&
+      (namedPatterns(scenario).length > 0 || applicationOf(scenario) !== undefined),
+  },
+  {
+    since: "0.4.0",
+    reason: "a run goes on until its open deliveries are decided, and only a value that a node could read is delivered",
+    changes: ofSpread,
+  },
+];
+
+/**
+ * The corrections that came after a baseline; all of them for a table, which does not name its version. Without the
+ * `scenario`, none can be ruled out.
+ */
+export function correctionsSince({ inputs }: Baseline, scenario?: Scenario): Correction[] {
+  return corrections.filter(
+    ({ since, affects }) =>
+      isBefore(inputs?.gossipsim ?? "0", since) && (scenario === undefined || (affects?.(scenario) ?? true)),
+  );
+}
+
+function isBefore(version: string, release: string): boolean {
+  const own = version.split(".").map((part) => Number.parseInt(part, 10));
+  const differences = release.split(".").map((part, index) => Number(part) - (own[index] ?? 0));
+  return (differences.find((difference) => difference !== 0) ?? 0) > 0;
+}

@@ -1,0 +1,36 @@
+import { type Duration, millisecond, minute } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/units.ts";
+import { UserError } from "../kernel/user-error.ts";
+import type { FaultTimeline } from "./faults/timeline.ts";
+import type { World } from "./world.ts";
+
+/**
+ * Lets a run go on after its end for as long as a probe waits for something. Workload and faults continue, so that the
+ * last updates meet the same conditions as all others. Probes are asked at fixed times, so what one of them finds does
+ * not depend on which others there are.
+ */
+export function drain({ scheduler, trace }: World, faults: FaultTimeline, onStep: () => void): void {
+  const end = scheduler.now;
+  const limit = longestDrain(end);
+  let obstacle: string | null = null;
+  trace.beginDrain();
+  for (;;) {
+    const time = scheduler.now;
+    const { isIdle } = scheduler;
+    if (time - end >= limit) obstacle ??= `they were not yet due ${formatDuration(limit)} after the end of the run`;
+    if (!trace.isWaiting({ time, isIdle, faultsOverSince: faults.overSince, obstacle }) || obstacle !== null) return;
+    onStep();
+    try {
+      scheduler.run(Math.min(end + limit, time + Math.max(millisecond, Math.floor((time - end) / 16))));
+    } catch (error) {
+      // The user's code was only meant to work until `duration`, and what was measured until then stands.
+      if (!(error instanceof UserError)) throw error;
+      obstacle = `the run could not go on (${error.message})`;
+    }
+  }
+}
+
+/** A deadline can be hours away, and a short run must not turn into one of that length. */
+function longestDrain(length: Duration): Duration {
+  return Math.max(10 * length, 2 * minute);
+}
