@@ -49,6 +49,15 @@ export function totalOutage(
   return `${scope.nodes === null ? "no node" : "none of these nodes"} was running after ${formatDuration(last)}`;
 }
 
+/**
+ * Describes the deliveries that a run went on for in vain; null for none. They may all be lost, so the rest proves no
+ * limit on delivery.
+ */
+export function leftUndecided({ metric }: Expectation, spread: DisseminationMeasurement | undefined): string | null {
+  const isOfLosses = metric === "dissemination.delivered" || metric === "dissemination.incomplete";
+  return isOfLosses && spread?.account?.obstacle !== undefined ? formatUndecided([spread.account]) : null;
+}
+
 /** Why no detection has a time, although none was missed. */
 function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): string | null {
   if (account === undefined || account.missed > 0) return null;

@@ -11,7 +11,7 @@ import { callbackQueuesProbe } from "./callback-queues.ts";
 import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { countsProbe } from "./counts.ts";
-import { noteOn, totalOutage } from "./expectation-notes.ts";
+import { leftUndecided, noteOn, totalOutage } from "./expectation-notes.ts";
 import type { ExpectedValue, Measurements } from "./measurements.ts";
 import {
   ageValues,
@@ -96,8 +96,9 @@ export function measureExpectations(
         const reading =
           ofParts.get(idFor(expectation)) ?? (expectation.metric.startsWith("detection.") ? ofDetection : ofWhole);
         const found = expectedValue(expectation, reading, whole);
-        const outage = found.value === null ? null : totalOutage(expectation, ending.uptime, whole.endTime);
-        if (outage !== null) return { value: null, why: "never", note: outage };
+        const doubt =
+          totalOutage(expectation, ending.uptime, whole.endTime) ?? leftUndecided(expectation, reading.spread);
+        if (found.value !== null && doubt !== null) return { value: null, why: "never", note: doubt };
         const note = noteOn(expectation, found, { scenario, whole, spread: reading.spread, steadyIn: ending.steadyIn });
         return note === null ? found : { ...found, note };
       });

@@ -16,7 +16,7 @@ export function drain({ scheduler, trace }: World, faults: FaultTimeline, onStep
   trace.beginDrain();
   for (;;) {
     const time = scheduler.now;
-    const { isIdle } = scheduler;
+    const isIdle = scheduler.isIdle && obstacle === null;
     if (time - end >= limit) obstacle ??= `they were not yet due ${formatDuration(limit)} after the end of the run`;
     if (!trace.isWaiting({ time, isIdle, faultsOverSince: faults.overSince, obstacle }) || obstacle !== null) return;
     onStep();

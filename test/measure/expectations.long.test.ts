@@ -44,7 +44,7 @@ describe("an expectation that covers the whole run", () => {
       .filter(({ qualifiers }) => qualifiers.includes("keys"))
       .map(({ name }) => ({ metric: name, scope: sameAsWhole.keys!(whole) }));
     // All keys of the nodes themselves, and `load`, have a colon.
-    const world = { ...calm, workload: calm.workload.slice(1) };
+    const world = { ...calm, workload: calm.workload.slice(1), measure: { ...calm.measure, keys: ["*"] } };
     const { values, measurements } = promising(world, asked);
     const all = metricValues(measurements);
     expect(Object.fromEntries(asked.map(({ metric }, index) => [metric, values[index]]))).toEqual(

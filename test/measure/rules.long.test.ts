@@ -55,7 +55,9 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     const { verdicts, measurements } = reportOf({ ...fields, expect: { "dissemination.delivered": { min: "100 %" } } });
     const { owed, done, underWay, missed, excused } = measurements.dissemination.account;
     expect(done + underWay + missed + excused).toBe(owed);
-    return { met: verdicts[0].met, ...measurements };
+    // A backlog may still be worked off by the deadline, and then shows in the times.
+    const looksHealthy = verdicts[0].met && measurements.dissemination.t100.p50 < 3e9;
+    return { met: verdicts[0].met, looksHealthy, ...measurements };
   };
 
   // The regional policy needs descriptors, whose versions the export does not tell apart.
@@ -120,16 +122,16 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     );
   });
 
-  test("a growing backlog never meets it, is named, and leaves the wire bytes within the uplinks", () => {
+  test("a growing backlog never looks healthy, is named, and leaves the wire bytes within the uplinks", () => {
     holds(
       { rate: between(4, 15), duration: between(15, 30) },
       ({ rate, duration, ...size }) => {
         const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
-        const { met, bytes, saturated } = delivered(
+        const { looksHealthy, bytes, saturated } = delivered(
           world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }),
         );
         const capacity = size.nodes * rate * 125;
-        expect([met, saturated[0]?.kind]).toEqual([false, "uplink"]);
+        expect([looksHealthy, saturated[0]?.kind]).toEqual([false, "uplink"]);
         expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
         expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
       },
@@ -149,10 +151,10 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
           ...{ downlink: { host: { down: rate } }, link: { links: [link] } }[kind],
         };
         const faults = kind === "degraded" ? [{ at: "0 s", degrade: link }] : [];
-        const { met, bytes, saturated } = delivered(
+        const { looksHealthy, bytes, saturated } = delivered(
           world(size, { every: "200 ms", size: "400 B" }, { duration: `${end} ms`, network, faults }),
         );
-        expect([met, saturated[0]?.kind]).toEqual([false, kind]);
+        expect([looksHealthy, saturated[0]?.kind]).toEqual([false, kind]);
         const [carried, links] =
           kind === "downlink" ? [bytes.wireRate.max, size.nodes] : [bytes.steady.crossSiteWirePerSecond, 2];
         expect(carried).toBeLessThanOrEqual(links * kbits * 125);
@@ -229,7 +231,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   });
 });
 
-test("a dskit heartbeat that gossip missed is under way until the next one is overdue", () => {
+test("a dskit heartbeat that gossip missed is awaited until the next one arrives", () => {
   const account = (seed: number, measure: object) =>
     reportOf({
       seed,
@@ -242,7 +244,8 @@ test("a dskit heartbeat that gossip missed is under way until the next one is ov
   for (const seed of [1, 2]) {
     expect(account(seed, { deadline: "3 s" }).missed).toBeGreaterThan(0);
     expect(account(seed, {}).missed).toBe(0);
-    expect(account(seed, {}).underWay).toBeGreaterThan(0);
+    expect(account(seed, {}).underWay).toBe(0);
+    expect(account(seed, {}).closedAt).toBeGreaterThan(75e9);
   }
 });
 

@@ -64,21 +64,22 @@ export function measured(scenario: Scenario, options: { seed?: number; wire?: "c
   return { recorded, measurements: measurement.measurements(), fingerprint: measurement.fingerprint() };
 }
 
-/** A scenario of these fields; JSON is YAML. A module is one of the example protocols. */
-export function scenarioOf(fields: object): Scenario {
+/** A scenario of these fields; JSON is YAML. A module is one of `files`, or of the example protocols. */
+export function scenarioOf(fields: object, files: Record<string, string> = {}): Scenario {
   return parseScenario({
     file: "test.yaml",
     text: JSON.stringify({ name: "test", network: { sites: { latency: "1 ms" } }, ...fields }),
     read: (path) =>
-      path.endsWith(".mjs")
+      files[basename(path)] ??
+      (path.endsWith(".mjs")
         ? readFileSync(new URL(`../../examples/protocols/${basename(path)}`, import.meta.url), "utf8")
-        : "",
+        : ""),
   });
 }
 
 /** The report of a scenario, over all its seeds. */
-export function reportOf(fields: object) {
-  const scenario = scenarioOf(fields);
+export function reportOf(fields: object, files: Record<string, string> = {}) {
+  const scenario = scenarioOf(fields, files);
   const runs = scenario.seeds.map((seed) => {
     const { probes, measurements, fingerprint, course } = measure(scenario);
     run(scenario, { seed, probes });

@@ -41,7 +41,7 @@ export function resolveExpectations(
       const at = several ? [...path, index] : path;
       checkBounds(expectation, metric, at, context);
       const scope = resolveScope(
-        expectation,
+        withoutNeedlessKeys(expectation, metric.name),
         windowOf(expectation, metric, scenario),
         at,
         keys,
@@ -99,10 +99,16 @@ function resolveScope(
   checkWindow(expectation, path, context);
   const found = nodes === undefined ? null : names.findAll(nodes, [...path, "nodes"]);
   return {
-    keys: keys === undefined || /^\*+$/.test(keys) ? null : keys,
+    keys: keys ?? null,
     nodes: found?.length === cluster.nodes.length ? null : found,
     ...window,
   };
+}
+
+/** `keys: "*"` says nothing about a metric that covers all keys in any case. */
+function withoutNeedlessKeys(expectation: DeclaredExpectation, metric: string): DeclaredExpectation {
+  const { keys = "", ...rest } = expectation;
+  return /^\*+$/.test(keys) && !/^(?:dissemination|hops|bound)\./.test(metric) ? rest : expectation;
 }
 
 /** Rejects bounds that every run meets, or none. (A metric without a value violates any bound.) */

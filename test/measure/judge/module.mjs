@@ -6,7 +6,7 @@ export default {
     const pass = (event, item) => {
       seen.add(item.version);
       console.log(JSON.stringify({ event, node: host.id, at: host.now() / 1e6, key: item.key, id: item.version }));
-      for (const step of [0, 1]) host.send(1 + ((host.id + step) % host.nodes), item, { bytes: 20, items: [item] });
+      for (const step of [0, 1]) host.send(1 + ((host.id + step) % host.nodes), item, { bytes: 40, items: [item] });
     };
     return {
       publish: (item) => pass("wrote", item),

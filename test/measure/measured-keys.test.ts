@@ -1,0 +1,110 @@
+import { describe, expect, test } from "vitest";
+import { keyClassesOf } from "../../src/measure/measured-keys.ts";
+import { formatRanking } from "../../src/report/compare/ranking.ts";
+import { sideBySide } from "../../src/report/compare/sides.ts";
+import { answersOf } from "../../src/report/run/answers.ts";
+import { modules } from "./modules.ts";
+import { reportOf, scenarioOf } from "./support.ts";
+
+const item = (key: string, more = {}) => ({ key, from: 1, at: "3 s", size: "8 B", ...more });
+const small = { duration: "5 s", cluster: { nodes: 3 } };
+const rows = (report, label: string) => answersOf(report).flatMap(([name, text]) => (name === label ? text : []));
+const ranking = (sides) =>
+  formatRanking(sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) }))));
+
+describe("the user's keys", () => {
+  test("are those of the workload's forms, and never the protocol's", () => {
+    const workload = [{ use: "cockroach-25.4" }, item("{site}:{node}"), item("a.b{seq}"), item("sentinel")];
+    const network = { sites: { names: ["eu", "us"], latency: "1 ms" } };
+    const { isUsers, prefixOf } = keyClassesOf(scenarioOf({ ...small, network, workload }));
+    const keys = ["eu:1", "node:1", "store:1", "a.b12", "axb12", "sentinel"];
+    expect(keys.filter(isUsers)).toEqual(["eu:1", "a.b12"]);
+    expect(["a.b12", "eu:1"].map(prefixOf)).toEqual(["a.b*", "eu"]);
+  });
+
+  test("include those of a recording and of an application, beside background traffic", () => {
+    const workload = [{ use: "cockroach-25.4" }, { replay: "r.csv" }, { module: "./app.mjs" }];
+    const files = { ...modules, "r.csv": "time,node,key,size\n3 s,1,job7,8 B\n4 s,2,job8,8 B\n" };
+    const { keys, published } = reportOf({ ...small, workload }, files).measurements.dissemination;
+    expect([keys, published]).toEqual([["job*", "load:*"], 2 + 3 * 2]);
+  });
+
+  test("give way to all keys only if there are none, which the summary says", () => {
+    const report = reportOf({ ...small, workload: [{ module: "./app.mjs", options: { every: "1 h" } }] }, modules);
+    expect(report.measurements.dissemination.byKey.map(({ key }) => key)).toContain("node");
+    expect(rows(report, "keys")).toEqual(["the protocol's own, since no other was published"]);
+  });
+
+  test("measure.keys chooses others, and changes neither events nor bytes", () => {
+    const [own, nodes, all] = [{}, { keys: ["node:*"] }, { keys: "*" }].map((measure) =>
+      reportOf({ ...small, workload: [item("x")], measure }),
+    );
+    expect([own, nodes, all].map(({ measurements }) => measurements.dissemination.keys)).toEqual([
+      ["x"],
+      ["node:*"],
+      undefined,
+    ]);
+    expect(all.metrics["dissemination.published"]).toBeGreaterThan(1 + nodes.metrics["dissemination.published"]);
+    expect([all.fingerprint, all.measurements.bytes]).toEqual([own.fingerprint, own.measurements.bytes]);
+    const { workload, infosByKey } = own.measurements.bytes;
+    expect(workload).toBe(infosByKey.find(({ key }) => key === "x").bytes);
+    expect(() => scenarioOf({ ...small, workload: [item("config")], measure: { keys: "confg" } })).toThrow(
+      /measure.keys: no key of this scenario fits "confg".*config/,
+    );
+  });
+
+  test("{seq} never repeats a key, whoever publishes it", () => {
+    const workload = [item("m:{seq}", { from: "all", every: "1.5 s" }), item("m:{seq}")];
+    const expectation = { "dissemination.published": [1, 7].map((seq) => ({ keys: `m:${seq}`, min: 1, max: 1 })) };
+    const { metrics, verdicts } = reportOf({ ...small, workload, expect: expectation });
+    expect([metrics["dissemination.deliveries"], ...verdicts.map(({ met }) => met)]).toEqual([14, true, true]);
+  });
+});
+
+describe("the headline", () => {
+  test.each([
+    ["10 ms", 45],
+    ["20 ms", 85],
+  ])("follows the workload and not the start, with batches of %s", (batchDelay, time) => {
+    const { metrics } = reportOf({
+      duration: "20 s",
+      protocol: { preset: "cockroach-25.4", batchDelay },
+      cluster: { nodes: 12 },
+      workload: [item("sentinel", { at: "0 s" }), item("config", { size: "200 B", from: 2, at: "10 s", every: "4 s" })],
+    });
+    expect(metrics["dissemination.t99.p50"] / 1e6).toBeCloseTo(time, 0);
+  });
+
+  const push = (overlay: string, ...more: object[]) => ({
+    duration: "8 s",
+    seeds: 5,
+    cluster: { nodes: 16, overlay },
+    network: { sites: { latency: "5 ms" }, host: { up: "20 Mbit/s", down: "20 Mbit/s" } },
+    workload: [item("app:config", { at: "6.3 s", size: "200 KiB" }), ...more],
+  });
+  const frequent = item("app:load:{node}", { at: "2 s", every: "200 ms" });
+
+  test("ranks a tree above a star whose hub must send 15 copies", { tags: "slow" }, () => {
+    expect(ranking({ star: push("star"), tree: push("tree") })[1]).toMatch(/^fastest dissemination: tree, 5\d\d ms/);
+  });
+
+  test("has a row for each kind, so that a frequent one cannot hide a slow one", { tags: "slow" }, () => {
+    // 15 × 200 KiB at 20 Mbit/s take 1.23 s, without headers.
+    expect(rows(reportOf(push("star", frequent)), "key")).toEqual([
+      expect.stringMatching(/^app:config in 1\.[23]\d s \(median\).* 100 % delivered$/),
+      expect.stringMatching(/^app:load:\* in [\d.]+ ms \(median\)/),
+    ]);
+    const lines = ranking({ star: push("star", frequent), tree: push("tree", frequent) }).join("\n");
+    expect(lines).toMatch(/of app:config: tree.*\n.*of app:load:\*: star/);
+  });
+
+  test("does not say that one protocol had less to deliver than another", { tags: "slow" }, () => {
+    const side = (preset: string) => ({
+      duration: "10 s",
+      protocol: { preset },
+      cluster: { nodes: 6 },
+      workload: [item("status:{node}", { from: "all" })],
+    });
+    expect(ranking({ a: side("cockroach-2.1"), b: side("memberlist-lan") }).join()).not.toContain("less");
+  });
+});

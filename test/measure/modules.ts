@@ -1,0 +1,33 @@
+/** Small protocols and an application, as the files of a scenario. */
+export const modules = {
+  // Passes each new item on once: to its neighbours, or without an overlay to `fanout` random nodes.
+  "flood.mjs": `export default {
+    name: "flood",
+    options: { fanout: { type: "integer", default: 2 }, failsAt: { type: "duration", default: "1 h" } },
+    period: () => 1,
+    start(host, { fanout, failsAt }) {
+      const seen = new Set();
+      const pass = (item, from) => {
+        if (host.now() > failsAt) throw new Error("out of data");
+        seen.add(item.version);
+        const peers = new Set(host.neighbours?.filter((peer) => peer !== from));
+        while (!host.neighbours && peers.size < fanout)
+          peers.add(1 + ((host.id + Math.floor(host.random() * (host.nodes - 1))) % host.nodes));
+        for (const peer of peers) host.send(peer, item, { bytes: item.bytes, items: [item] });
+      };
+      return {
+        publish: pass,
+        receive(from, item) {
+          if (seen.has(item.version)) return;
+          host.deliver(item, from);
+          pass(item, from);
+        },
+      };
+    },
+  };`,
+  "app.mjs": `export default function (node, host) {
+    const { ttl = "10 s", every = "2 s", atStart = false } = host.options;
+    if (atStart) node.addInfo("hello/" + node.id, 1);
+    else host.every(every, () => node.addInfo("load:" + node.id, host.now(), { ttl }));
+  }`,
+};
