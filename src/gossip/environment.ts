@@ -1,4 +1,5 @@
 import type { Info } from "./info.ts";
+import type { CloseCode } from "./peers/close-reason.ts";
 import type { Stamp } from "./stamp.ts";
 import type { Request, Response } from "./wire/messages.ts";
 
@@ -139,7 +140,13 @@ export type ConnectionEvent =
   /** A client started to dial; why. */
   | { readonly type: "dialled"; readonly address: string; readonly cause: DialCause }
   /** A client's connection ended or never came up. */
-  | { readonly type: "hung-up"; readonly address: string; readonly peerId: number; readonly reason: string }
+  | {
+      readonly type: "hung-up";
+      readonly address: string;
+      readonly peerId: number;
+      readonly reason: string;
+      readonly code: CloseCode;
+    }
   | { readonly type: "accepted"; readonly peerId: number }
   | { readonly type: "refused"; readonly peerId: number; readonly alternateId: number }
   | { readonly type: "duplicate"; readonly peerId: number }

@@ -66,7 +66,7 @@ export function policyConductProbe(nodes: number): Probe & { measurement(): Poli
       if (event.type === "dialled") dialled(time, node, event.address, event.cause);
       else if (event.type === "refused") note("forwarded", time);
       else if (event.type === "culled") note("dropped", time);
-      else if (event.type === "hung-up" && event.reason.includes("not admitted")) note("rejected", time);
+      else if (event.type === "hung-up" && event.code === "notAdmitted") note("rejected", time);
     },
     measurement: () => ({ ...tallies, misdialled: { ...tallies.misdialled, address: wrongAddress } }),
   };

@@ -44,7 +44,12 @@ export function formatStatistic(summary: Summary<number>, statistic: Statistic, 
 
 /** What a null under that name means. */
 export function absentMetric(name: string): string {
-  return name === "membership.time" || name === "settled.time" ? "never" : "–";
+  return isMilestone(name) ? "never" : "–";
+}
+
+/** Whether the metric is the time of something that every healthy run reaches. */
+export function isMilestone(name: string): boolean {
+  return name === "membership.time" || name === "settled.time";
 }
 
 /** A count that need not be whole: two decimals below a hundred, as whole numbers are written otherwise. */

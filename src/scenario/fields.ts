@@ -21,6 +21,7 @@ import {
   unitHint,
   unitNames,
 } from "../kernel/units.ts";
+import { messageMarks } from "./message-marks.ts";
 import { nearestName, suggestion } from "./nearest-name.ts";
 import { type Notation, notations } from "./notation.ts";
 import { maxMistakes } from "./scenario-error.ts";
@@ -392,7 +393,7 @@ function unknownKey(key: string, known: readonly string[]): string {
   if (isAboutTopology && /^(topology|topologies|overlay)$/i.test(key) && !known.includes(key.toLowerCase()))
     return `unknown key ${show(key)}; ${topologies}`;
   const meant = otherWords.get(key.toLowerCase())?.find((name) => known.includes(name));
-  if (meant !== undefined) return `unknown key ${show(key)}; did you mean ${show(meant)}?`;
+  if (meant !== undefined) return `unknown key ${show(key)}; ${messageMarks.suggestion} ${show(meant)}?`;
   return `unknown key ${show(key)}${suggestion(key, known)}`;
 }
 

@@ -1,4 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
+import { messageMarks } from "./message-marks.ts";
 /**
  * For the end of a message about an unknown name: `; did you mean "nodes"?`, or `; known: nodes, groups` when none is
  * near.
@@ -6,7 +7,7 @@ import { assertDefined } from "../kernel/assert.ts";
 export function suggestion(name: string, known: readonly string[]): string {
   if (known.length === 0) return "";
   const nearest = nearestName(name, known);
-  if (nearest !== undefined) return `; did you mean ${JSON.stringify(nearest)}?`;
+  if (nearest !== undefined) return `; ${messageMarks.suggestion} ${JSON.stringify(nearest)}?`;
   let shown = known.map((one) => (one.length > maxName ? `${one.slice(0, maxName)}…` : one));
   while (shown.length > 1 && shown.join(", ").length > maxChars) shown = shown.slice(0, -1);
   return `; known: ${shown.join(", ")}${known.length > shown.length ? ", …" : ""}`;

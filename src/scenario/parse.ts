@@ -3,6 +3,7 @@ import { withPresentFields } from "./compat/old-scenario-fields.ts";
 import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
 import { uncompiled } from "./fields.ts";
 import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";
+import { messageMarks } from "./message-marks.ts";
 import { sectionsWith } from "./outline.ts";
 import { Problems } from "./problems.ts";
 import { type Resolved, resolve } from "./resolve.ts";
@@ -106,8 +107,8 @@ function checkReferences(
       error.mistakes.filter(({ problem }) => {
         // A mapping lacks the field that was left out for its mistake.
         if (paths.some((path) => path.startsWith(`${problem.split(":")[0]}.`))) return false;
-        if (!hasKnownNames && problem.includes("no group or site is called")) return false;
-        return hasKnownNodes || !problem.includes("there is no node");
+        if (!hasKnownNames && problem.includes(messageMarks.unknownName)) return false;
+        return hasKnownNodes || !problem.includes(messageMarks.unknownNode);
       }),
     );
   }
@@ -159,7 +160,7 @@ function put(scenario: unknown, path: readonly PropertyKey[], value: unknown): v
  * have them too.
  */
 function misplacedKey(path: FieldPath, key: string, message: string): string | null {
-  if (message.includes("did you mean") || path.some((step) => typeof step === "number")) return null;
+  if (message.includes(messageMarks.suggestion) || path.some((step) => typeof step === "number")) return null;
   const here = path.join(".");
   const sections = sectionsWith(key);
   const below = path.length === 1 ? sections.filter((section) => section.startsWith(`${here}.`)) : [];

@@ -1,3 +1,4 @@
+import type { CloseCode } from "../gossip/peers/close-reason.ts";
 // What probes see of infos, messages and nodes, whatever the protocol. CockroachDB's own records have these shapes, so
 // they are traced without copies.
 
@@ -103,7 +104,13 @@ export type OverlayEvent =
       readonly cause: "bootstrap" | "forward" | "tighten" | "call" | "policy";
     }
   /** A client's connection ended or never came up. */
-  | { readonly type: "hung-up"; readonly address: string; readonly peerId: number; readonly reason: string }
+  | {
+      readonly type: "hung-up";
+      readonly address: string;
+      readonly peerId: number;
+      readonly reason: string;
+      readonly code: CloseCode;
+    }
   | { readonly type: "refused"; readonly peerId: number; readonly alternateId: number }
   | { readonly type: "accepted" | "duplicate" | "left" | "culled"; readonly peerId: number };
 

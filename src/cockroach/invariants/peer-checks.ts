@@ -80,8 +80,7 @@ export class PeerChecks {
       case "hung-up":
         this.#count(node, -1);
         this.#hungUp.set(`${node.id}->${event.peerId}`, time);
-        if (!isOwnChoice && event.reason.startsWith("forwarded to node"))
-          entry(this.#unfollowed, node, () => []).push(time);
+        if (!isOwnChoice && event.code === "forwarded") entry(this.#unfollowed, node, () => []).push(time);
         if (event.reason !== "redundant") break;
         must(
           event.peerId < node.id && server.incoming.ids().includes(event.peerId),

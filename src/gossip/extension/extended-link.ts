@@ -1,5 +1,6 @@
 import type { Info } from "../info.ts";
 import { sentinelKey } from "../keys.ts";
+import { closeCodeOf } from "../peers/close-reason.ts";
 import { type Stamp, unset } from "../stamp.ts";
 import type { LinkNode } from "../store/policy-link.ts";
 import type { Delta } from "../store/records/info-table.ts";
@@ -64,7 +65,7 @@ export class ExtendedLink implements Neighbour {
     this.sender.stop();
     if (!this.#extension.links.delete(this)) return;
     this.#extension.incompleteBytes -= this.#reassembly.weight;
-    this.#extension.hooks?.closed(this, reason);
+    this.#extension.hooks?.closed(this, closeCodeOf(reason));
   }
 
   /** A server may send its first delta before it handles the first Request, and has to know by then whether to pace. */

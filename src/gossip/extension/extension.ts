@@ -1,5 +1,6 @@
 import type { ClientStream, ServerStream } from "../environment.ts";
 import type { Info, InfoRecord } from "../info.ts";
+import type { CloseCode } from "../peers/close-reason.ts";
 import type { Stamp } from "../stamp.ts";
 
 /** How a library node's store differs from CockroachDB's. Its expiry also follows a wall clock that is set back. */
@@ -64,7 +65,7 @@ export interface ExtensionHooks {
   repeatedSentinel(link: Neighbour): void;
   /** The link is about to be closed for this reason. */
   reachedLimit(link: Neighbour, reason: string): void;
-  closed(link: Neighbour, reason: string | null): void;
+  closed(link: Neighbour, code: CloseCode): void;
 }
 
 /**

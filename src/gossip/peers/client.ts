@@ -5,10 +5,10 @@ import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import type { Alternate, Request, Response } from "../wire/messages.ts";
 import type { Breakers } from "./breaker.ts";
+import { closeCodeOf, closeTexts, isRejection } from "./close-reason.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
 import type { ProbingBreakers } from "./probing-breaker.ts";
-import { isRejection } from "./rejection.ts";
 
 /** What a client needs of its node. */
 export interface ClientNode extends NodeView {
@@ -126,7 +126,8 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
 
   closed(reason: string | null): void {
     // A node without an id stands for one that asks to join, which the original does outside its RPC layer.
-    if (!this.#ended && this.#node.nodeId !== 0 && !isRejection(reason)) this.#node.probingBreakers?.trip(this.address);
+    if (!this.#ended && this.#node.nodeId !== 0 && !isRejection(closeCodeOf(reason)))
+      this.#node.probingBreakers?.trip(this.address);
     this.#end(this.#refusal ?? reason ?? "closed by the server");
   }
 
@@ -175,11 +176,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
   /** Keeps the address if it is worth a dial. Returns the reason to hang up with. */
   #noteForward({ nodeId, address }: Alternate): string {
     const { environment, options } = this.#node;
-    if (this.#node.isPeer(nodeId)) return "forwarded to a peer it has already";
-    if (options.dialsUnresolved !== "all" && !environment.resolves(address))
-      return "forwarded to an address that cannot be resolved";
+    if (this.#node.isPeer(nodeId)) return closeTexts.forwardedToPeer;
+    if (options.dialsUnresolved !== "all" && !environment.resolves(address)) return closeTexts.forwardedNowhere;
     this.forwardAddress = address;
-    return `forwarded to node ${nodeId}`;
+    return `${closeTexts.forwarded} ${nodeId}`;
   }
 
   /**
@@ -249,7 +249,13 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
       breakers.failed(this.address, environment.elapsed(), environment.uniform());
     this.#sender?.stop();
     this.#unregister?.();
-    observer?.connection({ type: "hung-up", address: this.address, peerId: this.peerId, reason });
+    observer?.connection({
+      type: "hung-up",
+      address: this.address,
+      peerId: this.peerId,
+      reason,
+      code: closeCodeOf(reason),
+    });
     this.#node.disconnected(this, reason);
   }
 }

@@ -7,10 +7,10 @@ import { sameBytes } from "../same-bytes.ts";
 import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import { type Identity, makeResponse, type Request, type Response } from "../wire/messages.ts";
+import { closeTexts } from "./close-reason.ts";
 import { Metrics } from "./metrics.ts";
 import { NodeSet } from "./node-set.ts";
 import type { NodeView } from "./node-view.ts";
-import { duplicateConnection, notAdmitted } from "./rejection.ts";
 
 interface ConnectedNode {
   readonly peerId: number;
@@ -189,7 +189,7 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, Link
   #begin(request: Inbound, identity: Identity | null): void {
     const theirs = identity?.clusterId ?? new Uint8Array(16);
     if (!isZero(theirs) && !sameBytes(theirs, this.#server.node.clusterId())) {
-      this.#end("cluster id mismatch");
+      this.#end(closeTexts.clusterMismatch);
       return;
     }
     this.#address = identity?.address ?? "";
@@ -242,12 +242,12 @@ class IncomingStream implements ServerStreamHandler, Loops, InboundHandler, Link
     if (peerId === node.nodeId) return true;
     if (this.#server.isConnected(address)) {
       observer?.connection({ type: "duplicate", peerId });
-      this.#end(`${duplicateConnection} from node at ${address}`);
+      this.#end(`${closeTexts.duplicate} from node at ${address}`);
       return false;
     }
     const admission = this.#server.admission({ peerId, address });
     if (admission === "reject") {
-      this.#end(`node at ${address} is ${notAdmitted}`);
+      this.#end(`node at ${address} is ${closeTexts.notAdmitted}`);
       return false;
     }
     if (admission === "accept") {

@@ -1,3 +1,4 @@
+import type { CloseCode } from "../../gossip/peers/close-reason.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -6,6 +7,8 @@ import { type OverlayEdge, openConnections } from "../open-connections.ts";
 import type { ActiveFault } from "./active-fault.ts";
 import { CutOffWatch } from "./cut-off.ts";
 import type { FaultDetection, FaultImpact } from "./fault-impact.ts";
+
+const failures: readonly CloseCode[] = ["keepaliveTimeout", "connectTimeout", "reset"];
 
 /** What faults do to the overlay: when they are noticed, and whom they cut off. */
 export class OverlayWatch {
@@ -42,7 +45,7 @@ export class OverlayWatch {
     paused: (time, node) => this.#halts(time, node),
     resumed: (time, node) => this.#runs(time, node),
     connection: (time, node, event) => {
-      if (event.type === "hung-up" && event.peerId !== 0 && /timed out|reset/.test(event.reason))
+      if (event.type === "hung-up" && event.peerId !== 0 && failures.includes(event.code))
         this.#tell((noticing) => noticing.broke(time, node, event.peerId));
       this.#connections.connection(time, node, event);
     },

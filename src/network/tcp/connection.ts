@@ -3,6 +3,7 @@ import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Rule } from "../rules/rules.ts";
+import type { ConnectionFailure } from "./failure.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
@@ -216,7 +217,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
 
   // The end
 
-  fail(side: Side, reason: string): void {
+  fail(side: Side, reason: ConnectionFailure): void {
     const half = this.from(side);
     if (!half.isAlive) return;
     half.end();

@@ -1,6 +1,7 @@
 import { type Duration, second } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import { Connection } from "./connection.ts";
+import type { ConnectionFailure } from "./failure.ts";
 import { other, type Side, type Stream, type StreamEnd } from "./stream.ts";
 import type { Timeout } from "./timeouts.ts";
 import type { Transport } from "./transport.ts";
@@ -50,7 +51,7 @@ export class PlainConnection extends Connection {
     else this.transmit(other(first), this.#network.overhead.endStream, this.#forget.bind(this));
   }
 
-  override fail(side: Side, reason: string): void {
+  override fail(side: Side, reason: ConnectionFailure): void {
     super.fail(side, reason);
     // No process has accepted it, so none would ever close the other side.
     if (side === 0 && !this.isUp) super.fail(1, reason);

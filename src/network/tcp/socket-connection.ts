@@ -1,5 +1,6 @@
 import type { Endpoint } from "../endpoint.ts";
 import { Connection } from "./connection.ts";
+import type { ConnectionFailure } from "./failure.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
 import type { Side } from "./stream.ts";
@@ -61,7 +62,7 @@ export class SocketConnection extends Connection {
     if (this.isUp) this.reset(side);
   }
 
-  override fail(side: Side, reason: string): void {
+  override fail(side: Side, reason: ConnectionFailure): void {
     super.fail(side, reason);
     // No process has accepted it, so none would ever close the other side.
     if (side === 0 && !this.isUp) super.fail(1, reason);

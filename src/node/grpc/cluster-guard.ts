@@ -1,5 +1,6 @@
 import type { Info } from "../../gossip/info.ts";
 import { clusterIdKey, sentinelKey } from "../../gossip/keys.ts";
+import { closeTexts } from "../../gossip/peers/close-reason.ts";
 import { sameBytes } from "../../gossip/same-bytes.ts";
 import { valueData } from "../../gossip/wire/checksum.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
@@ -40,7 +41,7 @@ export class ClusterGuard {
 /** An unknown id, which is all zero or missing, is always accepted. */
 export function mustBeOfCluster(theirs: Uint8Array, own: Uint8Array): void {
   if (!isKnown(theirs) || !isKnown(own) || sameBytes(theirs, own)) return;
-  throw new RpcError(statusCode.unknown, `cluster id ${hexOf(theirs)} is not that of this cluster`);
+  throw new RpcError(statusCode.unknown, `cluster id ${hexOf(theirs)} ${closeTexts.foreignCluster}`);
 }
 
 export function hexOf(id: Uint8Array): string {

@@ -1,4 +1,5 @@
 import type { Http2Session } from "node:http2";
+import { closeTexts } from "../../gossip/peers/close-reason.ts";
 
 /** Options for both ends of a connection. */
 export const sessionOptions = {
@@ -24,7 +25,7 @@ export function keepAlive(session: Http2Session, silenceMs: number, dead: (reaso
       written: written === last.written ? quiet.written + 1 : 0,
     };
     last = { read, written };
-    if (quiet.read === 5) dead(`keepalive timed out: no answer to pings for ${(1.25 * silenceMs) / 1000} s`);
+    if (quiet.read === 5) dead(`${closeTexts.keepaliveTimeout}: no answer to pings for ${(1.25 * silenceMs) / 1000} s`);
     else if (quiet.read === 3 || quiet.written >= 3) session.ping(() => {});
   }, silenceMs / 4);
   timer.unref();

@@ -150,7 +150,9 @@ class LoggingObserver implements Observer {
     this.#log = log;
   }
 
-  connection({ type, ...details }: ConnectionEvent): void {
+  connection(event: ConnectionEvent): void {
+    // The code is internal, and follows from the reason.
+    const { type, code: _, ...details } = { code: null, ...event };
     this.#log("info", type, details);
   }
 

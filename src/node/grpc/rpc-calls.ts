@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import { closeCodeOf, closeTexts } from "../../gossip/peers/close-reason.ts";
 import { snappy } from "../compression/snappy.ts";
 import { afterReading } from "./after-reading.ts";
 import type { Log, OnLimit } from "./log.ts";
@@ -87,7 +88,7 @@ class Call implements OpenCall {
   compresses = false;
   shutDown: () => void = () => {};
   #status: Status | null = null;
-  #breakage = "connection lost";
+  #breakage: string = closeTexts.lost;
   #expire = (error: RpcError): void => this.refuse(error);
 
   constructor(stream: ServerHttp2Stream, peer: string, options: CallOptions) {
@@ -96,7 +97,7 @@ class Call implements OpenCall {
     this.#options = options;
     // What breaks a connection is reported once, by its session.
     stream.on("error", ({ message }) => {
-      if (message.startsWith("keepalive")) this.#breakage = message;
+      if (closeCodeOf(message) === "keepaliveTimeout") this.#breakage = message;
     });
   }
 

@@ -2,6 +2,7 @@ import { type ClientHttp2Session, type ClientHttp2Stream, connect, type Incoming
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
+import { closeTexts } from "../../gossip/peers/close-reason.ts";
 import { snappy } from "../compression/snappy.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
 import { afterReading } from "./after-reading.ts";
@@ -98,7 +99,7 @@ export class RpcClient {
     session.on("error", ({ message }) => this.#fail(message));
     session.on("close", () => {
       clearTimeout(timer);
-      this.#fail("connection lost");
+      this.#fail(closeTexts.lost);
     });
   }
 
@@ -248,7 +249,7 @@ export class ClientStreamOfMessages {
       this.close();
       if (status?.code === statusCode.resourceExhausted) options.onLimit?.(String(status.message), options.address);
       const isOk = status?.code === statusCode.ok;
-      handler.closed(isOk ? null : (status?.message ?? "connection lost"));
+      handler.closed(isOk ? null : (status?.message ?? closeTexts.lost));
     };
     this.#messages = new MessageStream(stream, {
       limits: options.limits,

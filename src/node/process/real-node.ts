@@ -1,6 +1,7 @@
 import { randomInt } from "node:crypto";
 import { lives } from "../../gossip/extension/life.ts";
 import { loopback } from "../../gossip/peers/client.ts";
+import { closeCodeOf } from "../../gossip/peers/close-reason.ts";
 import { pingIntervalOf } from "../../gossip/releases/versions.ts";
 import { second } from "../../kernel/time.ts";
 import { UserError } from "../../kernel/user-error.ts";
@@ -95,10 +96,11 @@ export class RealNode extends AppNode {
 
 /** Points from a failed dial to the option that usually causes it. */
 function withHint(reason: string): string {
-  if (reason.includes("is not that of this cluster")) return `${reason} (the nodes have different cluster names)`;
-  if (reason.includes("cluster id mismatch")) return `${reason} (the cluster has no name, or a different one)`;
+  const code = closeCodeOf(reason);
+  if (code === "foreignCluster") return `${reason} (the nodes have different cluster names)`;
+  if (code === "clusterMismatch") return `${reason} (the cluster has no name, or a different one)`;
   if (reason.includes("altnames")) return `${reason.trim()} (tlsServerName sets the name to expect)`;
-  if (/connection lost|wrong version number/.test(reason))
+  if (code === "lost" || reason.includes("wrong version number"))
     return `${reason.trim()} (do both nodes use TLS with the same CA, or neither?)`;
   return reason;
 }

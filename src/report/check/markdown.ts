@@ -4,7 +4,7 @@ import { mostSignificant } from "../compare/comparison-text.ts";
 import { andMore, countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
-import { type CheckedScenario, hasDetails, type Recording, subjectLines } from "./checked.ts";
+import { type CheckedScenario, hasDetails, outcomeOf, type Recording, subjectLines } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import {
@@ -94,7 +94,7 @@ function overviewTable(rows: readonly OverviewRow[]): string {
     ["scenario", "result", ...overviewColumns.map(({ title }) => title)],
     rows.map(({ checked, state, cells, note }) => [
       code(checked.name),
-      note === "" ? state : note.startsWith("violates") ? `**${plain(note)}**` : `${state}: ${plain(note)}`,
+      note === "" ? state : outcomeOf(checked) === "violated" ? `**${plain(note)}**` : `${state}: ${plain(note)}`,
       ...cells.map(formatCell),
     ]),
   );

@@ -1,7 +1,7 @@
 import { mean } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
-import { absentMetric, formatMetric } from "../format.ts";
+import { absentMetric, formatMetric, isMilestone } from "../format.ts";
 import { formatShare } from "./delivery-gap.ts";
 
 /** One metric over the runs of one side. */
@@ -10,6 +10,8 @@ export interface MeanValue {
   readonly value: number | null;
   /** The value of some run is only a lower bound, and so is the mean. */
   readonly isCensored: boolean;
+  /** Some run never got there. */
+  readonly isNever?: true;
   /** `1.32 s`, `> 55 s`, `never`, `never (1 of 3 seeds)`. */
   readonly words: string;
 }
@@ -20,7 +22,12 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
   if (runs.length === 0) return { value: null, isCensored: false, words: absentMetric("") };
   if (missing > 0) {
     const some = values.length === 0 ? "" : ` (${missing} of ${runs.length} seeds)`;
-    return { value: null, isCensored: false, words: `${absentMetric(name)}${some}` };
+    return {
+      value: null,
+      isCensored: false,
+      ...(isMilestone(name) && { isNever: true }),
+      words: `${absentMetric(name)}${some}`,
+    };
   }
   const value = mean(values);
   const isCensored = runs.some(({ censored }) => censored?.includes(name));

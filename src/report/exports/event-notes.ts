@@ -113,7 +113,8 @@ export function eventLines(
     messageReceived: (time, node, message, from) =>
       add(time, { event: "received", node, from, ...messageFields(message) }),
     connection(time, node, event) {
-      const { type, ...details } = event;
+      // The code is internal, and follows from the reason.
+      const { type, code: _, ...details } = { code: null, ...event };
       add(time, { event: "connection", node, type, ...details });
     },
     viewChanged: (time, node, peerId, state) => add(time, { event: "view", node, peerId, type: state }),

@@ -83,9 +83,8 @@ function sideCards(table: SideBySide): Markup {
   const winners = table.columns.map(({ metric }) => winnersOf(table, metric));
   const cards = table.sides.map((side, index) => {
     const figures = table.columns.map(({ title, metric }, column) => {
-      const { words = "", isCensored = false, value = null } = side.figures[column] ?? {};
-      const isBad =
-        isCensored || words.startsWith("never") || (metric === "dissemination.delivered" && (value ?? 1) < 1);
+      const { words = "", isCensored = false, isNever = false, value = null } = side.figures[column] ?? {};
+      const isBad = isCensored || isNever || (metric === "dissemination.delivered" && (value ?? 1) < 1);
       const tone = isBad ? "worse" : winners[column]?.includes(side) ? "better" : "";
       return html`<dt title="${metric}">${title}</dt><dd class="${tone}">${withUnitsTied(words)}</dd>`;
     });

@@ -26,7 +26,7 @@ export function bytesPerNodePicture(report: Report): Picture | null {
     label,
     points: isById ? values.map((y, index) => ({ x: index + 1, y })) : ranked(values),
     kind: isById ? "bars" : "steps",
-    look: { colour, dash: label === "sent" || isById ? [] : [9, 5] },
+    look: { colour, dash: values === sent || isById ? [] : [9, 5] },
     width: isById ? 0 : 3,
   });
   const ids = Array.from({ length: isById ? count : 0 }, (_, index) => `${index + 1}`);

@@ -1,3 +1,4 @@
+import { messageMarks } from "../message-marks.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
 import { indexOfName, nameFinder } from "../spelling.ts";
@@ -44,7 +45,7 @@ export function resolveJoin(
 function knownToAll(nodes: readonly number[], count: number, problems: Problems): Join {
   const seen = new Set<number>();
   for (const [index, id] of nodes.entries()) {
-    if (id > count) problems.add([...path, "nodes", index], `there is no node ${id}; ids are 1 to ${count}`);
+    if (id > count) problems.add([...path, "nodes", index], `${messageMarks.unknownNode} ${id}; ids are 1 to ${count}`);
     if (seen.has(id)) problems.add([...path, "nodes", index], `duplicate node ${id}`);
     seen.add(id);
   }

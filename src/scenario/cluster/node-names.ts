@@ -1,3 +1,4 @@
+import { messageMarks } from "../message-marks.ts";
 import { nearestName, suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import { indexOfName, tidyName } from "../spelling.ts";
@@ -53,7 +54,9 @@ export function resolveNodeNames(
 
   const seek = (name: string | number): readonly number[] | string => {
     if (typeof name === "number") {
-      return name >= 1 && name <= ids.length ? [name] : `there is no node ${name}; ids are 1 to ${ids.length}`;
+      return name >= 1 && name <= ids.length
+        ? [name]
+        : `${messageMarks.unknownNode} ${name}; ids are 1 to ${ids.length}`;
     }
     const members = named.get(name) ?? named.get(known[indexOfName(known, name)] ?? "") ?? regions.members(name);
     if (members === undefined) {
@@ -61,7 +64,7 @@ export function resolveNodeNames(
       if (range !== undefined) return range;
       if (knownSites === null) return [];
       const nearest = nearestName(name, [...known, ...regions.names()]);
-      return `no group or site is called ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
+      return `${messageMarks.unknownName} ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
     }
     return members.length === 0 ? `the site ${show(name)} has no nodes` : members;
   };

@@ -1,5 +1,6 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
+import { type CloseCode, isForward } from "../../../gossip/peers/close-reason.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
 import { second } from "../../../kernel/time.ts";
 import { idAfter, memberKey, memberPrefix, rollCallKey, suspectKey, suspectPrefix } from "../keys.ts";
@@ -60,15 +61,15 @@ export class FailureDetector {
   }
 
   /** A connection has ended. Unless it timed out, the peer first gets as long as a timeout would have taken. */
-  lost({ peerId: id, since }: Neighbour, reason: string | null): void {
+  lost({ peerId: id, since }: Neighbour, code: CloseCode): void {
     const { platform, extension, replica, roster, timers } = this.#parts;
     const { failureTimeout, tick } = platform.timing;
     const now = platform.elapsed();
     // After a brief visit, such as a forward, the node that got the peer's record first-hand is still watching it.
     const wasVisit = now - since < Math.min(tick, second) && replica.known(memberKey(id))?.hops !== 1;
     // A server that forwards a caller has other neighbours to watch it.
-    if (id === 0 || wasVisit || reason?.startsWith("forwarded") || platform.isGuest()) return;
-    timers.after(reason?.includes("keepalive") ? 0 : Math.round(0.4 * failureTimeout), () => {
+    if (id === 0 || wasVisit || isForward(code) || platform.isGuest()) return;
+    timers.after(code === "keepaliveTimeout" ? 0 : Math.round(0.4 * failureTimeout), () => {
       // A newer link may lead to another process with that id, which is waiting for this suspicion.
       const isLinked = [...extension.links].some((link) => link.peerId === id && link.since <= now);
       if (isLinked || roster.get(id) === undefined || roster.isLegacy(id) || this.#isSuspected(id)) return;

@@ -1,6 +1,7 @@
 import type { ExtensionHooks, Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
+import type { CloseCode } from "../../../gossip/peers/close-reason.ts";
 import type { Stamp } from "../../../gossip/stamp.ts";
 import { notNull } from "../../../kernel/assert.ts";
 import { type Duration, hour, millisecond } from "../../../kernel/time.ts";
@@ -162,10 +163,10 @@ export class NodePresence implements ExtensionHooks {
     this.#parts.timers.after(0, () => this.#events.error(new RangeError(`refused node ${peerId}: ${reason}`)));
   }
 
-  closed(link: Neighbour, reason: string | null): void {
+  closed(link: Neighbour, code: CloseCode): void {
     this.#search.identify(link);
-    this.#sentinel.lost(link.peerId, reason);
-    this.#detector.lost(link, reason);
+    this.#sentinel.lost(link.peerId, code);
+    this.#detector.lost(link, code);
   }
 
   #observe(info: Info): void {

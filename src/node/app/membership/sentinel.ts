@@ -1,6 +1,7 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
+import { type CloseCode, isForward } from "../../../gossip/peers/close-reason.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
 import { valueData } from "../../../gossip/wire/checksum.ts";
 import type { Duration } from "../../../kernel/time.ts";
@@ -73,9 +74,9 @@ export class Sentinel {
   }
 
   /** A node that has lost its way to the holder dials at once, before all that are behind it miss the sentinel. */
-  lost(peerId: number, reason: string | null): void {
+  lost(peerId: number, code: CloseCode): void {
     const { platform, extension, roster, timers } = this.#parts;
-    if (peerId === 0 || peerId !== this.#last.from || !this.#shapesOverlay() || reason?.startsWith("forwarded")) return;
+    if (peerId === 0 || peerId !== this.#last.from || !this.#shapesOverlay() || isForward(code)) return;
     timers.after(0, () => {
       if (extension.isLinked(peerId) || [...extension.links].some(({ dialled }) => dialled !== null)) return;
       const others = roster.others().filter(({ id }) => id !== peerId);

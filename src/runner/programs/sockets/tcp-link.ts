@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { type Duration, second, type Time } from "../../../kernel/time.ts";
+import { posixErrorOf } from "../../../network/tcp/failure.ts";
 import { SocketConnection } from "../../../network/tcp/socket-connection.ts";
 import type { StreamEnd, StreamHandler } from "../../../network/tcp/stream.ts";
 import type { Cancellable } from "../../../protocols/protocol.ts";
@@ -158,7 +159,6 @@ export class TcpLink implements Channel, StreamHandler {
     this.keepAlive(0);
     if (reason === "closed") return;
     if (reason === null) this.#tell((events) => events.onEnd(errno.EOF));
-    const lost = reason === "connection refused" ? errno.ECONNREFUSED : errno.ECONNRESET;
-    this.#tell((events) => events.onEnd(reason?.endsWith("timed out") ? errno.ETIMEDOUT : lost));
+    this.#tell((events) => events.onEnd(errno[posixErrorOf(reason)]));
   }
 }
