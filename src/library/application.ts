@@ -1,6 +1,7 @@
 import { mustBeFunction } from "../node/app/listeners.ts";
 import { withLibraryDefaults } from "../scenario/cockroach/library-defaults.ts";
 import { emptyApplication } from "../scenario/cockroach/library-nodes.ts";
+import { withRemarks } from "../scenario/coded-remark.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf, mapApplication } from "../scenario/workload/settings.ts";
@@ -15,5 +16,5 @@ export function withApplication(caller: string, scenario: Scenario, { app }: { r
   // Library nodes publish the sentinel themselves.
   const { autoSentinel: _, ...cluster } = scenario.cluster;
   const whole = withLibraryDefaults({ ...scenario, cluster, workload: [...scenario.workload, added] });
-  return { ...whole, remarks: remarksOn(whole) };
+  return withRemarks(whole, remarksOn(whole));
 }

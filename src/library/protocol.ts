@@ -1,6 +1,7 @@
 import { checkedProtocol } from "../protocols/declarations.ts";
 import type { OptionValue } from "../protocols/options.ts";
 import type { Host, Node, Protocol } from "../protocols/protocol.ts";
+import { withRemarks } from "../scenario/coded-remark.ts";
 import { whyNotApplicable } from "../scenario/metrics/meaning.ts";
 import { remarksOn } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
@@ -33,5 +34,5 @@ export function withProtocol(caller: string, scenario: Scenario, given: Given): 
     }),
   ];
   if (problem !== undefined) throw new Error(`${caller}: ${problem}`);
-  return { ...whole, remarks: remarksOn(whole) };
+  return withRemarks(whole, remarksOn(whole));
 }

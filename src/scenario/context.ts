@@ -1,4 +1,5 @@
 import type { Duration } from "../kernel/time.ts";
+import type { Remark } from "./coded-remark.ts";
 import type { Problems } from "./problems.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -6,7 +7,7 @@ import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.
 export interface Context {
   readonly problems: Problems;
   /** What is accepted and does nothing, for the scenario's remarks. */
-  readonly remarks: string[];
+  readonly remarks: Remark[];
   /** The duration of the run. */
   readonly duration: Duration;
   /** The value at a path as its author wrote it, for messages; `nothing` for one that is not written. */

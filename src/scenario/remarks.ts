@@ -2,18 +2,19 @@
 
 import { formatDuration } from "../kernel/units.ts";
 import { formatIds } from "./cluster/node-words.ts";
+import { type Remark, remark } from "./coded-remark.ts";
 import type { Scenario } from "./scenario.ts";
 import { show } from "./written.ts";
 
 /** Nodes that may start after the end of the run. */
-export function lateNodes({ cluster: { nodes, start }, duration }: Scenario): string[] {
+export function lateNodes({ cluster: { nodes, start }, duration }: Scenario): Remark[] {
   const late = nodes.flatMap(({ startDelay }, index) => (startDelay + start.within >= duration ? [index + 1] : []));
   if (late.length === 0 || late.length === nodes.length) return [];
-  return [`nodes ${formatIds(late, 3)} may start only when the run is over`];
+  return [remark("lateNodes")`nodes ${formatIds(late, 3)} may not start before the run ends`];
 }
 
 /** Infos that are gone before they are published again. */
-export function lostInfos({ workload }: Scenario): string[] {
+export function lostInfos({ workload }: Scenario): Remark[] {
   return workload.flatMap((item) => {
     if (!("infos" in item) || typeof item.every !== "number") return [];
     const { every } = item;
@@ -21,7 +22,15 @@ export function lostInfos({ workload }: Scenario): string[] {
       .filter(({ ttl }) => ttl < every)
       .map(
         ({ key, ttl }) =>
-          `${show(key)} expires after ${formatDuration(ttl)} and is published every ${formatDuration(every)}`,
+          remark(
+            "expiringInfo",
+          )`${show(key)} expires after ${formatDuration(ttl)} and is published every ${formatDuration(every)}`,
       );
   });
+}
+
+export function cockroachOnlyRemarks(preset: string, fields: readonly string[]): Remark[] {
+  return fields.length === 0
+    ? []
+    : [remark("cockroachOnly")`only for CockroachDB, and without effect on ${preset}: ${fields.join("; ")}`];
 }

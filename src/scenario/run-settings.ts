@@ -14,6 +14,7 @@ const inertFields = [
   "gate",
   "faultTargets",
   "remarks",
+  "remarkCodes",
   "writtenFields",
 ] as const satisfies readonly (keyof Scenario)[];
 

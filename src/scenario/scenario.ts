@@ -2,6 +2,7 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { GroupRelease, ProtocolSettings } from "./cockroach/settings.ts";
+import type { WithRemarks } from "./coded-remark.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Gate } from "./expect/threshold.ts";
 import type { Fault } from "./faults/settings.ts";
@@ -14,7 +15,7 @@ import type { WorkloadItem } from "./workload/settings.ts";
  * A complete scenario: every default filled in, every name resolved, base units throughout
  * (nanoseconds, bytes, bits per second, fractions of one). A run is a pure function of it and a seed.
  */
-export interface Scenario {
+export interface Scenario extends WithRemarks {
   readonly name: string;
   readonly description: string;
   /** One run per seed. */
@@ -57,8 +58,6 @@ export interface Scenario {
    * null: neither.
    */
   readonly invariants: "hold" | "converge" | null;
-  /** Remarks that matter for the interpretation of the results. */
-  readonly remarks: readonly string[];
   /**
    * How far metrics may be from the recorded baseline, relative to it; the last entry that fits a metric holds. Empty:
    * exactly the same.

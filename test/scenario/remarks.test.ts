@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { remarksOn } from "../../src/scenario/protocol/choice.ts";
 import { parse } from "./support.ts";
 
 const scenario = (cluster: string, more = "") =>
@@ -8,15 +7,15 @@ const scenario = (cluster: string, more = "") =>
   );
 
 test("a common scenario causes no remark", () => {
-  expect(remarksOn(scenario("nodes: 6"))).toEqual([]);
-  expect(remarksOn(scenario("nodes: 4, join: { lists: { all: [1] } }"))).toEqual([]);
+  expect(scenario("nodes: 6").remarks).toEqual([]);
+  expect(scenario("nodes: 4, join: { lists: { all: [1] } }").remarks).toEqual([]);
 });
 
 test.each([
   [
     "nodes: 6, join: { lists: { 1: [1], 2: [1], 3: [2], 4: [5], 5: [6], 6: [4] } }",
     "",
-    ["the join lists leave 2 parts that never hear of each other: nodes 1–3; 4–6"],
+    ["the join lists leave 2 parts that cannot reach each other: nodes 1–3; 4–6"],
   ],
   [
     "nodes: 5, join: { lists: { 1: [2], 2: [1], 3: [4, 1], 4: [5], 5: [4] } }",
@@ -26,7 +25,7 @@ test.each([
   [
     "groups: [{ name: x, nodes: 2, site: a }, { name: y, nodes: 1, site: b, startDelay: 59.95 s }]",
     "",
-    ["nodes 3 may start only when the run is over"],
+    ["nodes 3 may not start before the run ends"],
   ],
   [
     "nodes: 2",
@@ -37,7 +36,7 @@ test.each([
     "nodes: 2",
     "network: { sites: { names: [a, b], latency: 2 s, within: 1 ms } }",
     [
-      'a round trip between "a" and "b" takes 4 s: with the interval of heartbeats that is longer than network.keepalive.silence (6 s), so healthy connections are given up',
+      'a round trip between "a" and "b" takes 4 s: together with the heartbeat interval, that is longer than network.keepalive.silence (6 s), so healthy connections time out',
     ],
   ],
   [
@@ -48,7 +47,9 @@ test.each([
   [
     "nodes: 2, autoSentinel: false",
     "workload: []",
-    ['nobody publishes "sentinel", so nodes take themselves for cut off and never stop dialling; `use` publishes it'],
+    [
+      'nobody publishes "sentinel", so nodes assume that they are cut off and never stop dialling; `cluster.autoSentinel: true` publishes it',
+    ],
   ],
   [
     "nodes: 2",
@@ -61,14 +62,14 @@ test.each([
   [
     "nodes: 2",
     "workload: [{ use: { version: 25.4, storeQueries: 500, storeSpacing: 10 s } }]",
-    ['stores never publish ahead of their turn: "storeSpacing" is 10 s, and their turn comes every 10 s'],
+    ['stores never publish early: "storeSpacing" is 10 s, and they publish every 10 s anyway'],
   ],
 ])("%s %s", (cluster, more, remarks) => {
   const text = `name: x\nduration: 60 s\ncluster: { ${cluster} }\n${more.startsWith("network") ? "" : "network: { sites: { names: [a, b], latency: 1 ms } }\n"}${more}\n`;
-  expect(remarksOn(parse(text))).toEqual(remarks);
+  expect(parse(text).remarks).toEqual(remarks);
 });
 
 test("nodes of two clusters have to stay apart", () => {
   const groups = "groups: [{ name: x, nodes: 2, site: a, cluster: one }, { name: y, nodes: 2, site: b, cluster: two }]";
-  expect(remarksOn(scenario(`${groups}, join: { lists: { x: [1], y: [3] } }`))).toEqual([]);
+  expect(scenario(`${groups}, join: { lists: { x: [1], y: [3] } }`).remarks).toEqual([]);
 });

@@ -35,6 +35,19 @@ const corrections: readonly Correction[] = [
     reason: "a run goes on until its open deliveries are decided, and only a value that a node could read is delivered",
     changes: ofSpread,
   },
+  {
+    since: "0.4.0",
+    reason: "the sentinel is published when the workload lacks it (`cluster.autoSentinel: false` turns that off)",
+    changes: "events",
+    affects: ({ cluster }) => cluster.autoSentinel === true,
+  },
+  {
+    since: "0.4.0",
+    reason: "with an application, membership is what `members()` lists",
+    // The cold start ends, and steady rates begin, with full membership.
+    changes: /^(?:membership|coldStart|steady|recovery)\./,
+    affects: (scenario) => applicationOf(scenario) !== undefined,
+  },
 ];
 
 /**

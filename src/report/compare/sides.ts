@@ -1,5 +1,5 @@
+import { overlayFileRemarks } from "../../scenario/compat/released-remarks.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { isOverlayRemark } from "../../scenario/overlay/file/named-graph.ts";
 import { formatKeys, withKindMetrics } from "../run/key-kinds.ts";
 import { metricNamed } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
@@ -101,9 +101,7 @@ export function formatCaveats({ sides, columns }: SideBySide): string[] {
   const keys = sides.map(({ runs }) => formatKeys(runs) ?? "all");
   return [
     ...(new Set(keys).size > 1 ? [`the sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`)`] : []),
-    ...new Set(
-      sides.flatMap(({ report }) => [...report.scenario.remarks.filter(isOverlayRemark), ...runRemarks(report)]),
-    ),
+    ...new Set(sides.flatMap(({ report }) => [...overlayFileRemarks(report.scenario), ...runRemarks(report)])),
     ...ofRates.map(({ name, label, text }) => `${name} is ${label}: ${text}`),
   ];
 }

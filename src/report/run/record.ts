@@ -1,7 +1,7 @@
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
+import { releasedRemarks } from "../../scenario/compat/released-remarks.ts";
 import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
-import { isOverlayRemark } from "../../scenario/overlay/file/named-graph.ts";
 import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
@@ -87,7 +87,7 @@ export function settingsOf(scenario: Scenario): string {
 
 function settingsDigest(scenario: ReportedScenario): string {
   const settings = { ...runSettings(scenario, "remarks") };
-  // Released digests cover every remark but those on the overlay. The oldest reports have no remarks at all.
-  if (settings.remarks !== undefined) settings.remarks = settings.remarks.filter((remark) => !isOverlayRemark(remark));
+  // The oldest reports have no remarks at all.
+  if (settings.remarks !== undefined) settings.remarks = releasedRemarks(scenario);
   return fnv1a(writeJson(settings));
 }

@@ -1,8 +1,10 @@
 import { formatBytes } from "../../kernel/units.ts";
 import { isReservedKey } from "../../node/app/keys.ts";
 import { limits } from "../../node/app/limits.ts";
+import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import type { ScenarioRules } from "../protocol/rules.ts";
+import { cockroachOnlyRemarks } from "../remarks.ts";
 import type { WorkloadItem } from "../workload/settings.ts";
 import { show } from "../written.ts";
 import { cockroachRules } from "./rules.ts";
@@ -27,15 +29,18 @@ export const ownPresetRules: ScenarioRules = {
           ...(workload.some((item) => "use" in item) ? ["`use` in `workload`"] : []),
           ...(cluster.groups?.some(({ use }) => use !== undefined) ? ["a group's `use`"] : []),
         ];
-        if (ignored.length > 0)
-          context.remarks.push(`only for CockroachDB, and without effect on gossipsim: ${ignored.join("; ")}`);
+        context.remarks.push(...cockroachOnlyRemarks(declared.preset, ignored));
         if (reserved.length > 0)
           context.remarks.push(
-            `left out of the workload, because the library reserves such keys for itself: ${reserved.slice(0, 3).map(show).join(", ")}${reserved.length > 3 ? ", …" : ""}`,
+            remark(
+              "reservedKeys",
+            )`left out of the workload, because the library reserves such keys for itself: ${reserved.slice(0, 3).map(show).join(", ")}${reserved.length > 3 ? ", …" : ""}`,
           );
         if (faults.some((fault) => fault.kind === "stop" && fault.drain > 0 && fault.memory === "kept"))
           context.remarks.push(
-            "a library node that has said goodbye cannot resume, so it stays out after a `stop` with `drain` and `memory: kept`",
+            remark(
+              "noResume",
+            )`a library node that has said goodbye cannot resume, so it stays out after a \`stop\` with \`drain\` and \`memory: kept\``,
           );
         checkSizes(workload, context);
         return choice.complete({ ...scenario, workload: workload.flatMap(writablePart) });

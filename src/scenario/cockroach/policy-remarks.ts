@@ -3,6 +3,7 @@ import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { millisecond } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { filledIn, tiersOfGroups } from "../cluster/placeholders.ts";
+import { type Remark, remark } from "../coded-remark.ts";
 import type { Scenario } from "../scenario.ts";
 import { show } from "../written.ts";
 import { longestRoundTrip } from "./longest-round-trip.ts";
@@ -10,11 +11,11 @@ import { policiesOf } from "./policy.ts";
 import { cockroachSettings } from "./settings.ts";
 
 /** Settings without their policy, and clusters that the regional policy does not suit. */
-export function policyRemarks(scenario: Scenario): string[] {
+export function policyRemarks(scenario: Scenario): Remark[] {
   const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   if (!policiesOf(scenario).has("regional")) {
     const idle = Object.keys(regionalDefaults).filter((name) => settings.some((own) => name in own));
-    return idle.map((name) => `"${name}" does nothing without \`policy: regional\``);
+    return idle.map((name) => remark("idleRegionalOption")`"${name}" does nothing without \`policy: regional\``);
   }
   const regions = sitesOfRegions(scenario);
   const timeout = Math.min(...settings.map(({ linkTimeout = regionalDefaults.linkTimeout }) => linkTimeout));
@@ -22,12 +23,28 @@ export function policyRemarks(scenario: Scenario): string[] {
 }
 
 /** What the lack of a sentinel does under the scenario's policies. */
-export function withoutSentinel(scenario: Scenario): string {
+export function withoutSentinel(scenario: Scenario): Remark {
   const policies = policiesOf(scenario);
-  const dialling = "take themselves for cut off and never stop dialling";
-  if (policies.has("shipped")) return `nodes ${policies.size > 1 ? "with the shipped policy " : ""}${dialling}`;
-  if (!policies.has("custom")) return "the regional policy cannot fall back on searching for it when its overlay fails";
-  return `nodes ${policies.size > 1 ? "with your policy " : ""}${dialling}, unless the policy's \`bootstraps\` decides otherwise`;
+  const isMixed = policies.size > 1;
+  const saying = (code: string, effect: string): Remark => ({
+    code,
+    values: [],
+    text: `nobody publishes "sentinel", so ${effect}; \`cluster.autoSentinel: true\` publishes it`,
+  });
+  const stall = "assume that they are cut off and never stop dialling";
+  const mayStall = `${stall}, unless the policy's \`bootstraps\` decides otherwise`;
+  if (policies.has("shipped"))
+    return isMixed
+      ? saying("noSentinelSomeShipped", `nodes with the shipped policy ${stall}`)
+      : saying("noSentinel", `nodes ${stall}`);
+  if (policies.has("custom"))
+    return isMixed
+      ? saying("noSentinelSomeCustom", `nodes with your policy ${mayStall}`)
+      : saying("noSentinelCustom", `nodes ${mayStall}`);
+  return saying(
+    "noSentinelRegional",
+    "the regional policy cannot fall back on searching for it when its overlay fails",
+  );
 }
 
 /** For each region that the policy would see, the sites of its nodes. */
@@ -46,35 +63,43 @@ function sitesOfRegions({ cluster, network }: Scenario): number[][] {
 /** Zones of one region are a few milliseconds apart. */
 const farApart = 20 * millisecond;
 
-function wideRegion({ cluster, network }: Scenario, regions: readonly (readonly number[])[]): string[] {
+function wideRegion({ cluster, network }: Scenario, regions: readonly (readonly number[])[]): Remark[] {
   if (cluster.locality.length === 0 && cluster.groupLocalities === undefined) {
     return new Set(regions.flat()).size < 2
       ? []
       : [
-          'nodes have no locality, so the regional policy takes all sites for one region; try `cluster.locality: "region={site}"`',
+          remark(
+            "noLocality",
+          )`nodes have no locality, so the regional policy treats all sites as one region; try \`cluster.locality: "region={site}"\``,
         ];
   }
   const wide = regions.map((sites) => longestRoundTrip(network, sites)).find(({ time }) => time >= farApart);
   if (wide === undefined) return [];
   const [from, to] = [wide.from, wide.to].map((site) => show(network.sites[site]));
   return [
-    `the regional policy takes ${from} and ${to} for one region, though a round trip between them takes ${formatDuration(wide.time)}; it reads the locality's tier "region", or else the first, and tells up to ${maxRegions} regions apart`,
+    remark(
+      "wideRegion",
+    )`the regional policy treats ${from} and ${to} as one region, though a round trip between them takes ${formatDuration(wide.time)}; it reads the locality's tier "region", or else the first, and distinguishes up to ${maxRegions} regions`,
   ];
 }
 
 /** The heartbeats of the mesh grow with the square of the regions, and all other traffic with that of the nodes. */
-function smallRegions({ cluster: { nodes } }: Scenario, { length }: readonly unknown[]): string[] {
+function smallRegions({ cluster: { nodes } }: Scenario, { length }: readonly unknown[]): Remark[] {
   if (length < 4 || nodes.length > 3 * length) return [];
   return [
-    `with ${nodes.length} nodes in ${length} regions, the regional policy's mesh of roots can cost more bytes than it saves`,
+    remark(
+      "smallRegions",
+    )`with ${nodes.length} nodes in ${length} regions, the regional policy's mesh of roots can cost more bytes than it saves`,
   ];
 }
 
-function shortTimeout({ cluster, network }: Scenario, timeout: number): string[] {
+function shortTimeout({ cluster, network }: Scenario, timeout: number): Remark[] {
   const sites = cluster.nodes.map(({ site }) => site);
   const { time } = longestRoundTrip(network, sites);
   if (timeout >= 1.5 * time) return [];
   return [
-    `"linkTimeout" (${formatDuration(timeout)}) is less than 1.5 times the longest round trip (${formatDuration(time)}), so roots may relay infos that are already on their way`,
+    remark(
+      "shortLinkTimeout",
+    )`"linkTimeout" (${formatDuration(timeout)}) is less than 1.5 times the longest round trip (${formatDuration(time)}), so roots may relay infos that are already on their way`,
   ];
 }

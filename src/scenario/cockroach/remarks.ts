@@ -3,6 +3,7 @@ import { backgrounds } from "../../gossip/releases/versions.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { strandedMembers } from "../cluster/founder.ts";
 import { formatIds } from "../cluster/node-words.ts";
+import { type Remark, remark } from "../coded-remark.ts";
 import { overlayParts } from "../overlay/graph.ts";
 import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
@@ -13,7 +14,7 @@ import { needsSentinel } from "./sentinel.ts";
 import type { BackgroundSettings } from "./settings.ts";
 import { cockroachSettings } from "./settings.ts";
 
-export function cockroachRemarks(scenario: Scenario): string[] {
+export function cockroachRemarks(scenario: Scenario): Remark[] {
   return [
     ...(scenario.cluster.overlay === undefined
       ? [...separateParts(scenario), ...strandedNodes(scenario)]
@@ -22,25 +23,21 @@ export function cockroachRemarks(scenario: Scenario): string[] {
     ...slowPaths(scenario),
     ...lostInfos(scenario),
     ...lostClients(scenario),
-    ...noSentinel(scenario),
+    ...(needsSentinel(scenario) ? [withoutSentinel(scenario)] : []),
     ...idleBackground(scenario),
     ...policyRemarks(scenario),
   ];
 }
 
 /** Options of what nodes gossip by themselves that do nothing, in the whole cluster or in a group. */
-function idleBackground({ workload, groupReleases }: Scenario): string[] {
+function idleBackground({ workload, groupReleases }: Scenario): Remark[] {
   const all = [...workload, ...groupReleases.map(({ background }) => background)];
-  return [...new Set(all.flatMap((item) => (item !== null && "use" in item ? idleOptions(item) : [])))];
-}
-
-function noSentinel(scenario: Scenario): string[] {
-  if (!needsSentinel(scenario)) return [];
-  return [`nobody publishes "sentinel", so ${withoutSentinel(scenario)}; \`use\` publishes it`];
+  const found = all.flatMap((item) => (item !== null && "use" in item ? idleOptions(item) : []));
+  return [...new Map(found.map((one) => [one.text, one])).values()];
 }
 
 /** An overlay in several parts, and settings that a fixed overlay ignores or is slow with. */
-function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): string[] {
+function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): Remark[] {
   const parts = overlay === undefined ? [] : overlayParts(overlay, nodes.length);
   const shown = parts.slice(0, 3).map((ids) => formatIds(ids, 3));
   const isUsualJoin = join.kind === "nodes" && join.nodes.join() === "1";
@@ -48,19 +45,23 @@ function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario):
     ...(parts.length < 2
       ? []
       : [
-          `the overlay has ${parts.length} parts that never hear of each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
+          remark(
+            "splitOverlay",
+          )`the overlay has ${parts.length} parts that cannot reach each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
         ]),
-    ...(isUsualJoin ? [] : ["cluster.join is ignored: the overlay is fixed"]),
+    ...(isUsualJoin ? [] : [remark("ignoredJoin")`cluster.join is ignored: the overlay is fixed`]),
     ...(start.ids === "at-start"
       ? []
       : [
-          "nodes without an id relay nothing, so the overlay may take a redial for each hop from node 1; `cluster.start.ids: at-start` avoids that",
+          remark(
+            "slowOverlayJoin",
+          )`nodes without an id relay nothing, so the overlay may take a redial for each hop from node 1; \`cluster.start.ids: at-start\` avoids that`,
         ]),
   ];
 }
 
 /** Join lists with which the nodes can never form one cluster. */
-function separateParts({ cluster: { join, nodes } }: Scenario): string[] {
+function separateParts({ cluster: { join, nodes } }: Scenario): Remark[] {
   if (join.kind !== "lists") return [];
   // Each node is of the part of the lowest id that it is linked to, over others too.
   const part = nodes.map((_, index) => index);
@@ -85,14 +86,16 @@ function separateParts({ cluster: { join, nodes } }: Scenario): string[] {
   if (members.size < 2) return [];
   const parts = [...members.values()].slice(0, 3).map((ids) => formatIds(ids, 3));
   const shown = `${parts.join("; ")}${members.size > 3 ? "; …" : ""}`;
-  return [`the join lists leave ${members.size} parts that never hear of each other: nodes ${shown}`];
+  return [
+    remark("splitJoinLists")`the join lists leave ${members.size} parts that cannot reach each other: nodes ${shown}`,
+  ];
 }
 
 /**
  * Nodes whose join lists do not lead to the one that makes the cluster. Parts that never hear of each other are named
  * already.
  */
-function strandedNodes(scenario: Scenario): string[] {
+function strandedNodes(scenario: Scenario): Remark[] {
   const { join, start, nodes } = scenario.cluster;
   if (join.kind !== "lists" || start.ids === "at-start" || separateParts(scenario).length > 0) return [];
   const clusters = [...new Set(nodes.map(({ cluster }) => cluster))];
@@ -102,30 +105,39 @@ function strandedNodes(scenario: Scenario): string[] {
   });
   if (stranded.length === 0) return [];
   return [
-    `the join lists of nodes ${formatIds(stranded, 3)} do not lead to the cluster; they join only if it dials them`,
+    remark(
+      "strandedNodes",
+    )`the join lists of nodes ${formatIds(stranded, 3)} do not lead to the cluster; they join only if it dials them`,
   ];
 }
 
 /** Time limits that no packet can keep. */
-function slowPaths({ network, cluster }: Scenario): string[] {
+function slowPaths({ network, cluster }: Scenario): Remark[] {
   const { sites, connectTimeout, keepalive } = network;
   const used = cluster.nodes.map(({ site }) => site);
   const { time, from, to } = longestRoundTrip(network, used);
-  const path = `a round trip between ${show(sites[from])} and ${show(sites[to])} takes ${formatDuration(time)}`;
-  if (time >= connectTimeout) {
-    return [`${path}, longer than network.connectTimeout (${formatDuration(connectTimeout)}): no connection comes up`];
-  }
-  const limit = `network.keepalive.silence (${formatDuration(keepalive.silence)})`;
-  return time + keepalive.heartbeat > keepalive.silence
-    ? [`${path}: with the interval of heartbeats that is longer than ${limit}, so healthy connections are given up`]
-    : [];
+  const [a, b, trip] = [show(sites[from]), show(sites[to]), formatDuration(time)];
+  if (time >= connectTimeout)
+    return [
+      remark(
+        "shortConnectTimeout",
+      )`a round trip between ${a} and ${b} takes ${trip}, longer than network.connectTimeout (${formatDuration(connectTimeout)}): no connection comes up`,
+    ];
+  if (time + keepalive.heartbeat <= keepalive.silence) return [];
+  return [
+    remark(
+      "shortSilence",
+    )`a round trip between ${a} and ${b} takes ${trip}: together with the heartbeat interval, that is longer than network.keepalive.silence (${formatDuration(keepalive.silence)}), so healthy connections time out`,
+  ];
 }
 
-function lostClients(scenario: Scenario): string[] {
+function lostClients(scenario: Scenario): Remark[] {
   const { clientsInterval, clientsTtl } = cockroachSettings(scenario);
   if (!Number.isFinite(clientsInterval) || clientsTtl >= clientsInterval) return [];
   return [
-    `"gossip-clients" infos expire after ${formatDuration(clientsTtl)} and are published every ${formatDuration(clientsInterval)}`,
+    remark(
+      "expiringClients",
+    )`"gossip-clients" infos expire after ${formatDuration(clientsTtl)} and are published every ${formatDuration(clientsInterval)}`,
   ];
 }
 
@@ -150,21 +162,23 @@ const dependent: readonly {
 ];
 
 /** Options of `use` that are set and do nothing; a sentence each. */
-function idleOptions(background: BackgroundSettings): string[] {
+function idleOptions(background: BackgroundSettings): Remark[] {
   const release = backgrounds[background.use];
   const idle = dependent.flatMap(({ options, isOn, without }) =>
     isOn(background)
       ? []
       : options
           .filter((name) => background[name] !== release[name])
-          .map((name) => `"${name}" of \`use\` does nothing without ${without}`),
+          .map((name) => remark("idleUseOption")`"${name}" of \`use\` does nothing without ${without}`),
   );
   const { storeSpacing, storeInterval } = background;
   if (!publishesEarly(background) || storeSpacing < storeInterval) return idle;
   const [spacing, interval] = [storeSpacing, storeInterval].map(formatDuration);
   return [
     ...idle,
-    `stores never publish ahead of their turn: "storeSpacing" is ${spacing}, and their turn comes every ${interval}`,
+    remark(
+      "idleStoreSpacing",
+    )`stores never publish early: "storeSpacing" is ${spacing}, and they publish every ${interval} anyway`,
   ];
 }
 

@@ -35,7 +35,7 @@ export function resolveOverlay(
   if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list"))
     fail("ends", "expected two different columns of an edge list");
   const read = readOverlayFile(readFileAt([...path, "file"]), { ...written, count });
-  remarks.push(...read.remarks);
+  remarks.push(...read.remarks.map((text) => ({ code: "overlayFile", values: [], text })));
   return { overlay: { shape: { kind: "file" }, connections: connectionsOf(read.edges, count) }, reading: read.reading };
 }
 

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import type { Remark } from "../coded-remark.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import type { KeyForm, Publishing } from "../workload/published-keys.ts";
@@ -24,6 +25,6 @@ export function publishedKeys(scenario: Publishing): KeyForm[] {
 }
 
 /** Warnings about scenarios that run but probably do not do what their author wants. */
-export function remarksOn(scenario: Scenario): string[] {
+export function remarksOn(scenario: Scenario): Remark[] {
   return rulesOf(scenario).remarks(scenario);
 }

@@ -1,9 +1,10 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
 import type { OptionValue } from "../../protocols/options.ts";
+import { type Remark, remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
 import { moduleAt } from "../module-code.ts";
-import { lateNodes, lostInfos } from "../remarks.ts";
+import { cockroachOnlyRemarks, lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import { listedKeys } from "../workload/published-keys.ts";
@@ -36,13 +37,17 @@ export const defaultRules: Omit<ScenarioRules, "choose"> = {
     idleness(scenario).length > 0 ? ["nothing is published, and membership is not measured"] : [],
 };
 
-function idleness({ workload, cluster }: Scenario): string[] {
-  return workload.length === 0 && !cluster.descriptors ? ["nothing is published: `workload` is empty"] : [];
+function idleness({ workload, cluster }: Scenario): Remark[] {
+  return workload.length === 0 && !cluster.descriptors
+    ? [remark("emptyWorkload")`nothing is published: \`workload\` is empty`]
+    : [];
 }
 
-function abruptStops({ faults, cluster }: Scenario): string[] {
+function abruptStops({ faults, cluster }: Scenario): Remark[] {
   const isAbrupt = cluster.descriptors && faults.some((fault) => fault.kind === "stop" && fault.drain === 0);
-  return isAbrupt ? ["a `stop` without `drain` gives its nodes no time to say that they leave"] : [];
+  return isAbrupt
+    ? [remark("abruptStop")`a \`stop\` without \`drain\` gives its nodes no time to announce that they are leaving`]
+    : [];
 }
 
 /** Plain sockets use neither. They are those of the default preset, and part of the digest of the settings. */
@@ -101,7 +106,8 @@ function resolveHosted(declared: DeclaredHosted, { readFileAt, context }: Scenar
   const options = { ...preset.options, ...declared.options } as Record<string, OptionValue>;
   for (const { option, message } of shipped.problems?.(options) ?? [])
     problems.add(option in declared.options ? ["protocol", option] : ["protocol"], message);
-  if (preset.remark !== undefined) remarks.push(preset.remark);
+  if (preset.remark !== undefined)
+    remarks.push({ code: `preset ${declared.shipped}`, values: [], text: preset.remark });
   return { settings: { preset: declared.shipped, options }, hasMembership: shipped.protocol.membership ?? false };
 }
 
@@ -144,7 +150,7 @@ function ignoredFields(
   { cluster, network, host, workload = [], faults, protocol }: Declared,
   tree: WrittenMapping,
   preset: string,
-): string[] {
+): Remark[] {
   const { transport, keepalive } = network;
   const { kind, compression } = typeof transport === "string" ? { kind: transport, compression: "none" } : transport;
   const silence = writtenAt(tree, ["network", "keepalive", "silence"]);
@@ -163,5 +169,5 @@ function ignoredFields(
     "a `clock` fault": !("program" in protocol) && faults.some((fault) => "clock" in fault),
   };
   const fields = Object.entries(isSet).flatMap(([field, is]) => (is ? [field] : []));
-  return fields.length === 0 ? [] : [`only for CockroachDB, and without effect on ${preset}: ${fields.join("; ")}`];
+  return cockroachOnlyRemarks(preset, fields);
 }

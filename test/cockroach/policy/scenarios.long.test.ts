@@ -119,13 +119,13 @@ describe("a scenario", () => {
   });
 
   test("remarks on a missing locality, and on settings without their policy", () => {
-    expect(regions("cluster.locality=").remarks.join()).toMatch(/takes all sites for one region/);
+    expect(regions("cluster.locality=").remarks.join()).toMatch(/treats all sites as one region/);
     expect(regions("protocol.policy=", "protocol.treeFanout=3").remarks.join()).toMatch(/"treeFanout" does nothing/);
   });
 
   test.each([
     [[], /^$/],
-    [['cluster.locality="cloud=a,dc={site}"'], /takes "west" and "europe" for one region, though .* takes 160 ms/],
+    [['cluster.locality="cloud=a,dc={site}"'], /treats "west" and "europe" as one region, though .* takes 160 ms/],
     [['cluster.locality="host={node}"'], /for one region, .* tells up to 24 regions apart/],
     [
       ['cluster.locality="host={node}"', "cluster.nodes=20"],
@@ -149,7 +149,7 @@ describe("a scenario", () => {
         "cluster.autoSentinel=false",
         "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: shipped, nodes: 1 } }]",
       ],
-      /so nodes with the shipped policy take themselves for cut off/,
+      /so nodes with the shipped policy assume that they are cut off/,
     ],
   ])("with %j remarks what holds for its policies", (set, remark) => {
     expect(regions(...set).remarks.join()).toMatch(remark);

@@ -11,7 +11,7 @@ export class NamedGraph {
   readonly labels = new Map<number, string>();
   /** Indices into `names`, with the file's loops and repeats. */
   readonly edges: Edge[] = [];
-  /** Assumptions that the user should check. Each speaks of "the overlay's file": see `isOverlayRemark`. */
+  /** Assumptions that the user should check. */
   readonly remarks: string[] = [];
   readonly #indices = new Map<string, number>();
 
@@ -29,11 +29,6 @@ export class NamedGraph {
   connect(a: string, b: string): void {
     this.edges.push([this.node(a), this.node(b)]);
   }
-}
-
-/** Whether a scenario's remark is about how its overlay was read. Stored reports hold remarks as plain text. */
-export function isOverlayRemark(remark: string): boolean {
-  return remark.includes("the overlay's file");
 }
 
 /** Throws a `ScenarioError` at a line of a graph file, or for the file as a whole. */

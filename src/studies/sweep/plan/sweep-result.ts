@@ -3,9 +3,9 @@ import { formatDuration } from "../../../kernel/units.ts";
 import { settingRemarks } from "../../../report/run/remarks.ts";
 import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
+import { overlayFileRemarks } from "../../../scenario/compat/released-remarks.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
-import { isOverlayRemark } from "../../../scenario/overlay/file/named-graph.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { sizeAxisOf } from "../report/size-axis.ts";
 import type { FailedSweepRun, SweepResult, SweepRun } from "../report/sweep.ts";
@@ -69,11 +69,7 @@ function remarksOn(scenario: Scenario, { axes, metrics }: Plan["study"]["sweep"]
   // On a fixed overlay, gossip often takes less time than the nodes take to start.
   const isFlattened = isFitted && overlay !== undefined && start.within > 0;
   const flattened = `membership.time includes the ${formatDuration(start.within)} within which nodes start, which lowers its exponent; --set cluster.start.within=0s leaves that out`;
-  return [
-    ...scenario.remarks.filter(isOverlayRemark),
-    ...settingRemarks(scenario),
-    ...(isFlattened ? [flattened] : []),
-  ];
+  return [...overlayFileRemarks(scenario), ...settingRemarks(scenario), ...(isFlattened ? [flattened] : [])];
 }
 
 /** A run of an older version has no value for newer metrics. */
