@@ -36,7 +36,7 @@ runs:
       # The package comes built; a checkout of the repository does not.
       run: |
         gossipsim="$GITHUB_ACTION_PATH/dist/bundle/gossipsim.js"
-        [ -f "$gossipsim" ] || (cd "$GITHUB_ACTION_PATH" && npm ci --no-audit --no-fund)
+        [ -f "$gossipsim" ] || (cd "$GITHUB_ACTION_PATH" && npm ci --include=dev --no-audit --no-fund)
         report="$RUNNER_TEMP/gossipsim"
         code=
         [ "$ALLOW_CODE" != true ] || code=--allow-code

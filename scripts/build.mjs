@@ -5,10 +5,19 @@
 // name, and the entry points are replaced last: a process loads all its code, and that of its threads, from one whole build.
 
 import { readdirSync, rmSync, statSync } from "node:fs";
-import { buildEngine } from "./build-engine.mjs";
-import { buildPage, buildPlayground } from "./build-web.mjs";
-import { bundle } from "./bundle.mjs";
 import { replaceFile, root, sourcesDigest } from "./sources.mjs";
+
+const [{ buildEngine }, { buildPage, buildPlayground }, { bundle }] = await Promise.all([
+  import("./build-engine.mjs"),
+  import("./build-web.mjs"),
+  import("./bundle.mjs"),
+]).catch((/** @type {NodeJS.ErrnoException} */ error) => {
+  if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
+  console.error(
+    "gossipsim: the build needs the devDependencies, which NODE_ENV=production omits; run npm ci --include=dev",
+  );
+  process.exit(1);
+});
 
 const folder = `${root}dist/bundle/`;
 

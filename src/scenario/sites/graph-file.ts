@@ -1,5 +1,6 @@
 import { ScenarioError } from "../scenario-error.ts";
 import { parseGml } from "./gml.ts";
+import { dotFormat, type GraphFileFormat, unsupportedGraphFormats } from "./graph-formats.ts";
 import { parseGraphml } from "./graphml.ts";
 import type { WrittenGraph } from "./written-graph.ts";
 
@@ -21,24 +22,22 @@ export function parseGraphFile(file: string, original: string): WrittenGraph {
     .replace(/^(?:\s*(?:#|\/\/|%).*\n)+/, "")
     .trimStart();
   if (/^(?:graph|creator|version|comment|label|directed)\s*(?:\[|"|\d)/i.test(start)) return parseGml(file, text);
-  const other = others.find(([pattern]) => pattern.test(start));
+  const other = others.find(({ begins }) => begins?.test(start));
   if (other !== undefined) {
-    const [, name, reader] = other;
+    const { name, networkx } = other;
     const how =
-      reader === null
+      networkx === undefined
         ? "write it as GraphML or GML"
-        : `networkx converts it: nx.write_graphml(${reader}, "network.graphml")`;
+        : `networkx converts it: nx.write_graphml(${networkx}, "network.graphml")`;
     throw new ScenarioError({ file, line: 1, column: 1 }, `this is ${name}, expected GraphML or GML; ${how}`);
   }
   return parseGraphml(file, text);
 }
 
-/** Formats that people have graphs in, by how they begin, and what reads them in networkx. */
-const others: readonly (readonly [RegExp, string, string | null])[] = [
-  [/^topology:?\s*\(/i, "a BRITE topology", null],
-  [/^(?:strict\s+)?(?:di)?graph\s*(?:[\w"]+\s*)?\{/i, "a Graphviz (DOT) file", "nx.nx_pydot.read_dot(file)"],
-  [/^\*vertices/i, "a Pajek file", "nx.read_pajek(file)"],
-  [/^(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*-->\s*)?<gexf/i, "a GEXF file", "nx.read_gexf(file)"],
-  [/^[{[]/, "JSON", "nx.node_link_graph(json.load(open(file)))"],
-  [/^[\w.-]+[ \t,;]+[\w.-]+(?:[ \t,;\n]|$)/, "a list of edges", "nx.read_edgelist(file)"],
+/** Only overlays are read from the last three. */
+const others: readonly GraphFileFormat[] = [
+  ...unsupportedGraphFormats,
+  dotFormat,
+  { name: "JSON", begins: /^[{[]/, networkx: "nx.node_link_graph(json.load(open(file)))" },
+  { name: "a list of edges", begins: /^[\w.-]+[ \t,;]+[\w.-]+(?:[ \t,;\n]|$)/, networkx: "nx.read_edgelist(file)" },
 ];

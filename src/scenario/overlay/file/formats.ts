@@ -1,6 +1,7 @@
 import { refuseBinary } from "../../document.ts";
 import type { NamedFile } from "../../named-file.ts";
 import { parseGml } from "../../sites/gml.ts";
+import { dotFormat, unsupportedGraphFormats } from "../../sites/graph-formats.ts";
 import { parseGraphml } from "../../sites/graphml.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
 import { readDot } from "./dot.ts";
@@ -15,7 +16,7 @@ export function readGraph(source: NamedFile, hints: GraphHints): NamedGraph {
   const { file } = source;
   const text = source.text.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
   const start = afterComments(text);
-  const other = unsupported.find(
+  const other = unsupportedGraphFormats.find(
     ({ begins, extension }) => begins?.test(start) || (hints.format === undefined && extension?.test(file)),
   );
   if (other !== undefined) refuseGraph(file, `this is ${other.name}; convert it to an edge list or GraphML`, 1);
@@ -33,8 +34,7 @@ export function readGraph(source: NamedFile, hints: GraphHints): NamedGraph {
 function readStructured({ file, text }: NamedFile, start: string, count: number): NamedGraph | null {
   if (/^\s*%%?MatrixMarket/i.test(text)) return readMatrixMarket(file, text);
   if (start.startsWith("<")) return fromWritten(parseGraphml(file, text));
-  if (/^(?:strict\s+)?(?:di)?graph\b\s*(?:(?:"[^"]*"|[^\s"{[]+)\s*)?\{(?!['}])/i.test(start))
-    return readDot(file, text);
+  if (dotFormat.begins.test(start)) return readDot(file, text);
   if (/^(?:graph\s*\[|(?:creator|comment)\s*")/i.test(start)) return fromWritten(parseGml(file, text));
   if (/^(?:\{|\[\s*[[{(])/.test(start)) return readJsonGraph(file, text, count);
   // A damaged file gets the error of its own format.
@@ -68,22 +68,3 @@ const signatures = {
   "a bzip2 file; unpack it with bunzip2": "BZh91AY",
   "a zip archive or a spreadsheet; unpack it, or save it as CSV": "PK\x03\x04",
 };
-
-/** Most of these would pass for a table of something. */
-const unsupported: readonly { readonly name: string; readonly begins?: RegExp; readonly extension?: RegExp }[] = [
-  { name: "a GEXF file", begins: /<gexf\b/i },
-  { name: "a Pajek file", begins: /^\*(?:vertices|network)\b/i },
-  { name: "a DIMACS file", begins: /^p[ \t]+[a-z]+[ \t]+\d+[ \t]+\d+\s+[acen]\s/ },
-  { name: "a LEDA file", begins: /^LEDA\.GRAPH/ },
-  { name: "a UCINET DL file", begins: /^dl[\s,]+n\s*=/i },
-  { name: "a BRITE topology", begins: /^topology:?\s*\(/i },
-  { name: "a GDF file", begins: /^nodedef>/i },
-  { name: "a Tulip file", begins: /^\(tlp\b/ },
-  { name: "a Mermaid diagram", begins: /^(?:graph|flowchart) (?:TD|TB|BT|LR|RL)\b(?!\s*\{)/ },
-  { name: "a graph6 or sparse6 file", begins: /^>>(?:graph|sparse|digraph)6<</, extension: /\.[gsd]6$/i },
-  { name: "a Trivial Graph Format (TGF) file", extension: /\.tgf$/i },
-  { name: "an LGL file", extension: /\.lgl$/i },
-  { name: "a Cytoscape SIF file", extension: /\.sif$/i },
-  { name: "a YAML file", extension: /\.ya?ml$/i },
-  { name: "a binary NumPy or pickle file", extension: /\.(?:np[yz]|g?pickle|pkl)$/i },
-];
