@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { settingsOf } from "../../src/report/run/record.ts";
+import { parse } from "../scenario/support.ts";
+
+const text =
+  "{ name: x, duration: 60 s, cluster: { nodes: 4, autoSentinel: false }, network: { sites: { latency: 1 ms } } }";
+const files = { "g.txt": "1 2\n3 4\n", "far.csv": ",a,b\na,1,20000\nb,20000,1\n" };
+
+// The digests are those that 0.3.0 (commit ad41d2d9) gives.
+test.each([
+  [["cluster.overlay={ file: g.txt }", "cluster.join=ring", "cluster.start.ids=round-trip"], "5043262d"],
+  [["cluster.join={ lists: { 1: [2], 3: [4] } }"], "c4610df3"],
+  [["cluster.join={ lists: { 1: [2, 3, 4] } }"], "83ee2d39"],
+  [["network.sites={ names: [a, b], latency: 4 s }"], "1adb6e3c"],
+  [["network.sites={ names: [a, b], latency: 2 s }"], "67e8df48"],
+  [
+    [
+      "workload=[{ use: { version: 25.4, tables: 7, systemConfig: 1 KiB, storeQueries: 5, storeSpacing: 1 h } }]",
+      "protocol.rootDelay=1 ms",
+    ],
+    "a24b991f",
+  ],
+  [["workload=[]"], "380c3142"],
+  [["workload=[]", "protocol.policy=regional"], "86226699"],
+  [["workload=[]", "protocol.policy=custom"], "e104762a"],
+  [["workload=[]", "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: regional, nodes: 1 } }]"], "5656eecf"],
+  [
+    [
+      "workload=[]",
+      "protocol.policy=custom",
+      "faults=[{ at: 1 s, upgrade: { to: 25.4, policy: regional, nodes: 1 } }]",
+    ],
+    "e8cdcbe4",
+  ],
+  [["protocol.policy=regional", "network.sites={ names: [a, b], latency: 500 ms }"], "2bddd728"],
+  [
+    ["protocol.policy=regional", "network.sites={ names: [a, b], latency: 30 ms }", "cluster.locality=region=x"],
+    "be98ea2a",
+  ],
+  [["protocol.policy=regional", "cluster.locality=region={node}"], "7bc7bb92"],
+  [
+    [
+      "cluster.groups=[{ name: a, nodes: 2 }, { name: b, nodes: 2, startDelay: 59.99 s }]",
+      "workload=[{ key: k, from: 1, size: 1 B, ttl: 1 s, every: 2 s }]",
+    ],
+    "99f25240",
+  ],
+  [["protocol.preset=consul-wan", "faults=[{ at: 1 s, stop: 1 }]", "network.connectTimeout=1 s"], "62993f92"],
+  [["protocol.preset=memberlist-lan", "cluster.descriptors=false"], "38535210"],
+])("the digest with %j does not depend on the wording of its remarks", (overrides, digest) => {
+  const scenario = parse(text, { file: "x.yaml", files, overrides });
+  expect(scenario.remarks).not.toEqual([]);
+  expect(settingsOf({ ...scenario, remarks: scenario.remarks.map(() => "reworded") })).toBe(digest);
+});
