@@ -5,6 +5,8 @@ interface RecordedKey {
   readonly text: string;
   /** Counts the keys of its prefix from 0. */
   readonly index: number;
+  /** Whether it is the first measured key of its prefix. */
+  readonly isFeatured: boolean;
   /** Versions published so far. */
   versions: number;
   /** The newest version is nearly always the one that arrives. */
@@ -23,10 +25,20 @@ interface RecordedVersion {
   readonly key: RecordedKey;
   /** Counts the versions of its key from 0. */
   readonly index: number;
+  /** Thinning never drops it. */
+  readonly isPinned: boolean;
   readonly origin: number;
   readonly publishedAt: Time;
   /** From publication until it expires, plus 1; 0: never. */
   readonly ttl: number;
+}
+
+/** What the page opens on, and thinning must therefore spare. */
+interface Featured {
+  readonly isMeasured: (key: string) => boolean;
+  readonly prefixOf: (key: string) => string;
+  /** How many versions to spare, of the first measured key of each prefix. */
+  readonly versions: number;
 }
 
 /**
@@ -38,6 +50,9 @@ export class ArrivalLog {
   /** By `Key.index`. */
   readonly #keys: (RecordedKey | undefined)[] = [];
   readonly #keysOfPrefix = new Map<string, number>();
+  readonly #featured: Featured;
+  readonly #featuredPrefixes = new Set<string>();
+  #pinned = 0;
   #versionStride = 1;
   #keyStride = 1;
   #versions: RecordedVersion[] = [];
@@ -48,7 +63,8 @@ export class ArrivalLog {
   readonly #from: Int32Array;
   readonly #time: Float64Array;
 
-  constructor(maxArrivals: number) {
+  constructor(maxArrivals: number, featured: Featured) {
+    this.#featured = featured;
     this.#maxArrivals = maxArrivals;
     this.#version = new Int32Array(maxArrivals + 1);
     this.#node = new Int32Array(maxArrivals + 1);
@@ -112,10 +128,20 @@ export class ArrivalLog {
   }
 
   #addKey(key: TracedKey): RecordedKey {
-    const [prefix = ""] = key.text.split(":", 1);
+    const prefix = this.#featured.prefixOf(key.text);
+    const isFeatured = !this.#featuredPrefixes.has(prefix) && this.#featured.isMeasured(key.text);
+    if (isFeatured) this.#featuredPrefixes.add(prefix);
     const index = this.#keysOfPrefix.get(prefix) ?? 0;
     this.#keysOfPrefix.set(prefix, index + 1);
-    const recorded = { text: key.text, index, versions: 0, newestTime: null, newest: notRecorded, older: [] };
+    const recorded = {
+      text: key.text,
+      index,
+      isFeatured,
+      versions: 0,
+      newestTime: null,
+      newest: notRecorded,
+      older: [],
+    };
     this.#keys[key.index] = recorded;
     return recorded;
   }
@@ -124,7 +150,8 @@ export class ArrivalLog {
     const index = key.versions++;
     const expiry = Number(info.ttlStamp);
     const ttl = Number.isFinite(expiry) && expiry < maxTime ? Math.max(0, Math.round(expiry - time)) + 1 : 0;
-    const version = { key, index, origin, publishedAt: time, ttl };
+    const isPinned = key.isFeatured && this.#pinned++ < this.#featured.versions;
+    const version = { key, index, isPinned, origin, publishedAt: time, ttl };
     if (index > 0) {
       const newest = { valueTime: key.newestTime, version: key.newest };
       key.older = [...key.older.slice(key.older.length < maxOlder ? 0 : 1), newest];
@@ -134,8 +161,12 @@ export class ArrivalLog {
     return key.newest;
   }
 
-  #keeps({ index, key }: RecordedVersion, versionStride = this.#versionStride, keyStride = this.#keyStride): boolean {
-    return index % versionStride === 0 && key.index % keyStride === 0;
+  #keeps(
+    { index, key, isPinned }: RecordedVersion,
+    versionStride = this.#versionStride,
+    keyStride = this.#keyStride,
+  ): boolean {
+    return isPinned || (index % versionStride === 0 && key.index % keyStride === 0);
   }
 
   /** By version. */

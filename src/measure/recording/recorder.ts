@@ -9,6 +9,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import type { MeanAge } from "../age.ts";
 import { batched } from "../batched.ts";
 import { faultWords } from "../fault-words.ts";
+import { keyClassesOf } from "../measured-keys.ts";
 import { NumberLog } from "../number-log.ts";
 import { openConnections } from "../open-connections.ts";
 import { ArrivalLog } from "./arrival-log.ts";
@@ -49,7 +50,10 @@ export function recorder(
   });
   const knowledge = hasMembership ? new KnowledgeLog(nodes, maxKnowledgeChanges) : null;
   const traffic = new TrafficLog(nodes, kinds);
-  const arrivals = new ArrivalLog(maxArrivals);
+  const arrivals = new ArrivalLog(maxArrivals, {
+    ...keyClassesOf(scenario),
+    versions: Math.floor(maxArrivals / 8 / nodes),
+  });
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
   const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };

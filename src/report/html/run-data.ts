@@ -18,6 +18,8 @@ export interface RunData {
   readonly bin: Duration;
   /** What the bytes by node cover, in words. */
   readonly measuredSpan: string;
+  /** Patterns of the keys that dissemination covers; null for all keys. */
+  readonly keys: readonly string[] | null;
   readonly overlay: FixedOverlay | null;
 }
 
@@ -41,6 +43,7 @@ export function packRunData(
     settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
     measuredSpan: formatMeasuredSpan(scenario),
+    keys: measurements.dissemination.keys ?? null,
     overlay: scenario.cluster.overlay ?? null,
   };
   const columns: Record<RunDataColumn, readonly number[]> = {

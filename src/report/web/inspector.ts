@@ -281,6 +281,7 @@ export class Inspector {
         ["received by", `${reached} of ${run.header.nodes} nodes so far, ${all} in total`],
         ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
       ]),
+      ...convergenceCurve(times, run.header.nodes, time),
       make(
         "p",
         { class: "buttons" },
@@ -322,6 +323,19 @@ export class Inspector {
     made.addEventListener("click", () => this.#store.update({ node: null, link: null }));
     return made;
   }
+}
+
+/** The share of nodes that have an update, from its publication to just after its last arrival. */
+function convergenceCurve(arrivals: readonly Time[], nodes: number, time: Time): Node[] {
+  const [from = 0, last = 0] = [arrivals[0], arrivals.at(-1)];
+  if (last === from) return [];
+  const span = { time, from, to: from + 1.1 * (last - from) };
+  const up = sampled(span, (moment) => lastAtOrBefore(arrivals, moment) + 1);
+  const axis = ["published", `+${formatDuration(span.to - from)}`].map((text) => make("span", {}, text));
+  return [
+    make("h4", {}, `Nodes reached, of ${formatCount(nodes)}`),
+    make("div", { class: "reached" }, sparkline(span, { up, max: nodes }), ...axis),
+  ];
 }
 
 /** What the recording left out to keep the page small. */

@@ -1,24 +1,31 @@
 import type { Time } from "../../kernel/time.ts";
-import type { ReportedModel } from "./reported-series.ts";
+import { measuredKeysOf, type ReportedModel } from "./reported-series.ts";
 import type { RunModel, Version } from "./run-model.ts";
 import type { View } from "./view.ts";
 
 /**
- * A moment at which an update has reached most nodes but not all: of the first update from `after` on, or else of one
- * that spread widely once the cluster had formed. Null if no update ever left its origin.
+ * A moment at which an update of a measured key has reached most nodes but not all: the first update from `after` on, or
+ * else one that spread widely once the cluster had formed. Null if there is none.
  */
-export function spreadingUpdate({ run, data }: ReportedModel, after?: Time): Pick<View, "key" | "time"> | null {
+export function spreadingUpdate(model: ReportedModel, after?: Time): Pick<View, "key" | "time"> | null {
+  const { run, data } = model;
   const reachOf = ({ firstArrival, endArrival }: Version) => endArrival - firstArrival;
-  const widest = run.versions.reduce((most, version) => Math.max(most, reachOf(version)), 0);
+  const measured = new Set(measuredKeysOf(model));
+  // An update of the user's that never left its origin is a result too.
+  const candidates = run.versions.filter((version) =>
+    data.header.keys ? measured.has(run.header.keys[version.key] ?? "") : reachOf(version) > 1,
+  );
+  const widest = candidates.reduce((most, version) => Math.max(most, reachOf(version)), 0);
   const wishes: ((version: Version) => boolean)[] = [
     ({ time }) => time >= (after ?? 0),
+    (version) => reachOf(version) > 1,
     ({ key }) => run.header.keys[key] !== "sentinel",
     (version) => after !== undefined || reachOf(version) >= 0.9 * Math.min(widest, run.header.nodes),
     ({ time }) => after !== undefined || time >= (data.header.membershipTime ?? 0),
   ];
   const [version] = wishes.reduce(
     (versions, wish) => (versions.some(wish) ? versions.filter(wish) : versions),
-    run.versions.filter((version) => reachOf(version) > 1),
+    candidates,
   );
   if (version === undefined) return null;
   const times = spreadTimes(run, version);

@@ -3,7 +3,8 @@ import { fitCanvas, make, setText } from "./dom.ts";
 import { fitPlaces, type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
 import { colourNodes, type NodeLook } from "./node-colours.ts";
-import type { RecordedConnection, RunModel } from "./run-model.ts";
+import { firstSteps, pathLayout } from "./path-layout.ts";
+import type { RecordedConnection, RunModel, Version } from "./run-model.ts";
 import { type NodePoint, shapePlaces } from "./shape-layout.ts";
 import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
@@ -18,6 +19,9 @@ export class Overlay {
   /** Null where nodes are drawn by site. */
   readonly #places: readonly NodePoint[] | null;
   #size = "";
+  /** The update along whose path the nodes are arranged, if any. */
+  #arrangedBy: Version | null = null;
+  #steps: readonly Line[] = [];
   #links: readonly RecordedConnection[] = [];
   readonly #openLinks = new OpenLinks();
   /** The run that this one is compared with. */
@@ -54,12 +58,22 @@ export class Overlay {
     // On paper the page is light, and the picture stays what it was.
     context.fillStyle = theme().surface;
     context.fillRect(0, 0, width, height);
-    const layout = this.#layoutFor(width, height);
+    const layout = this.#layoutFor(width, height, view.isByPath ? versionWithPath(this.#run, view) : null);
     const look = colourNodes(this.#run, view, this.#other);
+    if (this.#arrangedBy !== null) {
+      // Other connections would cross the tree, so only those of the selection are shown.
+      this.#links = drawSelectedLinks(context, layout, links, view);
+      strokeLinks(context, layout, this.#steps, { colour: theme().line, width: 1 });
+      drawTree(context, layout, look.tree ?? [], view);
+      drawNodes(context, layout, look, view);
+      markOrigin(context, layout, this.#arrangedBy.origin);
+      return links;
+    }
     drawSites(context, layout);
     if (!this.#run.hasOverlay) drawWithoutConnections(context, layout, this.#run, view);
     this.#openLinks.draw(context, layout, links.get("open") ?? [], look.tree !== null);
-    drawLinks(context, layout, links, view, look.tree !== null);
+    drawLinks(context, layout, links, look.tree !== null);
+    drawSelectedLinks(context, layout, links, view);
     if (this.#other !== null) drawDifferentLinks(context, layout, links, linksAt(this.#other, view.time, 0));
     if (look.tree !== null) drawTree(context, layout, look.tree, view);
     drawNodes(context, layout, look, view);
@@ -122,20 +136,24 @@ export class Overlay {
     this.#store.update(node === null ? { node: null, link: this.#linkAt(x, y) } : { node, link: null });
   }
 
-  #layoutFor(width: number, height: number): Layout {
+  #layoutFor(width: number, height: number, version: Version | null): Layout {
     const size = `${width}x${height}`;
-    if (this.#layout === null || this.#size !== size) {
+    if (this.#layout === null || this.#size !== size || this.#arrangedBy !== version) {
+      const steps = version === null ? [] : firstSteps(this.#run.arrivalsOf(version));
       this.#size = size;
-      this.#layout = this.#places
-        ? fitPlaces(this.#places, width, height)
-        : layoutNodes({
-            width,
-            height,
-            siteNames: this.#run.header.sites,
-            siteX: this.#run.column("siteX"),
-            siteY: this.#run.column("siteY"),
-            nodeSite: this.#run.column("nodeSite"),
-          });
+      this.#arrangedBy = version;
+      this.#steps = steps.map(({ from, node }) => ({ client: from, server: node }));
+      if (version !== null) this.#layout = pathLayout(steps, this.#run.header.nodes, width, height);
+      else if (this.#places !== null) this.#layout = fitPlaces(this.#places, width, height);
+      else
+        this.#layout = layoutNodes({
+          width,
+          height,
+          siteNames: this.#run.header.sites,
+          siteX: this.#run.column("siteX"),
+          siteY: this.#run.column("siteY"),
+          nodeSite: this.#run.column("nodeSite"),
+        });
     }
     return this.#layout;
   }
@@ -243,12 +261,11 @@ const maxDashed = 100;
 /** Browsers without a graphics card take four times as long for dashes that are wider than a pixel. */
 const maxWide = 20;
 
-/** All but the open connections, which have a layer of their own, and the selected ones on top. */
+/** All but the open connections, which have a layer of their own. */
 function drawLinks(
   context: CanvasRenderingContext2D,
   layout: Layout,
   byPhase: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
-  view: View,
   isDimmed: boolean,
 ): void {
   for (const { phase, dash, width, alpha } of phases) {
@@ -259,16 +276,23 @@ function drawLinks(
     context.setLineDash([]);
     if (!isDimmed) fillArrows(context, layout, shown);
   }
-  const { node, link } = view;
-  if (node !== null || link !== null) {
-    const isSelected = ({ client, server }: RecordedConnection) =>
-      link !== null ? client === link[0] && server === link[1] : client === node || server === node;
-    context.globalAlpha = 1;
-    const selected = [...byPhase.values()].flat().filter(isSelected);
-    strokeLinks(context, layout, selected, { colour: theme().accent, width: 2 });
-    fillArrows(context, layout, selected, 1.5);
-  }
   context.globalAlpha = 1;
+}
+
+/** Returns the selected connection, or those of the selected node. */
+function drawSelectedLinks(
+  context: CanvasRenderingContext2D,
+  layout: Layout,
+  byPhase: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
+  { node, link }: View,
+): RecordedConnection[] {
+  if (node === null && link === null) return [];
+  const isSelected = ({ client, server }: RecordedConnection) =>
+    link !== null ? client === link[0] && server === link[1] : client === node || server === node;
+  const selected = [...byPhase.values()].flat().filter(isSelected);
+  strokeLinks(context, layout, selected, { colour: theme().accent, width: 2 });
+  fillArrows(context, layout, selected, 1.5);
+  return selected;
 }
 
 /** More lines of messages than this only darken the picture. */
@@ -305,10 +329,14 @@ function drawWithoutConnections(context: CanvasRenderingContext2D, layout: Layou
 }
 
 /** Messages give way to the paths of a followed key, if its protocol reports them. */
-export function showsMessages(run: RunModel, { key, time }: View): boolean {
-  if (run.hasOverlay) return false;
+export function showsMessages(run: RunModel, view: View): boolean {
+  return !run.hasOverlay && versionWithPath(run, view) === null;
+}
+
+/** The followed update; null if there is none, or it has no known path. */
+export function versionWithPath(run: RunModel, { key, time }: View): Version | null {
   const version = key === null ? null : run.versionAt(key, time);
-  return version === null || !run.arrivalsOf(version).some(({ from, node }) => from > 0 && from !== node);
+  return version !== null && firstSteps(run.arrivalsOf(version)).length > 0 ? version : null;
 }
 
 /** Open connections that the other run does not have at that moment. */
@@ -377,14 +405,14 @@ function drawTree(
 ): void {
   // A spread is often over within one afterglow, and would be bold as a whole.
   const glow = Math.min(afterglow(view), (view.time - (tree[0]?.time ?? 0)) / 5 + 1);
-  const { accent, refused } = theme();
+  const { accent } = theme();
   const [fresh, settled] = [
     tree.filter(({ time }) => time + glow > view.time),
     tree.filter(({ time }) => time + glow <= view.time),
   ];
   for (const { steps, colour, width, alpha } of [
-    { steps: settled, colour: accent, width: 1.4, alpha: 0.75 },
-    { steps: fresh, colour: refused, width: 2.6, alpha: 1 },
+    { steps: settled, colour: accent, width: 1.2, alpha: 0.7 },
+    { steps: fresh, colour: accent, width: 2.6, alpha: 1 },
   ]) {
     const lines = steps.map(({ from, node }) => ({ client: from, server: node }));
     context.globalAlpha = alpha;
@@ -392,6 +420,14 @@ function drawTree(
     fillArrows(context, layout, lines, 1.2);
   }
   context.globalAlpha = 1;
+}
+
+function markOrigin(context: CanvasRenderingContext2D, { x, y, nodeRadius }: Layout, origin: number): void {
+  context.strokeStyle = theme().refused;
+  context.lineWidth = 3;
+  context.beginPath();
+  context.arc(x[origin] ?? 0, y[origin] ?? 0, nodeRadius + 4, 0, 2 * Math.PI);
+  context.stroke();
 }
 
 function drawNodes(context: CanvasRenderingContext2D, layout: Layout, look: NodeLook, view: View): void {

@@ -7,6 +7,7 @@ import type { Series, TimePanel } from "./charts.ts";
 import { kindGroups } from "./kind-groups.ts";
 import {
   components,
+  measuredKeysOf,
   membershipSeries,
   type Points,
   type ReportedModel,
@@ -27,11 +28,20 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       colour: index,
       isDashed: index > 0,
     }));
+  const keys = [...new Set(models.flatMap(({ data }) => data.header.keys ?? []))];
+  const named = [...keys.slice(0, 3), ...(keys.length > 3 ? ["…"] : [])].join(", ");
   const panels: (TimePanel | null)[] = [
+    {
+      title: "Dissemination",
+      about: `time for each update${keys.length === 0 ? "" : ` of ${named}`} to reach 99 % of the nodes, by time of publication`,
+      look: "points",
+      format: formatDuration,
+      series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),
+    },
     models.some(({ data }) => data.header.membership.length > 0)
       ? {
           title: "Membership",
-          about: "share of pairs of live nodes of which the one knows the other",
+          about: "mean share of the live nodes that each node knows",
           look: "steps",
           format: formatPercent,
           max: 1,
@@ -40,7 +50,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       : null,
     {
       title: isOne ? "Traffic by component" : "Traffic",
-      about: `payload bytes per second, in steps of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
+      about: `payload bytes per second, in bins of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
       look: isOne ? "stacked" : "steps",
       format: rate,
       isInBytes: true,
@@ -48,8 +58,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     },
     isOne
       ? {
-          title: "Bursts by kind of message",
-          about: `payload bytes per second, in steps of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
+          title: "Traffic by message type",
+          about: `payload bytes per second, in bins of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
           hidesValues: true,
           look: "stacked",
           format: rate,
@@ -66,33 +76,25 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
           series: each(connectionSeries, "open"),
         }
       : null,
-    {
-      title: "Dissemination",
-      about:
-        "time from the publication of an update, at its place on the axis, until 99 % of the nodes had it or a newer one; of those that never got so far, their age at the end",
-      look: "points",
-      format: formatDuration,
-      series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),
-    },
     models.every((model) => hopSeries(model).times.length === 0)
       ? null
       : {
           title: "Hops",
-          about: "over how many nodes fresh infos had come, on average",
+          about: "mean hop count of arriving updates",
           look: "steps",
           format: (hops) => hops.toFixed(1),
           series: each(hopSeries, "mean"),
         },
     {
       title: "Age",
-      about: "how old what nodes hold is, on average",
+      about: "mean age of stored values",
       look: "steps",
       format: formatDuration,
       series: each(ageSeries, "mean"),
     },
     {
       title: "Processors",
-      about: "share of the time for which the busiest node's processor works",
+      about: "processor utilization of the busiest node",
       look: "steps",
       format: formatPercent,
       max: 1,
@@ -100,7 +102,7 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     },
     {
       title: "Processor backlog",
-      about: "how long a node's processor has worked without a pause, at most: nothing has waited for longer",
+      about: "longest busy period of any processor, an upper bound on queueing delay",
       look: "steps",
       format: formatDuration,
       series: each(backlogSeries, "longest of all nodes"),
@@ -158,10 +160,11 @@ function connectionSeries({ run }: ReportedModel) {
   return upToTheEnd([0, ...changes.map(({ time }) => time)], [0, ...values], run.header.endTime);
 }
 
-function disseminationSeries({ name, run }: ReportedModel, index: number, runs: number): Series[] {
+function disseminationSeries(model: ReportedModel, index: number, runs: number): Series[] {
+  const { name, run } = model;
   let found: ReturnType<typeof spreadPoints> | undefined;
   const points = () => {
-    found ??= spreadPoints(run);
+    found ??= spreadPoints(run, measuredKeysOf(model));
     return found;
   };
   return [
@@ -226,10 +229,11 @@ const maxPoints = 4000;
  * By time of publication: how long versions took until 99 % of the nodes had them or a newer one, as in
  * `dissemination.t99`; and the age at the end of the run of those that never got so far.
  */
-function spreadPoints(run: RunModel): { readonly reached: Points; readonly missing: Points } {
-  const { endTime, keys, thinned } = run.header;
-  const every = Math.ceil(run.versions.length / maxPoints);
-  const shown = new Set(run.versions.filter((_, index) => index % every === 0));
+function spreadPoints(run: RunModel, keys: readonly string[]): { readonly reached: Points; readonly missing: Points } {
+  const { endTime, thinned } = run.header;
+  const versions = keys.flatMap((key) => run.versionsOf(key)).sort((a, b) => a.time - b.time);
+  const every = Math.ceil(versions.length / maxPoints);
+  const shown = new Set(versions.filter((_, index) => index % every === 0));
   const spreads = keys.flatMap((key) => spreadsOf(run, key, shown)).sort((a, b) => a.time - b.time);
   const reached = spreads.flatMap(({ time, took }) => (took === null || took === 0 ? [] : { time, value: took }));
   const slowest = reached.reduce((most, { value }) => Math.max(most, value), 0);

@@ -1,6 +1,7 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import type { PackedColumns } from "../../measure/recording/columns.ts";
+import { wildcard } from "../../scenario/wildcard.ts";
 import type { RunData, RunDataColumn } from "../html/run-data.ts";
 import type { RunModel } from "./run-model.ts";
 import { lastAtOrBefore } from "./steps.ts";
@@ -52,4 +53,10 @@ export function trafficSeries({ data }: ReportedModel, names: readonly RunDataCo
 
 export function upToTheEnd(times: readonly Time[], values: readonly number[], endTime: Time): Points {
   return { times: [...times, endTime], values: [...values, values.at(-1) ?? 0] };
+}
+
+/** The recorded keys that the report's dissemination covers. */
+export function measuredKeysOf({ run, data }: ReportedModel): readonly string[] {
+  const patterns = data.header.keys?.map(wildcard);
+  return run.header.keys.filter((key) => patterns?.some((fits) => fits(key)) ?? true);
 }

@@ -1,17 +1,19 @@
 import type { Duration } from "../../kernel/time.ts";
 import type { View } from "./view.ts";
 
+type Span = Pick<View, "time" | "from" | "to">;
+
 const columns = 160;
 
 /** A value for each column of a sparkline over the visible part of the run. */
-export function sampled({ from, to }: View, valueAt: (time: number) => number): Float64Array {
+export function sampled({ from, to }: Span, valueAt: (time: number) => number): Float64Array {
   return Float64Array.from({ length: columns }, (_, column) =>
     valueAt(from + ((column + 0.5) / columns) * (to - from)),
   );
 }
 
 /** Bytes per second from sums over frames. Of frames that share a column the busiest counts. */
-export function rates({ from, to }: View, byFrame: ArrayLike<number>, frame: Duration): Float64Array {
+export function rates({ from, to }: Span, byFrame: ArrayLike<number>, frame: Duration): Float64Array {
   const width = (to - from) / columns;
   return Float64Array.from({ length: columns }, (_, column) => {
     const first = Math.floor((from + column * width) / frame);
@@ -27,7 +29,7 @@ export function rates({ from, to }: View, byFrame: ArrayLike<number>, frame: Dur
  * value at full height.
  */
 export function sparkline(
-  { time, from, to }: View,
+  { time, from, to }: Span,
   { up, down, max }: { readonly up: Float64Array; readonly down?: Float64Array; readonly max: number },
 ): SVGElement {
   const height = down === undefined ? 20 : 40;

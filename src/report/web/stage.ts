@@ -2,7 +2,7 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import { make, setText } from "./dom.ts";
 import type { LinkPhase } from "./link-phases.ts";
 import { categoriesOf, scaleEnd } from "./node-colours.ts";
-import { Overlay, showsMessages } from "./overlay.ts";
+import { Overlay, showsMessages, versionWithPath } from "./overlay.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import type { ViewStore } from "./store.ts";
@@ -55,12 +55,22 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     run.header.faults.length === 0 ? null : line("cut", "cut"),
   );
   const ofNodes = nodeLegend(run, other);
+  const ofConnections = run.hasOverlay ? ofLinks : ofLines;
+  const ofOrigin = make(
+    "span",
+    {},
+    make("span", { class: "swatch publisher" }),
+    "publisher; unlinked nodes miss this update",
+  );
+  const byPath = make("input", { type: "checkbox" });
+  byPath.addEventListener("change", () => store.update({ isByPath: byPath.checked }));
+  const arrangement = make("label", {}, byPath, " arrange by path");
   const element = make(
     "div",
     { class: "stage" },
     other === null ? null : make("h3", {}, name),
     make("div", { class: "picture" }, canvas, hint),
-    make("div", { class: "legends" }, run.hasOverlay ? ofLinks : ofLines, ofNodes.element),
+    make("div", { class: "legends" }, ofConnections, ofOrigin, ofNodes.element, arrangement),
   );
   let links: ReadonlyMap<LinkPhase, readonly unknown[]> = new Map();
   return {
@@ -68,6 +78,11 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     show(view) {
       links = overlay.draw(view);
       messages.hidden = !showsMessages(run, view);
+      const hasPath = versionWithPath(run, view) !== null;
+      byPath.checked = view.isByPath;
+      arrangement.hidden = !hasPath;
+      ofConnections.hidden = hasPath && view.isByPath;
+      ofOrigin.hidden = !ofConnections.hidden;
       ofNodes.show(view);
     },
     showCounts() {

@@ -13,6 +13,8 @@ export interface View {
   /** Client and server of the selected connection. */
   readonly link: readonly [number, number] | null;
   readonly key: string | null;
+  /** Whether nodes are arranged along the path of the followed update. */
+  readonly isByPath: boolean;
   readonly colour: NodeColour;
   readonly isPlaying: boolean;
   /** Virtual nanoseconds that pass in a second; null: as many as take the visible part through in 20 s. */

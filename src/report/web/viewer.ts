@@ -10,6 +10,7 @@ import type { Movement } from "./movement.ts";
 import { makeMovement } from "./movement.ts";
 import { spreadingUpdate } from "./opening.ts";
 import { panelsOf } from "./panels.ts";
+import { needsPathLayout } from "./path-layout.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import { makeStage } from "./stage.ts";
 import { atLeisure, ViewStore } from "./store.ts";
@@ -52,11 +53,12 @@ export function startViewer(
     node: null,
     link: null,
     key: null,
+    isByPath: models.some(({ run }) => needsPathLayout(run)),
     colour: first.run.header.hasMembership ? "known" : "traffic",
     isPlaying: false,
     speed: null,
   });
-  store.update(embedded?.opening ?? openingOf(models, moreMarks.length + faults.length > 0, end));
+  store.update(embedded?.opening ?? openingOf(models, moreMarks.length > 0, end));
   const { signal } = embedded ?? new AbortController();
 
   const timeline = new Timeline(models, marks, store);
@@ -107,12 +109,15 @@ export function startViewer(
   return store;
 }
 
-/** What the address names, or else a spreading update. With connections to look at, a fault or difference wins. */
-function openingOf(models: readonly ReportedModel[], hasEvent: boolean, end: Time): Partial<View> {
+/** What the address names, or else a spreading update. With connections to look at, a difference wins. */
+function openingOf(models: readonly ReportedModel[], differs: boolean, end: Time): Partial<View> {
   const model = models.find(({ run }) => !run.hasOverlay) ?? assertDefined(models[0]);
   const named = within(viewOfAddress(location.hash), assertDefined(models[0]), end);
-  if (Object.keys(named).length > 0 || (hasEvent && model.run.hasOverlay)) return named;
-  return spreadingUpdate(model) ?? {};
+  if (Object.keys(named).length > 0 || (differs && model.run.hasOverlay)) return named;
+  const fault = model.run.header.faults[0]?.from;
+  if (model.data.header.keys !== null) return spreadingUpdate(model, fault) ?? {};
+  // A fault matters more than the protocol's own keys.
+  return fault !== undefined && model.run.hasOverlay ? {} : (spreadingUpdate(model) ?? {});
 }
 
 /** Leaves out what an address names and the run does not have. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { spreadingUpdate } from "../../../src/report/web/opening.ts";
+import { firstSteps, needsPathLayout, pathLayout } from "../../../src/report/web/path-layout.ts";
 import { shapePlaces } from "../../../src/report/web/shape-layout.ts";
 import { grid } from "../../../src/scenario/sites/graph-shapes.ts";
 import { recordedRun } from "./support.ts";
@@ -35,4 +36,30 @@ test("a lattice from a file is laid out as one, however it is numbered", () => {
     Math.hypot(places[a - 1].x - places[b - 1].x, places[a - 1].y - places[b - 1].y),
   );
   expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThan(1.3);
+});
+
+test.each([
+  ["published before the protocol's own", "at: 0 s", ""],
+  ["that never leaves its node", "at: 3 s", "faults: [{ at: 2 s, partition: [[3], [rest]] }]"],
+])("a page opens on a key of the user's %s", { tags: "slow" }, (_, at, faults) => {
+  const text = scenario("cockroach-25.4", `use: cockroach-25.4, { key: k, size: 9 B, from: 3, ${at} }`) + faults;
+  const { model: run, measurements } = recordedRun(text);
+  const header = { membershipTime: measurements.membership.time, keys: measurements.dissemination.keys };
+  expect(spreadingUpdate({ run, data: { header } })!.key).toBe("k");
+});
+
+test("the paths to 200 nodes hardly cross, and no node hides another", { tags: "slow" }, () => {
+  const { model } = recordedRun(
+    scenario("cockroach-25.4", "{ key: k, size: 9 B, from: 3, at: 3 s }").replace("12", "200"),
+  );
+  const steps = firstSteps(model.arrivalsOf(model.versionsOf("k")[0]!));
+  const { x, y, nodeRadius } = pathLayout(steps, 200, 880, 570);
+  type Step = (typeof steps)[number];
+  const side = ({ from: a, node: b }: Step, c: number) => (x[b] - x[a]) * (y[c] - y[a]) - (y[b] - y[a]) * (x[c] - x[a]);
+  const separates = (a: Step, b: Step) => side(a, b.from) * side(a, b.node) < 0;
+  const pairs = steps.flatMap((a, index) => steps.slice(0, index).map((b) => [a, b]));
+  expect(needsPathLayout(model)).toBe(true);
+  expect(steps).toHaveLength(199);
+  expect(pairs.filter(([a, b]) => separates(a, b) && separates(b, a)).length).toBeLessThan(5);
+  expect(pairs.filter(([a, b]) => Math.hypot(x[a.node] - x[b.node], y[a.node] - y[b.node]) < nodeRadius)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
+import { keyClassesOf } from "../../../src/measure/measured-keys.ts";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { packColumns, unpackColumns } from "../../../src/measure/recording/columns.ts";
 import { firstDifferenceTime } from "../../../src/report/web/first-difference.ts";
@@ -90,7 +91,7 @@ describe("a recording", () => {
   });
 
   test("keeps complete versions, evenly spread, if there are too many arrivals", () => {
-    const arrivals = new ArrivalLog(200);
+    const arrivals = new ArrivalLog(200, { ...keyClassesOf(scenario), versions: 0 });
     run(scenario, { seed: 1, probes: [{ stored: (time, node, info) => arrivals.stored(time, node, info) }] });
     const { versionArrivals, versionOrigin, arrivalNode } = arrivals.columns();
     const { versions, keys } = arrivals.thinned;
@@ -103,4 +104,19 @@ describe("a recording", () => {
     }
     expect(first).toBe(arrivalNode.length);
   });
+});
+
+test("thinning spares the updates of a measured key", () => {
+  const often = smallScenario.replace(
+    '"hello:1", from: 1, at: 2 s',
+    '"hello:{node}", from: all, at: 2.1 s, every: 1 s',
+  );
+  const { scenario } = recordedRun(`${often}measure: { keys: ["hello:2"] }\n`);
+  const keptWith = (versions: number) => {
+    const arrivals = new ArrivalLog(150, { ...keyClassesOf(scenario), versions });
+    run(scenario, { seed: 1, probes: [{ stored: (time, node, info) => arrivals.stored(time, node, info) }] });
+    const { keys, versionKey } = arrivals.columns();
+    return versionKey.filter((key) => keys[key] === "hello:2").length;
+  };
+  expect([0, 4].map(keptWith)).toEqual([0, 4]);
 });
