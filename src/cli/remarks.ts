@@ -21,7 +21,8 @@ const stampBytes = 14;
 function defaultPresetCost(scenario: Scenario | ReportedScenario): string[] {
   const { protocol, cluster, workload } = scenario;
   const nodes = typeof cluster.nodes === "number" ? cluster.nodes : cluster.nodes.length;
-  const isChosen = protocol.preset !== defaults.preset || workload.some((item) => "use" in item);
+  const isNamed = "writtenFields" in scenario && scenario.writtenFields?.includes("protocol.preset");
+  const isChosen = isNamed || protocol.preset !== defaults.preset || workload.some((item) => "use" in item);
   const isCostly = isCockroach(protocol) && protocol.highWaterStamps === "full" && cluster.descriptors;
   if (!isCostly || nodes < largeCluster || isChosen) return [];
   return [

@@ -104,6 +104,10 @@ describe("remarks", () => {
     ]);
     const measured = simulate(star(100));
     expect(metricOf(measured, "bytes.stamps")! / metricOf(measured, "bytes.messages")! / 1024).toBeCloseTo(1.37, 1);
-    expect([star(20), star(100, { preset: "cockroach-25.4" })].flatMap(remarksBeforeRun)).toEqual([]);
+    expect(
+      [star(20), star(100, { preset: "cockroach-2.1" }), star(100, { preset: "cockroach-25.4" })].flatMap(
+        remarksBeforeRun,
+      ),
+    ).toEqual([]);
   });
 });

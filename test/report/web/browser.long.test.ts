@@ -87,8 +87,15 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     const { page: file, report } = await reportOf(smallScenario, "small");
     const page = await open(file);
     const run = report.runs[0];
-    // It begins at the first fault.
-    expect(await page.locator(".clock").inputValue()).toBe("3.000 s");
+    // It opens on the scenario's own key, as that spreads.
+    expect(await page.getByLabel("follow a key").inputValue()).toBe("hello:1");
+    expect(await page.locator(".clock").inputValue()).toMatch(/^2\.0\d\d s$/);
+    expect(await page.locator(".panel").first().textContent()).toContain("each update of hello:1");
+    for (const isByPath of [true, false]) {
+      await page.getByLabel("arrange by path").setChecked(isByPath);
+      await expect.poll(() => page.locator(".publisher").isVisible()).toBe(isByPath);
+      expect(await page.locator(".phases").isVisible()).toBe(!isByPath);
+    }
     expect(await shownValue(page, "membership known")).toBe("100 %");
 
     await page.locator(".slider").focus();
