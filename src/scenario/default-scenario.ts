@@ -11,8 +11,6 @@ network:
   sites: { latency: 5 ms }
 workload:
   - { key: "update:{node}", size: 100 B, from: all, at: 1 s, every: 10 s, phase: random }
-  # Without it, CockroachDB's nodes assume that they are cut off.
-  - { key: sentinel, size: 16 B, from: 1, every: 5 s, ttl: 10 s }
 `;
 
 export const defaultsNotice =

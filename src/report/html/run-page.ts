@@ -10,6 +10,7 @@ import { formatAge } from "../migrations/formats.ts";
 import { crossSiteRate } from "../run/bill.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
+import { formatKeys, kindRows, overtakenRows } from "../run/key-kinds.ts";
 import { formatTypical, isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag } from "../run/real-time.ts";
@@ -68,7 +69,7 @@ ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
 ${keyFigures(report)}
-${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
+${[...kindRows(report), ...overtakenRows(report), ...accountRows(report)].map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
 </header>
 ${faultList(report)}
 ${expectationList(report)}
@@ -198,13 +199,13 @@ const figures: readonly {
   readonly note?: string;
   readonly bound?: { readonly metric: MetricName; readonly words: string };
 }[] = [
-  { title: "Membership complete", metric: "membership.time" },
-  { title: "Connections settled", metric: "settled.time" },
   {
     title: "99 % of nodes reached",
     metric: "dissemination.t99.p50",
     bound: { metric: "bound.time", words: "shortest possible" },
   },
+  { title: "Membership complete", metric: "membership.time" },
+  { title: "Connections settled", metric: "settled.time" },
   { title: "Cold start", metric: "coldStart.bytesPerNode", note: "payload per node" },
   { title: "Steady traffic", metric: "steady.bytesPerSecondPerNode", note: "payload per node" },
   { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "payload; fewest possible" } },
@@ -212,12 +213,14 @@ const figures: readonly {
 
 /** The most important metrics in a row, with what is possible at best; of several seeds the medians. */
 function keyFigures(report: Report): Markup {
+  const keys = formatKeys(report.runs);
   const shown = figures.flatMap(({ title, metric, note, bound }) => {
     const value = formatTypical(report, metric);
     if (value === absentMetric("") || !isApplicable(metric, report.scenario)) return [];
     const best = bound === undefined ? "" : `${bound.words} ${formatTypical(report, bound.metric)}`;
     const isProvisional = metric.startsWith("steady.") && report.runs.some((run) => run.measurements.bytes.unsteady);
     const heading =
+      (metric.startsWith("dissemination.") && keys !== null ? `${title} by ${keys}` : null) ??
       (isProvisional ? "Traffic, not steady" : null) ??
       (metric === "bytes.total" ? formatWindow(report.scenario) : null) ??
       (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);

@@ -56,12 +56,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
   );
   const ofNodes = nodeLegend(run, other);
   const ofConnections = run.hasOverlay ? ofLinks : ofLines;
-  const ofOrigin = make(
-    "span",
-    {},
-    make("span", { class: "swatch publisher" }),
-    "publisher; unlinked nodes miss this update",
-  );
+  const ofOrigin = make("span", {}, make("span", { class: "swatch publisher" }), "publisher");
   const byPath = make("input", { type: "checkbox" });
   byPath.addEventListener("change", () => store.update({ isByPath: byPath.checked }));
   const arrangement = make("label", {}, byPath, " arrange by path");

@@ -10,6 +10,7 @@ import { packRunData } from "../../../report/html/run-data.ts";
 import { answersOf } from "../../../report/run/answers.ts";
 import { causesOf } from "../../../report/run/causes.ts";
 import { faultBands, measurementsOf } from "../../../report/run/chart-parts.ts";
+import { formatKeys } from "../../../report/run/key-kinds.ts";
 import { formatTypical } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { buildReport } from "../../../report/run/report.ts";
@@ -114,9 +115,10 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
   const { scenario, runs, verdicts } = report;
   const first = assertDefined(runs[0]);
   const loss = formatLoss(runs.map(deliveryOf));
+  const keys = formatKeys(runs);
   const violated = verdicts.find(({ met }) => !met);
   return {
-    heading: runHeading(report),
+    heading: runHeading(report) + (keys === null ? "" : `; updates of ${keys}`),
     figures: Object.entries(figures).map(([name, label]) => [label, formatFigure(report, name)]),
     rows: [
       ...answersOf(report),
