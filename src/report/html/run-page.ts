@@ -10,7 +10,7 @@ import { formatAge } from "../migrations/formats.ts";
 import { crossSiteRate } from "../run/bill.ts";
 import { causesOf } from "../run/causes.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
-import { formatKeys, kindRows, overtakenRows } from "../run/key-kinds.ts";
+import { formatKeys, kindRows } from "../run/key-kinds.ts";
 import { formatTypical, isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag } from "../run/real-time.ts";
@@ -69,7 +69,7 @@ ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
 ${keyFigures(report)}
-${[...kindRows(report), ...overtakenRows(report), ...accountRows(report)].map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
+${[...kindRows(report), ...accountRows(report)].map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
 </header>
 ${faultList(report)}
 ${expectationList(report)}
