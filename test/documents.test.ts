@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
+import { templateNames } from "../src/cli/templates.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const pages = [
@@ -122,3 +123,10 @@ function filesIn(folder: string, name: RegExp): string[] {
 function read(file: string): string {
   return readFileSync(join(root, file), "utf8");
 }
+
+test("the README, the tutorial and the general templates name one preset", () => {
+  const ofOtherProtocols = ["least-bandwidth", "program", "protocol"];
+  const templates = templateNames().filter((name) => !ofOtherProtocols.includes(name));
+  for (const file of ["README.md", "docs/tutorial.md", ...templates.map((name) => `templates/${name}.yaml`)])
+    expect(read(file).match(/preset: [\w.-]+/g), file).toEqual(["preset: cockroach-25.4"]);
+});

@@ -220,7 +220,7 @@ function keyFigures(report: Report): Markup {
     const best = bound === undefined ? "" : `${bound.words} ${formatTypical(report, bound.metric)}`;
     const isProvisional = metric.startsWith("steady.") && report.runs.some((run) => run.measurements.bytes.unsteady);
     const heading =
-      (metric.startsWith("dissemination.") && keys !== null ? `${title} by ${keys}` : null) ??
+      (metric.startsWith("dissemination.") && keys !== null ? `${title} (${keys})` : null) ??
       (isProvisional ? "Traffic, not steady" : null) ??
       (metric === "bytes.total" ? formatWindow(report.scenario) : null) ??
       (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);

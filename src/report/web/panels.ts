@@ -32,8 +32,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   const named = [...keys.slice(0, 3), ...(keys.length > 3 ? ["…"] : [])].join(", ");
   const panels: (TimePanel | null)[] = [
     {
-      title: "Dissemination",
-      about: `time for each update${keys.length === 0 ? "" : ` of ${named}`} to reach 99 % of the nodes, by time of publication`,
+      title: keys.length === 0 ? "Dissemination" : `Dissemination of ${named}`,
+      about: "time for each update to reach 99 % of the nodes, by time of publication",
       look: "points",
       format: formatDuration,
       series: models.flatMap((model, index) => disseminationSeries(model, index, models.length)),

@@ -118,7 +118,7 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
   const keys = formatKeys(runs);
   const violated = verdicts.find(({ met }) => !met);
   return {
-    heading: runHeading(report) + (keys === null ? "" : `; updates of ${keys}`),
+    heading: runHeading(report) + (keys === null ? "" : `; keys ${keys}`),
     figures: Object.entries(figures).map(([name, label]) => [label, formatFigure(report, name)]),
     rows: [
       ...answersOf(report),
