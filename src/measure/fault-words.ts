@@ -86,5 +86,6 @@ function formatLinks(reach: LinkReach, { nodes, sites }: Names): string {
   if (reach.kind === "nodes") return `of all links of ${nodes(reach.nodes)}`;
   const [from, to] =
     reach.kind === "link" ? [sites[reach.from], sites[reach.to]] : [nodes(reach.from), nodes(reach.to)];
+  if (String(reach.from) === String(reach.to)) return `among ${from}`;
   return reach.oneWay ? `from ${from} to ${to}` : `between ${from} and ${to}`;
 }

@@ -106,12 +106,15 @@ function unconnectedComponents(
   for (const node of live.keys()) {
     const kind = classOf(node);
     if (!firsts.has(kind)) firsts.set(kind, node);
-    const first = firsts.get(kind) ?? node;
-    components.set(node, first === node || works(node, first) ? first : node);
+    components.set(node, firsts.get(kind) ?? node);
   }
   const all = { clientPeers: () => [...firsts.values()] };
   const ofFirsts = componentsOf(new Map(all.clientPeers().map((first) => [first, all])), works);
-  for (const [node, first] of components) components.set(node, ofFirsts.get(first) ?? node);
+  for (const [node, first] of components) {
+    // Where the links within a class are down, its nodes can still reach each other through another class.
+    const peer = node === first || works(node, first) ? first : all.clientPeers().find((other) => works(node, other));
+    components.set(node, peer === undefined ? node : assertDefined(ofFirsts.get(peer)));
+  }
   return components;
 }
 

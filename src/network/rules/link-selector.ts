@@ -10,7 +10,7 @@ export interface LinkSelector {
 /** From the hosts of one side to those of the other, and back unless it is `oneWay`; each direction has a queue. */
 export function between(from: Iterable<number>, to: Iterable<number>, oneWay: boolean): LinkSelector {
   const [senders, receivers] = [new Set(from), new Set(to)];
-  const isForward = (a: number, b: number) => senders.has(a) && receivers.has(b);
+  const isForward = (a: number, b: number) => a !== b && senders.has(a) && receivers.has(b);
   return {
     includes: (a, b) => isForward(a, b) || (!oneWay && isForward(b, a)),
     queueKeys: (a, b) => (isForward(a, b) ? ["forward"] : ["reverse"]),

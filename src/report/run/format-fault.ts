@@ -70,6 +70,7 @@ function reach(item: LinkReach, { nodes, sites }: Names): string {
     item.kind === "link"
       ? [assertDefined(sites[item.from]), assertDefined(sites[item.to])]
       : [nodes(item.from), nodes(item.to)];
+  if (String(item.from) === String(item.to)) return `among ${from}`;
   return item.oneWay ? `from ${from} to ${to}` : `between ${from} and ${to}`;
 }
 

@@ -46,7 +46,7 @@ function reachSchema<Worse extends z.ZodRawShape>(worse: Worse) {
     {
       both: mapping({
         between: listOf(nodeNames(), "a list of two sides", 2).describe(
-          "Two sides, in both directions. In a graph, two sites mean their link and all paths over it; see `network.reroute`.",
+          "Two sides, in both directions; the same nodes twice mean the links among them. In a graph, two sites mean their link and all paths over it; see `network.reroute`.",
         ),
         ...worse,
       }),
@@ -105,7 +105,7 @@ function resolveReach(
   const receiverPath: FieldPath = oneWay ? [...path, "to"] : [...path, "between", 1];
   const siteOf = (side: typeof sender) => (typeof side === "string" ? indexOfName(network.sites, side) : -1);
   const [from, to] = [siteOf(sender), siteOf(receiver)];
-  if (network.links !== null && from >= 0 && to >= 0) {
+  if (network.links !== null && from >= 0 && to >= 0 && from !== to) {
     const words = `from ${network.sites[from]} to ${network.sites[to]}`;
     checkLink(network.links, from, to, { path: receiverPath, words, problems });
     return { kind: "link", from, to, oneWay };
@@ -113,6 +113,8 @@ function resolveReach(
   const senders = names.findAll(sender, senderPath);
   const receivers = names.findAll(receiver, receiverPath);
   const shared = senders.find((id) => receivers.includes(id));
-  if (shared !== undefined) problems.add(receiverPath, `node ${shared} is on both sides`);
+  const isOneGroup =
+    senders.length > 1 && new Set([...senders, ...receivers]).size === Math.min(senders.length, receivers.length);
+  if (shared !== undefined && !isOneGroup) problems.add(receiverPath, `node ${shared} is on both sides`);
   return { kind: "between", from: senders, to: receivers, oneWay };
 }
