@@ -58,6 +58,55 @@ export class ArrivalOrder implements RunQueue {
 }
 
 /**
+ * Timers, connections and the rest (mostly datagrams) take turns, as they do in an event loop or in threads of their
+ * own. So a node that falls behind times out on answers that it has received but not read, and a connection does not
+ * wait for a backlog of datagrams.
+ */
+export class RoundRobin implements RunQueue {
+  readonly #started = new LinkedQueue<Job>();
+  /** Made when first needed: on most nodes of a large cluster, jobs hardly ever wait. */
+  #lanes: readonly LinkedQueue<Job>[] | null = null;
+  #waiting = 0;
+  #turn = 0;
+
+  push(job: Job): void {
+    this.#enqueue(job, job.strand === null || job.strand === job.host ? lanes.rest : lanes.connections);
+  }
+
+  pushTimed(job: Job): void {
+    this.#enqueue(job, lanes.timers);
+  }
+
+  pushMessage(job: Job): void {
+    this.push(job);
+  }
+
+  pushStarted(job: Job): void {
+    this.#started.push(job);
+  }
+
+  shift(): Job | null {
+    const started = this.#started.shift();
+    if (started !== null || this.#waiting === 0) return started;
+    this.#waiting--;
+    for (;;) {
+      const job = assertDefined(this.#lanes?.[this.#turn]).shift();
+      this.#turn = (this.#turn + 1) % laneCount;
+      if (job !== null) return job;
+    }
+  }
+
+  #enqueue(job: Job, lane: number): void {
+    this.#lanes ??= Array.from({ length: laneCount }, () => new LinkedQueue<Job>());
+    if (this.#waiting++ === 0) this.#turn = lane;
+    assertDefined(this.#lanes[lane]).push(job);
+  }
+}
+
+const lanes = { timers: 0, rest: 1, connections: 2 } as const;
+const laneCount = Object.keys(lanes).length;
+
+/**
  * Approximately the order in which one thread of Go's runtime runs its goroutines (Go 1.11: `schedule` and
  * `findrunnable` in runtime/proc.go, `netpoll`): first come, first served, except that
  *

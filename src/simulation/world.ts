@@ -19,7 +19,7 @@ import { Rerouting } from "./links.ts";
 import { Machine, type MachineOwner } from "./machine.ts";
 import { createNetwork, hostRates } from "./network.ts";
 import { type Processor, SingleCore } from "./processor.ts";
-import { ArrivalOrder, GoOrder } from "./run-queue.ts";
+import { ArrivalOrder, GoOrder, RoundRobin } from "./run-queue.ts";
 import { sampleOthers } from "./sample-others.ts";
 import { SeveralCores } from "./several-cores.ts";
 import type { SystemProtocol } from "./system.ts";
@@ -187,7 +187,8 @@ export class World implements SystemRun, HostedRun, MachineOwner {
 
   #newProcessor(): Processor {
     const { order, cores = 1 } = this.scenario.host;
-    const queue = order === "go" ? new GoOrder() : new ArrivalOrder();
+    const DefaultOrder = this.protocol.boot === undefined ? RoundRobin : ArrivalOrder;
+    const queue = order === "go" ? new GoOrder() : new DefaultOrder();
     return cores === 1 ? new SingleCore(this.scheduler, queue) : new SeveralCores(this.scheduler, queue, cores);
   }
 }
