@@ -6,6 +6,7 @@ import { parseArgs } from "node:util";
 import { costs } from "./docs/costs.mjs";
 import { deployments } from "./docs/deployments.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
+import { linux } from "./docs/linux.mjs";
 import { memberlist } from "./docs/memberlist.mjs";
 import { publish } from "./docs/outputs.mjs";
 import { pictures, screenshot } from "./docs/pictures.mjs";
@@ -33,6 +34,7 @@ const parts = {
   fidelity: { make: fidelity },
   memberlist: { make: memberlist },
   deployments: { make: deployments },
+  linux: { make: linux },
   releases: { make: releases },
 };
 

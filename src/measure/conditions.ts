@@ -6,6 +6,7 @@ import { clocksProbe, type WallTime } from "./clocks.ts";
 import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
 import { type KeyClasses, keyClassesOf } from "./measured-keys.ts";
 import type { Measurements } from "./measurements.ts";
+import { queueingProbe } from "./queueing.ts";
 import { type Reach, reachProbe } from "./reach.ts";
 import { saturationProbe } from "./saturation.ts";
 import type { Closing } from "./spread/deliveries.ts";
@@ -22,7 +23,7 @@ export interface Conditions {
   readonly wallTime: WallTime;
   readonly partitioned: Reach["partitioned"];
   closing(time: Time, reason: Closing["reason"]): Closing;
-  measurement(): Pick<Measurements, "isSplit" | "saturated" | "leftOverlay">;
+  measurement(): Pick<Measurements, "isSplit" | "saturated" | "queueing" | "leftOverlay">;
 }
 
 export function conditionsOf(driver: Driver): Conditions {
@@ -31,9 +32,10 @@ export function conditionsOf(driver: Driver): Conditions {
   const paths = boundProbe(scenario);
   const saturation = saturationProbe(driver);
   const clocks = clocksProbe();
+  const queueing = queueingProbe(scenario);
   return {
     // Only CockroachDB's nodes and the library's read a wall clock.
-    probes: [reach, paths, saturation, ...(driver.hasOverlay ? [clocks] : [])],
+    probes: [reach, paths, saturation, queueing, ...(driver.hasOverlay ? [clocks] : [])],
     clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
     bound: paths.bound,
     deadlines: deadlinesOf(driver),
@@ -49,6 +51,7 @@ export function conditionsOf(driver: Driver): Conditions {
     measurement: () => ({
       isSplit: reach.isSplit(),
       saturated: saturation.measurement(),
+      ...queueing.measurement(),
       ...(paths.hasLeftOverlay() && { leftOverlay: true }),
     }),
   };

@@ -6,6 +6,7 @@ import type { AppErrors } from "./app-errors.ts";
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { PolicyConduct } from "./policy-conduct.ts";
+import type { Queueing } from "./queueing.ts";
 import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 
@@ -26,6 +27,8 @@ export interface Measurements {
   readonly isSplit: boolean;
   /** The worst first. Absent from reports before 0.3.0. */
   readonly saturated?: readonly Saturation[];
+  /** Absent unless a buffer overflowed, or a packet waited a second or more in an unbounded queue. */
+  readonly queueing?: Queueing;
   /** Set if a node sent to one that is not its neighbour in the fixed overlay. */
   readonly leftOverlay?: true;
   readonly dissemination: DisseminationMeasurement;

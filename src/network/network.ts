@@ -12,7 +12,7 @@ import type { Transport, TransportParts } from "./tcp/transport.ts";
 import { Udp } from "./udp/udp.ts";
 
 export interface NetworkOptions extends FabricOptions, TransportParts {
-  /** Connections have a congestion window where a round trip takes at least this; Infinity for none. */
+  /** The round trip from which even fast paths without loss have a congestion window; Infinity: no path has one. */
   readonly congestionFrom: Duration;
   /** Each dial opens a TCP connection of its own, without heartbeats; by default streams share one, as in gRPC. */
   readonly isPlainTcp?: boolean;
@@ -130,7 +130,16 @@ export class Network extends Fabric implements Transport {
     );
   }
 
-  hasCongestionWindow(from: Endpoint, to: Endpoint): boolean {
-    return from !== to && this.latency(from, to) + this.latency(to, from) >= this.#congestionFrom;
+  get hasCongestionControl(): boolean {
+    return this.#congestionFrom !== Number.POSITIVE_INFINITY;
+  }
+
+  isDistant(from: Endpoint, to: Endpoint): boolean {
+    return this.latency(from, to) + this.latency(to, from) >= this.#congestionFrom;
+  }
+
+  /** An uplink with a stated buffer is a device outside the host, whose queue the kernel cannot see. */
+  hasSmallQueues({ up }: Endpoint): boolean {
+    return this.buffer === null && up.isThin;
   }
 }

@@ -12,7 +12,7 @@ import { linksOf, scheduleLatencyChanges } from "./links.ts";
 import type { Trace } from "./trace.ts";
 import type { TracedMessage } from "./traced.ts";
 
-/** The shortest round trip over which a connection has a congestion window. */
+/** The shortest round trip over which a fast connection without loss has a congestion window. */
 const congestionFrom = { distant: 10 * millisecond, all: 0, none: Number.POSITIVE_INFINITY } as const;
 
 /** The network that a scenario describes, without hosts. */
@@ -36,6 +36,7 @@ export function createNetwork(
     overhead: overheadOf(network.transport),
     up: network.host.up,
     down: network.host.down,
+    buffer: network.buffer,
     congestionFrom: congestionFrom[network.congestionWindow],
     heartbeatInterval: network.keepalive.heartbeat,
     silence: network.keepalive.silence,

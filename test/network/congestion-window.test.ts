@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
-import { CongestionWindow } from "../../src/network/tcp/congestion.ts";
+import { Cubic } from "../../src/network/tcp/cubic.ts";
 import { ControlPacket } from "../../src/network/tcp/packet.ts";
+import { SendQueue } from "../../src/network/tcp/send-queue.ts";
 import { millisecond } from "./support.ts";
 
 const latency = 50 * millisecond;
@@ -19,27 +20,35 @@ function flights(count: number, events: readonly Event[], first = 10_000): numbe
     const trip = Math.floor(scheduler.now / roundTrip);
     if (trip < count) sent[trip]! += bytes / segment;
     const arrival = scheduler.now + latency;
-    scheduler.scheduleAt(arrival, () => window.arrived(bytes, arrival + latency));
+    scheduler.scheduleAt(arrival, () => window.acknowledgeAt(arrival + latency, window.land(bytes)));
   };
-  const window = new CongestionWindow(scheduler, {
-    senderId: 1,
-    latency: () => latency,
-    returnLatency: () => latency,
-    launch: (packet) => leave(packet.bytes),
-    launchPart: (packet, bytes) => {
-      packet.bytes -= bytes;
-      leave(bytes);
+  const window = new SendQueue(
+    scheduler,
+    {
+      senderId: 1,
+      roundTrip: () => roundTrip,
+      isThin: false,
+      isLossy: () => false,
+      launch: (packet) => leave(packet.bytes),
+      launchPart: (packet, bytes) => {
+        packet.bytes -= bytes;
+        leave(bytes);
+      },
+      drop: () => {},
     },
-    drop: () => {},
-  });
+    null,
+    null,
+  );
   const send = (segments: number) => {
     const cost = { content: segments * segment, tls: 0, headers: 0 };
     window.send(new ControlPacket({ carrier: { arrived: () => {} }, cost, component: "handshake", onArrival: null }));
   };
   for (const [what, trips, segments] of events) {
-    scheduler.scheduleAt(Math.round(trips * roundTrip), () =>
-      what === "send" ? send(segments ?? 10_000) : window[what](),
-    );
+    scheduler.scheduleAt(Math.round(trips * roundTrip), () => {
+      if (what === "send") send(segments ?? 10_000);
+      else window.lost(window.landed, 0);
+      if (what === "timedOut") window.timedOut();
+    });
   }
   send(first);
   scheduler.run(count * roundTrip - 1);
@@ -50,11 +59,21 @@ test("doubles until the first loss", () => {
   expect(flights(5, [])).toEqual([10, 20, 40, 80, 160]);
 });
 
-test("halves for a loss, and then grows by a segment a round trip", () => {
-  expect(flights(7, [["lost", 2.5]])).toEqual([10, 20, 40, 20, 21, 22, 23]);
+test("shrinks to 0.7 for a loss, and then grows by about a segment a round trip", () => {
+  // 40 + 0.4 (t - 3.1 s)³ rises by 11.6 segments a second at first.
+  expect(flights(7, [["lost", 2.5]])).toEqual([10, 20, 40, 28, 28, 29, 30]);
 });
 
-test("halves once for all losses among what is in flight, and again for those after it", () => {
+test("CUBIC is back at the old window after K seconds, and as far above it after 2 K as it was below (RFC 9438 4.2)", () => {
+  // K³ = 0.3 × 288 / 0.4 = 216.
+  const cubic = new Cubic(288 * segment, null);
+  const sizes = [cubic.threshold];
+  for (let trip = 0; trip < 120; trip++)
+    sizes.push(cubic.grow(sizes[trip]!, sizes[trip]!, trip * roundTrip, roundTrip));
+  expect([0, 60, 120].map((trip) => Math.round(sizes[trip]! / segment))).toEqual([201, 288, 374]);
+});
+
+test("shrinks once for all losses among what is in flight, and again for those after it", () => {
   const once = flights(7, [["lost", 2.5]]);
   expect(
     flights(7, [
@@ -65,21 +84,21 @@ test("halves once for all losses among what is in flight, and again for those af
   expect(
     flights(6, [
       ["lost", 2.5],
-      ["lost", 3.5],
+      ["lost", 3.6],
     ]),
-  ).toEqual([10, 20, 40, 20, 10, 11]);
+  ).toEqual([10, 20, 40, 28, 19, 19]);
 });
 
-test("starts again with one segment after a timeout, and doubles up to half of what it was", () => {
+test("starts again with one segment after a timeout, and doubles up to 0.7 of what it was", () => {
   const events: Event[] = [
     ["timedOut", 3.5],
     ["send", 3.6],
   ];
-  expect(flights(12, events, 70)).toEqual([10, 20, 40, 1, 2, 4, 8, 16, 32, 40, 41, 42]);
+  expect(flights(10, events, 70)).toEqual([10, 20, 40, 1, 2, 4, 8, 16, 32, 56]);
 });
 
 test("grows by what arrives after a timeout although it was taken for lost", () => {
-  expect(flights(6, [["timedOut", 2.5]])).toEqual([10, 20, 40, 20, 21, 22]);
+  expect(flights(6, [["timedOut", 2.5]])).toEqual([10, 20, 40, 28, 29, 30]);
 });
 
 test("a loss that is noticed after a timeout, among what was in flight then, changes nothing", () => {
@@ -88,7 +107,7 @@ test("a loss that is noticed after a timeout, among what was in flight then, cha
     ["lost", 1.6],
     ["send", 1.7],
   ];
-  expect(flights(6, events, 12)).toEqual([10, 2, 3, 6, 10, 11]);
+  expect(flights(6, events, 12)).toEqual([10, 2, 3, 6, 12, 14]);
 });
 
 test("does not grow while at most half of it is used", () => {
@@ -98,12 +117,11 @@ test("does not grow while at most half of it is used", () => {
 
 test("starts again with the initial window after a pause, and doubles up to three quarters of what it was", () => {
   const events: Event[] = [
-    ["lost", 1.5],
-    ["send", 20],
+    ["lost", 2.5],
+    ["send", 60],
   ];
-  // The last window before the pause was one of nearly 17 segments.
-  const beforePause = 10 + 20 + 10 + 11 + 12 + 13 + 14 + 15 + 16;
-  expect(flights(24, events, beforePause).slice(20)).toEqual([10, 13, 14, 15]);
+  // 900 segments end just below the plateau of 40, so slow start goes on to 29 instead of 28.
+  expect(flights(63, events, 900).slice(60)).toEqual([10, 20, 29]);
 });
 
 test.each([

@@ -297,7 +297,7 @@ describe("rules that affect packets", () => {
 
   test("combine their losses", () => {
     const world = new NetworkWorld({ isQuiet: true });
-    for (const share of [0.1, 0.2]) world.network.rules.add(between([1], [2], false), { loss: share }).begin();
+    for (const share of [0.1, 0.2]) world.network.rules.add(between([1], [2], true), { loss: share }).begin();
     const { stream } = world.dial(1, 2);
     const count = 4000;
     for (let i = 0; i < count; i++) world.at(i * 600 * second, () => stream.send(i, 100));

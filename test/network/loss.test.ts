@@ -44,7 +44,7 @@ function expectMean(values: readonly number[], mean: number, deviation: number):
 
 describe("a single segment", () => {
   const latency = 10 * millisecond;
-  const timeout = 2 * latency + 200 * millisecond;
+  const timeout = ((2 * latency + 200 * millisecond) * 17) / 16;
 
   test.each([0.01, 0.1, 0.3])("at loss %d, is sent 1 / (1 - p) times on average", (loss) => {
     const count = 4000;
@@ -53,18 +53,18 @@ describe("a single segment", () => {
     expect(Math.abs(sentAgain / count - loss / (1 - loss))).toBeLessThan((5 * deviation) / Math.sqrt(count));
   });
 
-  test.each([0.05, 0.2])("at loss %d, waits (2^n - 1) timeouts with probability p^n (1 - p)", (loss) => {
+  test.each([0.05, 0.2])("at loss %d, waits 0, 1, 2, 4, … timeouts with probability p^n (1 - p)", (loss) => {
     const count = 4000;
     const found = delays(loss, count).delays;
     expect(found).toHaveLength(count);
     for (let n = 0; n < 4; n++) {
       const share = loss ** n * (1 - loss);
-      const exactly = found.filter((delay) => delay === latency + (2 ** n - 1) * timeout).length;
+      const exactly = found.filter((delay) => delay === latency + Math.floor(2 ** (n - 1)) * timeout).length;
       expect(Math.abs(exactly - share * count)).toBeLessThan(5 * Math.sqrt(count * share * (1 - share)));
     }
-    // The mean of p^n (1 - p) (2^n - 1) over all n is p / (1 - 2 p); its second moment follows from p^n 4^n.
-    const mean = loss / (1 - 2 * loss);
-    const square = (1 - loss) * (1 / (1 - 4 * loss) - 2 / (1 - 2 * loss) + 1 / (1 - loss));
+    // Geometric series over n ≥ 1 of p^n (1 - p), times 2^(n - 1) and its square.
+    const mean = (loss * (1 - loss)) / (1 - 2 * loss);
+    const square = (loss * (1 - loss)) / (1 - 4 * loss);
     expectMean(
       found.map((delay) => (delay - latency) / timeout),
       mean,
@@ -72,18 +72,26 @@ describe("a single segment", () => {
     );
   });
 
-  test("waits at most a minute between two attempts", () => {
+  test("waits at most two minutes between two attempts", () => {
     const world = lossy(1, 0, { isQuiet: true });
     world.dial(1, 2).stream.send("m", 100);
-    world.pass(300 * second);
+    world.pass(500 * second);
     const times = world.control
       .filter(({ component }) => component === "retransmitted")
       .map(({ time }) => time / second);
-    // 0.22 s, doubled eight times, is 56.32 s; then a minute.
-    const doubled = Array.from({ length: 9 }, (_, n) => 0.22 * (2 ** (n + 1) - 1));
-    expect(times.map((time) => time.toFixed(2))).toEqual(
-      [...doubled, 172.42, 232.42, 292.42].map((time) => time.toFixed(2)),
-    );
+    // The time since the first attempt doubles with each retry, up to 239.36 s.
+    const doubled = Array.from({ length: 11 }, (_, n) => (timeout * 2 ** n) / second);
+    expect(times).toEqual([...doubled, 359.36, 479.36]);
+  });
+
+  test("is sent again if only its acknowledgement is lost", () => {
+    const world = lossy(1e-9, 0.2, { isQuiet: true });
+    const { stream } = world.dial(1, 2);
+    for (let i = 1; i <= 1000; i++) world.at(i * 600 * second, () => stream.send(i, 100));
+    world.pass(1001 * 600 * second);
+    // 1,000 p / (1 - p), with a standard deviation of 18.
+    expect(Math.abs(world.bytes("retransmitted") / 100 - 250)).toBeLessThan(5 * 18);
+    expect(world.accepted[0]!.heard).toHaveLength(1000);
   });
 });
 
@@ -116,36 +124,55 @@ describe("segments after a lost one", () => {
     expect(heard).toEqual(["first", "1", "2", "3", "4"].map((what) => ({ what, time: 33 * millisecond })));
   });
 
-  test("wait for the timeout if there are two", () => {
+  test.each([1, 2])("reveal it after a round trip and a quarter if there are %i", (count) => {
     const { heard, sentAgain } = firstLost((world, stream) => {
       stream.send("first", 100);
-      for (let i = 1; i <= 2; i++) world.at(i * millisecond, () => stream.send(i, 99));
+      for (let i = 1; i <= count; i++) world.at(i * millisecond, () => stream.send(i, 99));
     });
-    expect(sentAgain).toBe(220 * millisecond);
-    expect(heard.map(({ time }) => time)).toEqual(new Array(3).fill(230 * millisecond));
+    expect(sentAgain).toBe(25 * millisecond);
+    expect(heard.map(({ time }) => time)).toEqual(new Array(count + 1).fill(35 * millisecond));
   });
 
   test("do not delay the timeout if they arrive just before it", () => {
     const { sentAgain } = firstLost((world, stream) => {
       stream.send("first", 100);
-      for (let i = 1; i <= 4; i++) world.at((200 + i) * millisecond, () => stream.send(i, 99));
+      for (let i = 1; i <= 4; i++) world.at((215 + i) * millisecond, () => stream.send(i, 99));
     });
-    // The sender would hear of the third one at 223 ms.
-    expect(sentAgain).toBe(220 * millisecond);
+    // The sender would hear of the first one at 236 ms.
+    expect(sentAgain).toBe(233.75 * millisecond);
   });
 
   test.each([
-    ["half of what it was after a fast retransmission", 4, 10],
-    ["one segment after a timeout", 2, 50],
-  ])("leave a congestion window of %s", (_, others, milliseconds) => {
+    [7, 10],
+    [8, 30],
+  ])("leave 0.7 of the initial window, so that %i segments take %i ms", (segments, milliseconds) => {
     const later = (world: NetworkWorld, stream: ReturnType<NetworkWorld["dial"]>["stream"]) => {
       stream.send("first", 100);
-      for (let i = 1; i <= others; i++) world.at(i * millisecond, () => stream.send(i, 99));
-      // Five segments are half of the initial window; one at a time, then two and two, they take two round trips more.
-      world.at(second, () => stream.send("long", 5 * 1500));
+      world.at(millisecond, () => stream.send("second", 99));
+      world.at(second, () => stream.send("long", segments * 1500));
     };
     const { heard } = firstLost(later, { congestionFrom: 0 });
     expect(heard.find(({ what }) => what === "long")!.time - second).toBe(milliseconds * millisecond);
+  });
+
+  test.each([
+    // The probe leaves after 2 × 20 + 2 ms, and reveals the other loss.
+    ["a probe, which leaves the window at 7 segments", 20, 72, 10],
+    // The probe is lost too. The two retransmissions grow the window from one segment to at most three.
+    ["a timeout, which restarts slow start", 100, 42 + 233.75 + 30, 30],
+  ])("that are lost too wait for %s", (_, outage, repaired, later) => {
+    const world = new NetworkWorld({ isQuiet: true, congestionFrom: 0 });
+    const storm = world.network.rules.add(between([1], [2], true), { loss: 1 });
+    const [near, far] = world.connected(1, 2);
+    storm.begin();
+    for (const word of ["a", "b"]) near.stream.send(word, 1500);
+    world.at(2 * second + outage * millisecond, () => storm.end());
+    world.at(3 * second, () => near.stream.send("long", 5 * 1500));
+    world.pass(2 * second);
+    expect([far.at("b") - 2 * second, far.at("long") - 3 * second]).toEqual([
+      repaired * millisecond,
+      later * millisecond,
+    ]);
   });
 
   test("are lost with it if the sender dies before it is sent again", () => {
@@ -220,7 +247,7 @@ describe("no loss", () => {
 });
 
 describe("handshakes", () => {
-  test("a lost SYN is sent again after 1 s, then after 2 s more", { tags: "slow" }, () => {
+  test("a lost SYN is sent again after 1 s, then after 1 s more", { tags: "slow" }, () => {
     const times = new Map<number, number>();
     for (let seed = 0; seed < 2000; seed++) {
       const world = lossy(0.3, 0, { random: new Random(`syn ${seed}`), transport: "grpc" });
@@ -234,7 +261,7 @@ describe("handshakes", () => {
     }
     expect(times.get(40 * millisecond)).toBeGreaterThan(0);
     expect(times.get(1040 * millisecond)).toBeGreaterThan(0);
-    expect(times.get(3040 * millisecond)).toBeGreaterThan(0);
+    expect(times.get(2040 * millisecond)).toBeGreaterThan(0);
   });
 
   test("a connection that loses everything times out, as in a partition", () => {
@@ -301,7 +328,7 @@ describe("heartbeats", () => {
       storm.end();
     });
     world.pass(4.7 * second);
-    // Sent at 3.5 s and again after 0.22, 0.66, 1.54, 3.3, 6.82 s, always in vain: the heartbeat of 3.04 s was the last heard.
+    // Sent at 3.5 s and again after 0.23, 0.47, 0.94, 1.87, 3.74, 7.48 s, always in vain: the heartbeat of 3.04 s was the last heard.
     world.pass(20 * second);
     expect(far.heard).toEqual([{ what: "closed: keepalive timed out", time: 12.03 * second }]);
   });

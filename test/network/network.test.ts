@@ -314,7 +314,8 @@ describe("write quota", () => {
     });
     world.at(start + 0.3 * second, heal);
     world.pass(second);
-    expect(free).toBe(0.6 * second);
+    // The second retry, after two timeouts of 220 ms × 17/16.
+    expect(free).toBe(467.5 * millisecond);
     expect(near.stream.writable).toBe(true);
   });
 });
@@ -334,7 +335,7 @@ describe("partitions", () => {
     ]);
   });
 
-  test("when short, keep streams open: messages are retransmitted (0.2, 0.6, 1.4 s) and arrive in order", () => {
+  test("when short, keep streams open: messages are retransmitted (0.23, 0.47, 0.94, 1.87 s) and arrive in order", () => {
     const world = new NetworkWorld({ transport: "grpc" });
     const [near, far] = world.connected(1, 2);
     const start = world.scheduler.now;
@@ -347,10 +348,10 @@ describe("partitions", () => {
     expect(far.words).toEqual([]);
     world.pass(2 * second);
     expect(far.words).toEqual(["a", "b", "c"]);
-    expect(far.at("a") - start).toBe(1.41 * second);
+    expect(far.at("a") - start).toBe(1880 * millisecond);
     expect(near.stream.isOpen).toBe(true);
     const wire = 100 + grpc.framing(100) + grpc.headers(100 + grpc.framing(100));
-    expect(world.bytes("retransmitted")).toBe(3 * wire);
+    expect(world.bytes("retransmitted")).toBe(4 * wire);
     expect(world.sent.filter(({ messageBytes }) => messageBytes === 100)).toHaveLength(3);
   });
 

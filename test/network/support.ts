@@ -1,6 +1,7 @@
 import { Random } from "../../src/kernel/random.ts";
 import { Scheduler } from "../../src/kernel/scheduler.ts";
 import type { Endpoint } from "../../src/network/endpoint.ts";
+import type { BufferSize } from "../../src/network/fabric/host-queue.ts";
 import type { Links } from "../../src/network/fabric/links.ts";
 import { type Jitter, Topology } from "../../src/network/fabric/topology.ts";
 import { Network, plainSockets } from "../../src/network/network.ts";
@@ -63,6 +64,7 @@ export interface WorldOptions {
   /** What of the transport is not counted. */
   readonly counted?: Omit<Counted, "kind">;
   readonly writeQuota?: number;
+  readonly buffer?: BufferSize;
   readonly congestionFrom?: number;
   readonly links?: Links | undefined;
   readonly random?: Random;
@@ -101,6 +103,7 @@ export class NetworkWorld {
       silence: isQuiet ? never : 6 * second,
       connectTimeout: 6 * second,
       writeQuota,
+      buffer: options.buffer,
       congestionFrom: options.congestionFrom ?? unlimited,
       observer: options.observer ?? {
         messageSent: (_time, from, { messageBytes, compression, framing, tls, headers }) =>

@@ -108,9 +108,10 @@ describe("rerouting", () => {
 
   test("does not help if no path is left", () => {
     const line = "sites: { generate: line, count: 3, latency: 10 ms }, reroute: 1 s";
-    const down = "[{ at: 20 s, for: 5 s, linkDown: { between: [site-2, site-3] } }]";
+    // So short that the retransmission after 4.08 s comes before the keepalive timeout.
+    const down = "[{ at: 20 s, for: 3 s, linkDown: { between: [site-2, site-3] } }]";
     const to = delays({ network: line, faults: down });
-    expect(to(3).get(22)).toBeGreaterThan(3000);
+    expect(to(3).get(20)).toBeGreaterThan(3000);
     expect(to(3).get(50)).toBe(20);
   });
 });

@@ -5,7 +5,7 @@ import type { Duration } from "../../kernel/time.ts";
 import type { NetworkObserver } from "../observer.ts";
 import { type LinkSelector, viaLink } from "../rules/link-selector.ts";
 import { type Rule, Rules } from "../rules/rules.ts";
-import { HostQueue } from "./host-queue.ts";
+import { type BufferSize, HostQueue } from "./host-queue.ts";
 import type { Links } from "./links.ts";
 import { MessageCount } from "./message-count.ts";
 import { Path } from "./path.ts";
@@ -20,6 +20,8 @@ export interface FabricOptions {
   /** Bits per second of each host; Infinity for no limit. */
   readonly up: number;
   readonly down: number;
+  /** Bounds every queue with a limited rate; by default none overflows. */
+  readonly buffer?: BufferSize | undefined;
   readonly observer: NetworkObserver | null;
 }
 
@@ -42,6 +44,7 @@ export class Fabric {
   readonly messages = new MessageCount();
   readonly topology: Topology;
   readonly links: Links | null;
+  readonly buffer: BufferSize | null;
   readonly #random: Random;
   readonly #up: number;
   readonly #down: number;
@@ -58,6 +61,7 @@ export class Fabric {
     this.observer = options.observer;
     this.topology = options.topology;
     this.links = options.links ?? null;
+    this.buffer = options.buffer ?? null;
     this.#random = options.random;
     this.#up = options.up;
     this.#down = options.down;
@@ -106,7 +110,7 @@ export class Fabric {
     const loss = links?.loss(from.site, to.site) ?? 0;
     const mayChange = links?.hasChangingRoutes ?? false;
     const isPlain = rules.length === 0 && way.hops.length === 0 && way.jitter === jitter && loss === 0;
-    if (isPlain && !mayChange && !links?.hasChangingLatencies) return null;
+    if (isPlain && this.buffer === null && !mayChange && !links?.hasChangingLatencies) return null;
     const mean = () => this.siteLatency(from.site, to.site);
     return new Path({
       mean: mean(),

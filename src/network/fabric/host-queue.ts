@@ -1,4 +1,14 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
+import { mtu } from "./mtu.ts";
+
+/** What a queue holds: so many bytes, or what its link sends in so much time. */
+export type BufferSize = { readonly bytes: number } | { readonly time: Duration };
+
+/** Bits per second. Such a link drains a megabyte in milliseconds, so TCP's ways of keeping queues short are left out. */
+export const fastRate = 1e9;
+
+/** Every buffer holds the packet that is being sent, and one more. */
+export const minBuffer = 2 * mtu;
 
 /**
  * One direction of a host's network card, or of a link between sites: a FIFO that all its connections share, emptied at
@@ -16,6 +26,8 @@ export class HostQueue {
   #busyUntil: Time = 0;
   #longestBusy: Duration = 0;
   #busyBefore: Duration = 0;
+  #longestWait: Duration = 0;
+  #drops = 0;
 
   /** `bitsPerSecond` may be Infinity. */
   constructor(bitsPerSecond: number) {
@@ -23,10 +35,14 @@ export class HostQueue {
     this.bitsPerSecond = bitsPerSecond;
   }
 
+  get isThin(): boolean {
+    return this.bitsPerSecond < fastRate;
+  }
+
   /** Sends `bytes`, not before `time`; returns when the last bit has left. */
   send(time: Time, bytes: number): Time {
     const start = time > this.#emptyAt ? time : this.#emptyAt;
-    this.#emptyAt = this.#work(start, bytes);
+    this.#emptyAt = this.#work(time, start, bytes);
     return this.#emptyAt;
   }
 
@@ -37,7 +53,7 @@ export class HostQueue {
    */
   receive(time: Time, bytes: number, spread: Duration): Time {
     const start = Math.max(this.#emptyAt, time - spread);
-    this.#emptyAt = Math.max(time, this.#work(start, bytes));
+    this.#emptyAt = Math.max(time, this.#work(time, start, bytes));
     return this.#emptyAt;
   }
 
@@ -47,8 +63,30 @@ export class HostQueue {
    */
   forward(time: Time, { bytes, spread, last }: { bytes: number; spread: Duration; last: number }): Time {
     const start = Math.max(this.#emptyAt, time - spread);
-    this.#emptyAt = Math.max(time + this.serialization(last), this.#work(start, bytes));
+    this.#emptyAt = Math.max(time + this.serialization(last), this.#work(time, start, bytes));
     return this.#emptyAt;
+  }
+
+  /** What `send` would return. */
+  departureOf(time: Time, bytes: number): Time {
+    return Math.max(time, this.#emptyAt) + this.serialization(bytes);
+  }
+
+  /**
+   * Tail drop: of `bytes` that arrived during `spread` before `time`, returns how many fit into the buffer, in whole
+   * packets. The other packets count as dropped.
+   */
+  admit(buffer: BufferSize, time: Time, bytes: number, spread: Duration): number {
+    const size = Math.max(minBuffer, "bytes" in buffer ? buffer.bytes : this.#bytesIn(buffer.time));
+    const free = Math.max(0, size - this.#bytesIn(Math.max(this.#emptyAt - time, -spread)));
+    if (bytes <= free) return bytes;
+    const admitted = free - (free % mtu);
+    this.#drops += Math.ceil((bytes - admitted) / mtu);
+    return admitted;
+  }
+
+  #bytesIn(time: Duration): number {
+    return Math.floor((time * this.bitsPerSecond) / (8 * second));
   }
 
   loadAt(now: Time): QueueLoad {
@@ -57,12 +95,15 @@ export class HostQueue {
       busy: this.#busyBefore + latest,
       backlog: Math.max(this.#longestBusy, latest),
       currentBacklog: this.#busyUntil >= now ? latest : 0,
-      queuedBytes: Math.floor((Math.max(0, this.#busyUntil - now) * this.bitsPerSecond) / (8 * second)),
+      queuedBytes: this.#bytesIn(Math.max(0, this.#busyUntil - now)),
+      longestWait: this.#longestWait,
+      drops: this.#drops,
     };
   }
 
-  /** Returns when work on these bytes that begins at `start` is done. */
-  #work(start: Time, bytes: number): Time {
+  /** Returns when work on these bytes, which came at `time` and begins at `start`, is done. */
+  #work(time: Time, start: Time, bytes: number): Time {
+    if (start - time > this.#longestWait) this.#longestWait = start - time;
     if (start > this.#busyUntil) {
       this.#longestBusy = Math.max(this.#longestBusy, this.#busyUntil - this.#busyFrom);
       this.#busyBefore += this.#busyUntil - this.#busyFrom;
@@ -90,6 +131,10 @@ export interface QueueLoad {
   readonly backlog: Duration;
   readonly currentBacklog: Duration;
   readonly queuedBytes: number;
+  /** The longest that a packet had to wait behind others. */
+  readonly longestWait: Duration;
+  /** Packets that found the buffer full. */
+  readonly drops: number;
 }
 
 /** A queue with a limited rate. `ends` holds a node's id, the indices of a link's two sites, or nothing. */

@@ -38,7 +38,7 @@ type QueuedLink = SiteLink & { readonly queue: HostQueue };
 
 /**
  * The links between sites that are more than a latency which never changes. A link with a limit is one FIFO, shared by
- * all connections over it, which never overflows.
+ * all connections over it.
  */
 export class Links {
   readonly #links: QueuedLink[];

@@ -114,6 +114,10 @@ export class Path {
     return this.#stages.length;
   }
 
+  get hasThinLink(): boolean {
+    return this.#stages.some(({ queue }) => queue.isThin);
+  }
+
   /** Whether the path loses packets now or may do so later. */
   get mayLose(): boolean {
     return this.#loss > 0 || this.mayHave("loss");
@@ -138,6 +142,7 @@ export class Path {
 
   /** The share of segments that active rules, together with `others`, do this to. */
   share(share: Share, others = 0): number {
+    if (this.#rules.length === 0) return others;
     const active = this.#rules.filter(({ isActive }) => isActive);
     return active.length === 0 ? others : combinedShare([others, ...active.map(({ verdict }) => verdict[share])]);
   }
@@ -162,23 +167,27 @@ export class Path {
 
   /** Takes a packet into queue number `hop`, to which its last bit has come; returns when its last bit has left. */
   pass(hop: number, time: Time, bytes: number): Time {
-    const { queue, rule } = assertDefined(this.#stages[hop]);
-    if (rule !== null && !rule.isActive) return time;
+    const queue = this.queueAt(hop);
+    if (queue === null) return time;
     const segment = Math.min(bytes, mtu);
     return queue.forward(time, {
       bytes,
-      spread: this.#spread(hop, bytes - segment),
+      spread: this.spread(bytes - segment, hop),
       last: bytes % mtu || segment,
     });
   }
 
-  /** The time over which these bytes arrive at the receiver. */
-  spread(bytes: number): Duration {
-    return this.#spread(this.#stages.length, bytes);
+  /** Null for the queue of a rule that is not active. */
+  queueAt(hop: number): HostQueue | null {
+    const { queue, rule } = assertDefined(this.#stages[hop]);
+    return rule === null || rule.isActive ? queue : null;
   }
 
-  /** They keep the distances that the slowest queue before `hop` gave them. */
-  #spread(hop: number, bytes: number): Duration {
+  /**
+   * The time over which these bytes arrive at queue number `hop`, or at the receiver. They keep the spacing that the
+   * slowest queue before gave them.
+   */
+  spread(bytes: number, hop = this.#stages.length): Duration {
     let spread = this.#up.serialization(bytes);
     for (const { queue, rule } of this.#stages.slice(0, hop)) {
       if (rule === null || rule.isActive) spread = Math.max(spread, queue.serialization(bytes));

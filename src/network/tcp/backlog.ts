@@ -1,18 +1,11 @@
 import { assert } from "../../kernel/assert.ts";
 import type { Scheduler, Timer } from "../../kernel/scheduler.ts";
-import { type Duration, millisecond, second } from "../../kernel/time.ts";
 import { MessagePacket, type Packet } from "./packet.ts";
-
-/** First retransmission timeout, once connected (Linux's minimum) and before (RFC 6298); it doubles each time. */
-const timeout: Duration = 200 * millisecond;
-const handshakeTimeout: Duration = 1 * second;
-const maxTimeout: Duration = 60 * second;
+import { retransmissionTimeout, type TimedLink } from "./retransmission-timeout.ts";
 
 /** A direction of a connection on which nothing gets through. */
-export interface BlockedLink {
+export interface BlockedLink extends TimedLink {
   readonly senderId: number;
-  /** The handshake is done. */
-  readonly isUp: boolean;
   /** Does a packet that leaves now get through? */
   passes(): boolean;
   /** Counts the bytes of a packet that leaves, whether it gets through or not. */
@@ -30,14 +23,13 @@ export class Backlog {
   readonly #scheduler: Scheduler;
   readonly #link: BlockedLink;
   #packets: Packet[];
-  #delay: Duration;
+  #retries = 0;
   #timer: Timer;
 
   constructor(scheduler: Scheduler, link: BlockedLink, first: Packet) {
     this.#scheduler = scheduler;
     this.#link = link;
     this.#packets = [first];
-    this.#delay = link.isUp ? timeout : handshakeTimeout;
     link.countAttempt(first, first.bytes);
     this.#timer = this.#retryLater();
   }
@@ -55,9 +47,8 @@ export class Backlog {
   }
 
   #retryLater(): Timer {
-    const timer = this.#scheduler.schedule(this.#delay, () => this.#retry(), this.#link.senderId);
-    this.#delay = Math.min(2 * this.#delay, maxTimeout);
-    return timer;
+    const timeout = retransmissionTimeout(this.#link, this.#retries++);
+    return this.#scheduler.schedule(timeout, () => this.#retry(), this.#link.senderId);
   }
 
   #retry(): void {

@@ -46,7 +46,7 @@ export interface Counted {
 }
 
 const segmentHeaders = 52;
-const segmentPayload = mtu - segmentHeaders;
+export const segmentPayload = mtu - segmentHeaders;
 /** The largest segment. Of two of these at least one is acknowledged at once. */
 export const fullSegment = mtu;
 const syn = 60;
@@ -63,6 +63,11 @@ const preface = 24 + frameHeader;
 const streamHeaders = frameHeader + 100;
 
 const nothing: PacketCost = { content: 0, tls: 0, headers: 0 };
+
+/** How many segments these wire bytes are. A packet without counted bytes is one, too. */
+export function segmentsOf(bytes: number): number {
+  return Math.max(1, Math.ceil(bytes / fullSegment));
+}
 
 export function overheadOf(counted: Counted): Overhead {
   const { kind, acknowledgements = true, handshakes = true, heartbeats = true } = counted;

@@ -35,9 +35,10 @@ const sentBit = 2;
 const restBit = 4;
 const waitingBit = 8;
 const openingBit = 16;
-const smallWritesShift = 5;
+const piggybackedBit = 32;
+const smallWritesShift = 6;
 export const maxSmallWrites = 7;
-const flagBits = 8;
+const flagBits = 9;
 
 /**
  * What travels in one go: a message with its framing, or a packet of the transport's own. It is the event of its own
@@ -98,6 +99,15 @@ export abstract class Packet extends Event {
     this.state = isSet ? this.state | waitingBit : this.state & ~waitingBit;
   }
 
+  /** News that every acknowledgement repeats, such as the receive window: it is no segment, and is never lost. */
+  get isPiggybacked(): boolean {
+    return (this.state & piggybackedBit) !== 0;
+  }
+
+  set isPiggybacked(isSet: boolean) {
+    this.state = isSet ? this.state | piggybackedBit : this.state & ~piggybackedBit;
+  }
+
   /**
    * Writes besides the main one, such as a header. Without Nagle's algorithm each is a segment, and is acknowledged.
    */
@@ -156,7 +166,7 @@ export class MessagePacket extends Packet {
     this.#receiver = sender.peer;
     this.number = number;
     this.bytes = this.compressedBytes + framing + opening + tls + headers;
-    this.hasPayload = headers > 0;
+    if (headers > 0) this.hasPayload = true;
   }
 
   /**

@@ -1,38 +1,15 @@
-import { assert } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
-import type { Scheduler, Timer } from "../../kernel/scheduler.ts";
-import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
-import { fullSegment } from "./overhead.ts";
+import type { Scheduler } from "../../kernel/scheduler.ts";
+import type { Time } from "../../kernel/time.ts";
+import { LossDetector, type WatchedLink } from "./loss-detector.ts";
+import { fullSegment, segmentsOf } from "./overhead.ts";
 import type { Packet } from "./packet.ts";
 
-/**
- * A retransmission timeout is a round trip and this, Linux's minimum of the variation (RFC 6298 2.3); before a round
- * trip was measured it is one second (2.1).
- */
-const minVariation: Duration = 200 * millisecond;
-const handshakeTimeout: Duration = 1 * second;
-const maxTimeout: Duration = 60 * second;
-/** After this many segments beyond a gap, the sender fills it at once (RFC 5681 3.2). */
-const duplicates = 3;
-
 /** The direction of a connection that loses segments. */
-export interface LossyLink {
-  readonly senderId: number;
-  /** The handshake is done. */
-  readonly isUp: boolean;
-  /** Does the sender still take the connection for alive, and the receiver? */
-  readonly isAlive: boolean;
+export interface LossyLink extends WatchedLink {
   readonly isReceiverAlive: boolean;
-  /** Share of segments lost now. */
-  loss(): number;
-  /** Mean latency now, from sender to receiver and back. */
-  latency(): Duration;
-  returnLatency(): Duration;
-  /** Sends again what is missing of the packet; false where a rule drops it. */
-  sendAgain(packet: Packet): boolean;
-  /** The sender has noticed a loss, by later segments or by a timeout. */
-  lost(): void;
-  timedOut(): void;
+  /** Sends the missing bytes of the packet again; false where a rule drops them. */
+  sendAgain(packet: Packet, bytes: number): boolean;
   /** The receiver acknowledges one segment now. */
   acknowledge(): void;
   /** Hands a packet to the receiver, and has it acknowledged. */
@@ -43,22 +20,20 @@ export interface LossyLink {
 }
 
 /**
- * Loses segments of one direction of a connection, and retransmits them as TCP does. Each segment is lost
- * independently, with the same probability, at the end of its way: it has passed all queues except that of the
- * receiver's host. The receiver keeps what follows until the gap is filled, and hands it over in order.
+ * Loses segments of one direction of a connection, and keeps what follows a gap until that is filled. Random loss hits
+ * each segment independently, at the end of its way: it has passed all queues except that of the receiver's host.
  *
- * The sender fills a gap when three segments that follow it have been acknowledged (RFC 5681 3.2; all missing segments
- * of a packet are sent together, as with selective acknowledgements, RFC 6675), and otherwise after a timeout, which
- * doubles each time (RFC 6298 5.5); a retransmission that is lost again waits for the timeout. The round-trip time is
- * known from the start. Acknowledgements are not lost, since the next one covers the same segments. What a loss does to
- * the congestion window is up to congestion.ts. A reset is not retransmitted (RFC 9293 3.5.2): the next packet that
- * reaches the closed side leads to another one. Heartbeats wait like all other packets, so that a gap that outlasts the
- * allowed silence ends the connection.
+ * When the sender fills a gap is up to loss-detector.ts. A reset is not retransmitted (RFC 9293 3.5.2): the next packet
+ * that reaches the closed side leads to another one. Heartbeats wait like all other packets, so that a gap that
+ * outlasts the allowed silence ends the connection.
  */
 export class Recovery {
   readonly #scheduler: Scheduler;
   readonly #link: LossyLink;
   readonly #random: Random;
+  readonly #detector: LossDetector;
+  /** The bytes that full buffers have cut off the end of packets under way. */
+  readonly #overflows = new Map<Packet, number>();
   /** Packets of which something is missing. */
   readonly #gaps = new Map<Packet, Gap>();
   /** What the receiver has, in order, from the first gap on. */
@@ -70,11 +45,16 @@ export class Recovery {
     this.#scheduler = scheduler;
     this.#link = link;
     this.#random = random;
+    this.#detector = new LossDetector(scheduler, link, random);
   }
 
   /** How many bytes of the packet are in flight: all at first, later those that were lost. */
   underWay(packet: Packet): number {
-    return this.#gaps.get(packet)?.bytes ?? packet.bytes;
+    return (this.#gaps.get(packet)?.bytes ?? packet.bytes) - (this.#overflows.get(packet) ?? 0);
+  }
+
+  overflowed(packet: Packet, bytes: number): void {
+    this.#overflows.set(packet, (this.#overflows.get(packet) ?? 0) + bytes);
   }
 
   isSentAgain(packet: Packet): boolean {
@@ -84,25 +64,37 @@ export class Recovery {
   /** Draws which segments are lost; returns how many bytes arrive. */
   draw(packet: Packet): number {
     const bytes = this.underWay(packet);
-    const loss = this.#link.loss();
-    const count = segmentsOf(bytes);
-    let segments = 0;
+    const overflow = this.#overflows.get(packet) ?? 0;
+    this.#overflows.delete(packet);
+    const loss = packet.isPiggybacked ? 0 : this.#link.loss();
+    const count = overflow > 0 && bytes === 0 ? 0 : segmentsOf(bytes);
+    let arrived = count;
     let lost = 0;
-    let after = 0;
+    let isRevealed = false;
     for (let index = 1; loss > 0 && index <= count; index++) {
       if (this.#random.uniform() < loss) {
-        segments++;
+        arrived--;
         lost += index < count ? fullSegment : bytes - (count - 1) * fullSegment;
-      } else if (segments > 0) {
-        after++;
+      } else if (arrived < count) {
+        isRevealed = true;
       }
     }
+    const isFilled = arrived === count && overflow === 0;
     const known = this.#gaps.get(packet);
-    if (segments === 0 && known === undefined) return bytes;
-    const gap = known ?? new Gap();
-    gap.miss(segments, lost, { arrived: count - segments, after });
-    this.#gaps.set(packet, gap);
-    return bytes - lost;
+    if (isFilled && known === undefined) return bytes;
+    const { isKept = false, isAbandoned = false } = known ?? {};
+    const arrivedBytes = bytes - lost;
+    this.#gaps.set(packet, {
+      bytes: lost + overflow,
+      arrived,
+      arrivedBytes,
+      isFilled,
+      isRevealed,
+      isWaiting: false,
+      isKept,
+      isAbandoned,
+    });
+    return arrivedBytes;
   }
 
   /** The receiver's host has taken in what arrived. */
@@ -111,20 +103,28 @@ export class Recovery {
     const gap = this.#gaps.get(packet);
     const arrived = gap === undefined ? segmentsOf(packet.bytes) : gap.arrived;
     if (packet.isReset || (arrived > 0 && !link.isReceiverAlive)) {
+      // The reset that answers it may be lost. The window must then let another packet out, to cause another.
+      if (!packet.isReset)
+        this.#detector.arrived(gap === undefined ? packet.bytes : gap.bytes + gap.arrivedBytes, true);
       this.#pass(packet, arrived > 0);
       return;
     }
-    if (gap === undefined && this.#held.length === 0 && !this.#isBroken) {
-      link.handOver(packet);
+    if (gap === undefined) {
+      if (!packet.isPiggybacked) this.#detector.arrived(packet.bytes, this.#held.length === 0);
+      if (this.#held.length === 0 && !this.#isBroken) link.handOver(packet);
+      else this.#keep(packet, gap, arrived);
       return;
     }
     this.#keep(packet, gap, arrived);
-    if (gap !== undefined && gap.segments === 0) this.#fill(packet);
-    else if (gap !== undefined) this.#await(packet, gap);
+    if (arrived > 0 && !gap.isRevealed) this.#detector.arrived(gap.arrivedBytes, gap.isFilled && this.#gaps.size === 1);
+    if (gap.isFilled) this.#fill(packet);
+    else this.#await(packet, gap, this.#scheduler.now - link.latency());
+    if (gap.isRevealed) this.#detector.arrived(gap.arrivedBytes, false);
   }
 
   /** The sender is gone: what it has not retransmitted by now is lost for good, with everything behind it. */
   end(): void {
+    this.#detector.end();
     const first = this.#held.findIndex((packet) => this.#gaps.get(packet)?.isWaiting);
     if (first >= 0) this.#breakAt(first);
   }
@@ -134,7 +134,6 @@ export class Recovery {
     for (const packet of this.#held.splice(first)) {
       const gap = this.#gaps.get(packet);
       if (gap?.isWaiting) {
-        gap.timer?.cancel();
         this.#gaps.delete(packet);
       } else if (gap !== undefined) {
         // What is in flight will arrive, and has no place any more.
@@ -148,7 +147,6 @@ export class Recovery {
   #pass(packet: Packet, isThere: boolean): void {
     const gap = this.#gaps.get(packet);
     this.#gaps.delete(packet);
-    gap?.timer?.cancel();
     this.#held = this.#held.filter((held) => held !== packet);
     if (gap?.isAbandoned) return;
     if (isThere) this.#link.handOver(packet);
@@ -167,7 +165,6 @@ export class Recovery {
     if (gap !== undefined) gap.isKept = true;
     this.#held.push(packet);
     if (packet.hasPayload) for (let count = 0; count < arrived; count++) link.acknowledge();
-    for (const [other, missing] of this.#gaps) if (other !== packet) this.#hasten(other, missing, arrived);
   }
 
   /** The packet is complete. */
@@ -187,8 +184,8 @@ export class Recovery {
     }
   }
 
-  /** Sets the time at which the missing segments are sent again. */
-  #await(packet: Packet, gap: Gap): void {
+  /** The missing segments wait for the sender to notice. */
+  #await(packet: Packet, gap: Gap, sentAt: Time): void {
     const link = this.#link;
     const place = this.#held.indexOf(packet);
     if (place < 0) return;
@@ -197,78 +194,28 @@ export class Recovery {
       this.#breakAt(place);
       return;
     }
-    const { now } = this.#scheduler;
-    // The timeout counts from the moment they left.
-    this.#sendAgainAt(packet, gap, Math.max(now, now - link.latency() + this.#nextTimeout(gap)));
-    this.#hasten(packet, gap, 0);
-  }
-
-  #nextTimeout(gap: Gap): Duration {
-    const link = this.#link;
-    const first = () => (link.isUp ? link.latency() + link.returnLatency() + minVariation : handshakeTimeout);
-    gap.timeout = gap.timeout > 0 ? Math.min(2 * gap.timeout, maxTimeout) : first();
-    return gap.timeout;
-  }
-
-  /** More segments came after the gap. */
-  #hasten(packet: Packet, gap: Gap, arrived: number): void {
-    gap.after += arrived;
-    if (!gap.isWaiting || gap.losses > 1 || gap.after < duplicates || gap.isHastened) return;
-    gap.isHastened = true;
-    const time = this.#scheduler.now + this.#link.returnLatency();
-    if (time < gap.due) this.#sendAgainAt(packet, gap, time);
-  }
-
-  #sendAgainAt(packet: Packet, gap: Gap, time: Time): void {
-    gap.timer?.cancel();
-    gap.due = time;
-    gap.timer = this.#scheduler.scheduleAt(time, () => this.#sendAgain(packet, gap), this.#link.senderId);
+    gap.isWaiting = true;
+    this.#detector.lost({ bytes: gap.bytes, send: () => this.#sendAgain(packet, gap) }, sentAt);
   }
 
   #sendAgain(packet: Packet, gap: Gap): void {
-    assert(gap.segments > 0, "a retransmission needs something to send again");
-    gap.timer = null;
-    if (gap.isHastened && gap.losses === 1) this.#link.lost();
-    else this.#link.timedOut();
-    if (this.#link.sendAgain(packet)) return;
-    // A rule drops it.
-    this.#sendAgainAt(packet, gap, this.#scheduler.now + this.#nextTimeout(gap));
+    gap.isWaiting = false;
+    if (!this.#link.sendAgain(packet, gap.bytes)) this.#await(packet, gap, this.#scheduler.now);
   }
 }
 
-/** What is missing from a packet. */
-class Gap {
-  segments = 0;
-  bytes = 0;
-  /** How many segments of those last sent arrived. */
-  arrived = 0;
-  /** How many segments came after the first that is missing. */
-  after = 0;
-  /** How often segments of it were lost. */
-  losses = 0;
-  timeout: Duration = 0;
-  timer: Timer | null = null;
-  due: Time = Number.POSITIVE_INFINITY;
-  isHastened = false;
-  /** Whether the packet has a place in the receiver's buffer. */
-  isKept = false;
-  isAbandoned = false;
-
-  miss(segments: number, bytes: number, { arrived, after }: { arrived: number; after: number }): void {
-    this.segments = segments;
-    this.bytes = bytes;
-    this.arrived = arrived;
-    this.after = after;
-    this.losses++;
-  }
-
+/** What is missing from a packet after its latest transmission. */
+interface Gap {
+  readonly bytes: number;
+  /** The segments of that transmission that arrived, and their bytes. */
+  readonly arrived: number;
+  readonly arrivedBytes: number;
+  readonly isFilled: boolean;
+  /** One of them came after a missing one. */
+  readonly isRevealed: boolean;
   /** Its segments wait to be sent again. */
-  get isWaiting(): boolean {
-    return this.timer !== null;
-  }
-}
-
-/** A packet without counted bytes is a segment, too. */
-function segmentsOf(bytes: number): number {
-  return Math.max(1, Math.ceil(bytes / fullSegment));
+  isWaiting: boolean;
+  /** Whether the packet has a place in the receiver's buffer. */
+  isKept: boolean;
+  isAbandoned: boolean;
 }

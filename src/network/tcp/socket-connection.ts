@@ -3,7 +3,8 @@ import { Connection } from "./connection.ts";
 import type { ConnectionFailure } from "./failure.ts";
 import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
-import type { Side } from "./stream.ts";
+import { SocketBuffer } from "./socket-buffer.ts";
+import type { Side, StreamEnd } from "./stream.ts";
 import type { Transport } from "./transport.ts";
 
 const free: PacketCost = { content: 0, tls: 0, headers: 0 };
@@ -12,6 +13,8 @@ const free: PacketCost = { content: 0, tls: 0, headers: 0 };
 export class SocketConnection extends Connection {
   readonly #network: Transport;
   readonly #isPortOpen: () => boolean;
+  /** By side. */
+  readonly #buffers: SocketBuffer[] = [];
   #finsArrived = 0;
 
   constructor(network: Transport, dialer: Endpoint, target: Endpoint, isPortOpen: () => boolean) {
@@ -32,9 +35,25 @@ export class SocketConnection extends Connection {
 
   override watch(): void {}
 
+  /** Gives an end its send buffer, once the handshake is done. */
+  openBuffer(end: StreamEnd): SocketBuffer {
+    const buffer = new SocketBuffer(this.#network.scheduler, this.from(end.side), end);
+    this.#buffers[end.side] = buffer;
+    return buffer;
+  }
+
+  override endStreams(side: Side): void {
+    this.#buffers[side]?.flush();
+    super.endStreams(side);
+    this.from(side).sendQueue?.flush();
+  }
+
   /** News that travels in an acknowledgement, whose bytes are counted already. */
   notify(side: Side, onArrival: () => void): void {
-    if (this.from(side).isAlive) this.transmit(side, free, onArrival);
+    const carrier = this.from(side);
+    const packet = new ControlPacket({ carrier, cost: free, component: "handshake", onArrival });
+    packet.isPiggybacked = true;
+    if (carrier.isAlive) carrier.launch(packet);
   }
 
   /** A keepalive probe, or its answer. */

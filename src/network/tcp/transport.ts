@@ -2,6 +2,7 @@ import type { Random } from "../../kernel/random.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
+import type { BufferSize, LimitsBetween } from "../fabric/host-queue.ts";
 import type { MessageCount } from "../fabric/message-count.ts";
 import type { Path } from "../fabric/path.ts";
 import type { Topology } from "../fabric/topology.ts";
@@ -36,8 +37,14 @@ export interface Transport extends TransportParts {
   path(from: Endpoint, to: Endpoint): Path | null;
   /** Counts how often paths have changed; a connection then asks for its path again. */
   readonly routeChanges: number;
-  /** Does a congestion window limit what is in flight between them? */
-  hasCongestionWindow(from: Endpoint, to: Endpoint): boolean;
+  readonly buffer: BufferSize | null;
+  readonly limitsBetween: LimitsBetween;
+  /** False if no connection has a congestion window. */
+  readonly hasCongestionControl: boolean;
+  /** Is the round trip so long that a congestion window matters even on a fast path without loss? */
+  isDistant(from: Endpoint, to: Endpoint): boolean;
+  /** Do the host's connections keep only a little in its queue? */
+  hasSmallQueues(host: Endpoint): boolean;
   /** What latencies of one direction are drawn from; null when they do not vary. */
   jitterStream(from: Endpoint, to: Endpoint): Random | null;
   /**

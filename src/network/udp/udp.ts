@@ -1,8 +1,9 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
-import type { Time } from "../../kernel/time.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Fabric } from "../fabric/fabric.ts";
+import type { HostQueue } from "../fabric/host-queue.ts";
 import type { Path } from "../fabric/path.ts";
 import type { NetworkObserver, Waypoint } from "../observer.ts";
 import { Datagram, type DatagramCarrier } from "./datagram.ts";
@@ -60,9 +61,9 @@ export class Udp implements DatagramCarrier {
     const wireBytes = this.#count(from, to, bytes, compressedBytes);
     const { now } = scheduler;
     const departure = this.#hasQueues && from !== to ? this.#leave(from, wireBytes) : now;
-    if (this.#onWaypoint !== null) this.#reportDeparture(message, departure);
+    if (this.#onWaypoint !== null) this.#reportDeparture(message, departure ?? now);
     messages.sent++;
-    if (!rules.passes(from, to, "udp")) {
+    if (departure === null || !rules.passes(from, to, "udp")) {
       messages.dropped++;
       return;
     }
@@ -83,11 +84,22 @@ export class Udp implements DatagramCarrier {
     return compressedBytes + parts.headers;
   }
 
-  /** Returns when its last bit has left the host. */
-  #leave(from: number, wireBytes: number): Time {
+  /** Returns when its last bit has left the host; null if the uplink drops it. */
+  #leave(from: number, wireBytes: number): Time | null {
     const { now } = this.#fabric.scheduler;
     const { up } = this.#host(from);
-    return up.isUnlimited ? now : up.send(now, wireBytes);
+    if (up.isUnlimited) return now;
+    return this.#overflows(up, wireBytes, 0) ? null : up.send(now, wireBytes);
+  }
+
+  #overflows(queue: HostQueue | null, bytes: number, spread: Duration): boolean {
+    const { buffer, scheduler } = this.#fabric;
+    return buffer !== null && queue !== null && queue.admit(buffer, scheduler.now, bytes, spread) < bytes;
+  }
+
+  /** The time over which its fragments arrive at the queue that it has reached. */
+  #spreadOf({ from, bytes, path, hop }: Datagram): Duration {
+    return Math.max(this.#host(from).up.serialization(bytes), path?.spread(bytes, hop) ?? 0);
   }
 
   #load(from: number, to: number, message: unknown, bytes: number): Datagram {
@@ -130,7 +142,8 @@ export class Udp implements DatagramCarrier {
     } else if (path === null) {
       this.#takeIn(datagram);
     } else if (datagram.hop < path.length) {
-      this.#travel(datagram, path, path.pass(datagram.hop++, this.#fabric.scheduler.now, datagram.bytes));
+      if (this.#overflows(path.queueAt(datagram.hop), datagram.bytes, this.#spreadOf(datagram))) this.#drop(datagram);
+      else this.#travel(datagram, path, path.pass(datagram.hop++, this.#fabric.scheduler.now, datagram.bytes));
     } else if (this.#happens(datagram, path.loss(), "to any fragment")) {
       this.#drop(datagram);
     } else {
@@ -153,32 +166,38 @@ export class Udp implements DatagramCarrier {
     return how === "to any fragment" ? count > 0 : count === fragments;
   }
 
-  #copy({ from, to, message, bytes, path }: Datagram): Datagram {
+  #copy({ from, to, message, bytes, path, hop }: Datagram): Datagram {
     const { messages, observer, scheduler } = this.#fabric;
     messages.sent++;
     observer?.transportSent(scheduler.now, from, "retransmitted", bytes, to);
     const copy = this.#load(from, to, message, bytes);
     copy.path = path;
+    copy.hop = hop;
     return copy;
   }
 
   /** Its last bit has reached the receiver's host. */
   #takeIn(datagram: Datagram): void {
     this.#reach("arrived", datagram);
-    if (this.#hasQueues && datagram.from !== datagram.to) this.#queue(datagram);
-    if (!datagram.isWaiting) this.#handOver(datagram);
+    const { from, to } = datagram;
+    if (this.#hasQueues && from !== to && !this.#host(to).down.isUnlimited) this.#queue(datagram);
+    else this.#handOver(datagram);
   }
 
   /** It waits if the receiver's queue has not taken it in by now. */
   #queue(datagram: Datagram): void {
-    const { from, to, bytes, path } = datagram;
+    const { to, bytes } = datagram;
     const { scheduler } = this.#fabric;
     const { down } = this.#host(to);
-    if (down.isUnlimited) return;
-    const spread = Math.max(this.#host(from).up.serialization(bytes), path?.spread(bytes) ?? 0);
+    const spread = this.#spreadOf(datagram);
+    if (this.#overflows(down, bytes, spread)) {
+      this.#drop(datagram);
+      return;
+    }
     const end = down.receive(scheduler.now, bytes, spread);
     datagram.isWaiting = end > scheduler.now;
     if (datagram.isWaiting) scheduler.post(end, datagram, to);
+    else this.#handOver(datagram);
   }
 
   #handOver(datagram: Datagram): void {

@@ -1,4 +1,6 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
+import { fastRate } from "../../network/fabric/host-queue.ts";
+import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -48,7 +50,32 @@ const corrections: readonly Correction[] = [
     changes: /^(?:membership|coldStart|steady|recovery)\./,
     affects: (scenario) => applicationOf(scenario) !== undefined,
   },
+  {
+    since: "0.4.0",
+    reason: "TCP retransmits and queues as Linux does, after faults and on lossy or thin links",
+    changes: "events",
+    affects: (scenario) => scenario.faults.length > 0 || hasLossyOrThinLinks(scenario),
+  },
+  {
+    since: "0.4.0",
+    reason: "a busy node's timers and connections no longer wait behind its unread messages",
+    changes: "events",
+    affects: ({ protocol }) => !isCockroach(protocol),
+  },
+  {
+    since: "0.4.0",
+    reason: "programs' small writes follow Nagle's algorithm and the congestion window",
+    changes: "events",
+    affects: ({ protocol }) => isProgram(protocol),
+  },
 ];
+
+function hasLossyOrThinLinks({ network, groupHosts = [] }: Scenario): boolean {
+  const hosts = [network.host, ...(network.siteHosts ?? []), ...groupHosts.map(({ rates }) => rates)];
+  const links = [...(network.links ?? []), ...network.limits];
+  const rates = [...hosts.flatMap((host) => [host?.up, host?.down]), ...links.map(({ rate }) => rate)];
+  return [network, ...network.limits].some(({ loss }) => loss) || rates.some((rate) => (rate ?? fastRate) < fastRate);
+}
 
 /**
  * The corrections that came after a baseline; all of them for a table, which does not name its version. Without the

@@ -9,7 +9,7 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
-import { nameOfSaturated } from "./unfinished.ts";
+import { formatQueueing, nameOfSaturated } from "./unfinished.ts";
 
 /** A cause that the run gives evidence for, with the setting behind it; null without evidence. */
 type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null;
@@ -36,8 +36,8 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
 export function evidentObstacle(run: Measurements, scenario: ReportedScenario): string | null {
   const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, lateStart, overload, noSentinel];
   const obstacles: readonly Obstacle[] = isCockroachRun(run)
-    ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, splitOverlay]
-    : [lastingSplit, lossyPaths, lateStart, overload, failedJoins];
+    ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, overflow, splitOverlay]
+    : [lastingSplit, lossyPaths, lateStart, overload, failedJoins, lastingLinkFault, overflow, lastingSlowdown];
   for (const obstacle of obstacles) {
     const found = obstacle(run, scenario);
     if (found !== null) return found;
@@ -65,6 +65,22 @@ function lastingSplit(run: Measurements, scenario: ReportedScenario) {
     (impact.nodes.length === 0 || scenario.faults[impact.source]?.kind === "pause");
   const cut = run.isSplit ? run.faults.find(isCutting) : undefined;
   return cut === undefined ? null : lasted(cut, scenario);
+}
+
+/** Links that are down or degraded without splitting the cluster, such as those that block only UDP. */
+function lastingLinkFault(run: Measurements, scenario: ReportedScenario) {
+  return lastingOfKind(["linkDown", "degrade", "partition"], run, scenario);
+}
+
+function lastingSlowdown(run: Measurements, scenario: ReportedScenario) {
+  return lastingOfKind(["slow"], run, scenario);
+}
+
+function lastingOfKind(kinds: readonly string[], { faults }: Measurements, scenario: ReportedScenario) {
+  const open = faults.find(
+    ({ to, impact }) => to === null && kinds.includes(scenario.faults[impact?.source ?? -1]?.kind ?? ""),
+  );
+  return open === undefined ? null : lasted(open, scenario);
 }
 
 export function longerRun({ endTime }: Measurements, { duration, stop }: ReportedScenario): string {
@@ -210,9 +226,15 @@ function slowJoining(run: Measurements, scenario: ReportedScenario) {
   return `${count}${why}; set ${startTogether}, or ${longerRun(run, scenario)}`;
 }
 
-export function overload({ saturated }: Measurements, scenario: ReportedScenario): string | null {
-  const worst = saturated?.[0];
-  return worst === undefined ? null : `${nameOfSaturated(worst, scenario)} was saturated`;
+export function overload(run: Measurements, scenario: ReportedScenario): string | null {
+  const worst = run.saturated?.[0];
+  if (worst === undefined) return null;
+  const dropped = worst.kind === "processor" ? null : overflow(run, scenario);
+  return dropped ?? `${nameOfSaturated(worst, scenario)} was saturated`;
+}
+
+function overflow({ queueing }: Measurements, scenario: ReportedScenario) {
+  return queueing?.drops ? formatQueueing(queueing, scenario) : null;
 }
 
 function splitOverlay(run: Measurements, scenario: ReportedScenario) {

@@ -1,8 +1,10 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type Account, formatUndecided } from "../../measure/account.ts";
+import type { Queueing } from "../../measure/queueing.ts";
 import type { Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
+import { countOf } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
@@ -57,6 +59,8 @@ export function rateWarnings(
     all.flatMap(({ bytes }) => bytes[of] ?? []).sort((a, b) => (b.needs ?? 0) - (a.needs ?? 0))[0];
   const [after, before] = [worst("unsteady"), worst("unsteadyBeforeFaults")];
   const warnings = saturated.map((one): [string, string] => ["saturated", formatSaturation(one, scenario)]);
+  const queueing = all.find((run) => run.queueing)?.queueing;
+  if (queueing !== undefined) warnings.push(["queues", formatQueueing(queueing, scenario)]);
   if (after !== undefined && !saturated[0]?.atEnd)
     warnings.push(["not steady", formatUnsteady(after, scenario, scenario.measure.to ?? Number.POSITIVE_INFINITY)]);
   else if (which === "all" && before !== undefined && all[0]?.faults[0]?.from)
@@ -71,8 +75,19 @@ export function formatSaturation(saturation: Saturation, scenario: ReportedScena
   return `${nameOfSaturated(saturation, scenario)}, busy ${formatPercent(busyShare)} of the run and ${formatDuration(busyFor)} without a pause${others}${queued}`;
 }
 
+export function formatQueueing(queueing: Queueing, scenario: ReportedScenario): string {
+  const { count, drops, longestWait } = queueing;
+  const worst = nameOfSaturated(queueing, scenario);
+  if (drops === 0)
+    return `packets waited up to ${formatDuration(longestWait)} at ${worst}; queues are unbounded unless \`network.buffer\` is set`;
+  return `${countOf(count, "full buffer")} (\`network.buffer\`) dropped ${countOf(drops, "packet")}, ${count > 1 ? "above all " : ""}at ${worst}`;
+}
+
 /** The link or processor, with the setting that sizes it. */
-export function nameOfSaturated({ kind, ends }: Saturation, { network, groupHosts, faults }: ReportedScenario): string {
+export function nameOfSaturated(
+  { kind, ends }: Pick<Saturation, "kind" | "ends">,
+  { network, groupHosts, faults }: ReportedScenario,
+): string {
   if (kind === "degraded") return "a degraded link (`rate` in `faults`)";
   if (kind === "link")
     return `the link from ${ends.map((site) => network.sites[site]).join(" to ")} (\`network.links\` or \`network.sites\`)`;

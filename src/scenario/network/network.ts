@@ -40,6 +40,11 @@ export function resolveNetwork(
   const sites = withLatencies(resolved.sites, described);
   if (declared.reroute !== undefined && sites.links === null)
     problems.add(["network", "reroute"], "goes with sites that are a graph: others have one link for each pair");
+  if (declared.buffer !== undefined && declared.congestionWindow === "none")
+    problems.add(
+      ["network", "buffer"],
+      "does not go with `congestionWindow: none`: TCP could not slow down for a full buffer",
+    );
   const changed = latencyChanges === undefined ? null : resolveChanges(sites, readFileAt, context);
   return {
     ...rest,

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { minBuffer } from "../../network/fabric/host-queue.ts";
 import { defaults } from "../defaults.ts";
 import {
   boolean,
@@ -49,6 +50,20 @@ const transportSchema = oneOf(
 /** Bytes. */
 const maxWriteQuota = 64 * 1024 * 1024;
 
+const maxBuffer = 1024 * 1024 * 1024;
+
+const bufferSchema = oneOf(
+  {
+    size: size(minBuffer, maxBuffer).transform((bytes) => ({ bytes })),
+    time: positiveDuration().transform((time) => ({ time })),
+  },
+  (value) => {
+    if (typeof value === "string" && /b\s*$/i.test(value)) return "size";
+    if (typeof value === "string" && /\d\s*([nuµm]?s|min|h)\s*$/.test(value)) return "time";
+    return { expected: 'a size such as "64 kB", or a duration such as "50 ms"' };
+  },
+);
+
 export const networkSchema = mapping({
   sites: sitesSchema.describe(
     "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`).",
@@ -84,12 +99,19 @@ export const networkSchema = mapping({
   })
     .prefault({})
     .describe("Capacity of each host's access link."),
+  buffer: bufferSchema
+    .exactOptional()
+    .describe(
+      "What each link, uplink and downlink with a limited rate can queue, as a size or as a time at its rate. Overflow drops packets. By default queues are unbounded (model.md#queues).",
+    ),
   transport: transportSchema
     .prefault(defaults.transport)
     .describe("The transport whose overhead is simulated; `none` counts only payload."),
   congestionWindow: enumOf("distant", "all", "none")
     .prefault(defaults.congestionWindow)
-    .describe("Which connections have a TCP congestion window; `distant` means round trips of 10 ms or more."),
+    .describe(
+      "Which connections have a TCP congestion window; `distant` means round trips of 10 ms or more, paths that can lose packets, uplinks below 1 Gbit/s, and programs' sockets.",
+    ),
   keepalive: mapping({
     heartbeat: positiveDuration()
       .exactOptional()

@@ -49,6 +49,8 @@ export interface NetworkSettings {
   readonly connectTimeout: Duration;
   /** Bytes that one stream may have accepted and not yet put on the wire (gRPC's write quota). */
   readonly writeQuota: number;
+  /** What each queue with a limited rate holds; absent: none overflows. */
+  readonly buffer?: { readonly bytes: number } | { readonly time: Duration };
 }
 
 /** From `at` on, what one site sends another takes so long. Sites are indices. */

@@ -36,6 +36,70 @@ test("real and simulated sockets agree", async (t) => {
   await sim.stop();
 });
 
+const writer = `import net from "node:net";
+  import { setTimeout as sleep } from "node:timers/promises";
+  export default () => {
+    const reads = [];
+    let socket;
+    net.createServer((peer) => peer.on("error", () => {}).on("data", (data) => reads.push(data.length))).listen(1);
+    net.createServer((peer) => peer.pipe(peer)).listen(2);
+    return {
+      dial: (port, noDelay) => new Promise((done) => { socket = net.connect(port, "node-1", done).setNoDelay(noDelay); }),
+      async write(count, size, pause) {
+        for (let n = 0; n < count; n++) { socket.write(Buffer.alloc(size)); if (pause) await sleep(pause); }
+      },
+      async ask(count) {
+        const began = performance.now();
+        for (let n = 0; n < count; n++) await new Promise((done) => socket.once("data", done).write("?"));
+        return performance.now() - began;
+      },
+      reads: () => reads,
+    };
+  };`;
+
+async function readsOf(noDelay, act) {
+  const sim = await start(writer);
+  await sim.node(2).dial(1, noDelay);
+  await sim.advance("1 s");
+  await act(sim, sim.node(2));
+  await sim.advance("5 s");
+  const reads = await sim.node(1).reads();
+  await sim.stop();
+  return reads;
+}
+
+test("small writes wait for Nagle's algorithm, or with setNoDelay for a window of ten segments", async () => {
+  assert.deepEqual(await readsOf(false, (_, node) => node.write(30, 1)), [1, 29]);
+  assert.deepEqual(await readsOf(true, (_, node) => node.write(30, 1)), [10, 20]);
+});
+
+test("Nagle's algorithm does not delay a request after a reply, which carries the acknowledgement", async () => {
+  const sim = await start(writer);
+  await sim.node(2).dial(2, false);
+  assert.equal(Math.round((await sim.node(2).ask(10)) / 10), 10);
+  await sim.stop();
+});
+
+test("what piled up for a paused or cut-off reader arrives in one read", async () => {
+  for (const fault of [{ pause: 1 }, { partition: [[1], [2]] }])
+    for (const noDelay of [false, true]) {
+      const write = (sim, node) => sim.fault({ ...fault, for: "1 s" }).then(() => node.write(5, 1000, 50));
+      assert.deepEqual(await readsOf(noDelay, write), [5000]);
+    }
+});
+
+test("what a process wrote before it stopped arrives", async () => {
+  const reads = await readsOf(false, async (sim, node) => {
+    await node.write(3, 20_000);
+    await sim.advance("1 ms");
+    await sim.fault({ stop: 2 });
+  });
+  assert.equal(
+    reads.reduce((sum, bytes) => sum + bytes),
+    60_000,
+  );
+});
+
 test("each life has its own modules, however they are loaded", async () => {
   const sim = await start(
     `import { createRequire } from "node:module";

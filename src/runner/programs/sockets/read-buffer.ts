@@ -7,15 +7,17 @@ export const segmentSize = 1448;
 export class ReadBuffer {
   length = 0;
   readonly #chunks: Uint8Array[] = [];
+  #hasPiledUp = false;
 
-  push(data: Uint8Array): void {
+  push(data: Uint8Array, hasPiledUp: boolean): void {
+    this.#hasPiledUp = hasPiledUp;
     this.#chunks.push(data);
     this.length += data.length;
   }
 
-  /** More than a segment is cut at a random segment boundary, as if the rest were still on its way. */
+  /** Data that has not piled up is cut at a random segment boundary, as if the rest were still on its way. */
   take(most: number, random: Random): Uint8Array {
-    const boundaries = Math.ceil(this.length / segmentSize) - 1;
+    const boundaries = this.#hasPiledUp ? 0 : Math.ceil(this.length / segmentSize) - 1;
     const wanted = boundaries === 0 ? this.length : segmentSize * (1 + random.below(boundaries));
     const data = new Uint8Array(Math.min(most, wanted));
     let [filled, used] = [0, 0];

@@ -73,6 +73,11 @@ export class TcpHandle extends StreamHandle implements LinkEvents {
     return fillName(name, this.#remote);
   }
 
+  setNoDelay(isOn: boolean): number {
+    this.#link.setNoDelay(isOn);
+    return 0;
+  }
+
   /** Without a delay, Linux waits two hours. */
   setKeepAlive(isOn: boolean, seconds: number): void {
     const idle = isOn ? (seconds || 7200) * second : 0;
@@ -162,10 +167,10 @@ export class TcpHandle extends StreamHandle implements LinkEvents {
     else listener.onconnection?.(0, this);
   }
 
-  onData(data: Uint8Array, hasMore: boolean): void {
+  onData(data: Uint8Array, hasMore: boolean, hasPiledUp: boolean): void {
     if (this.#state === "closed") this.#link.abort();
-    else this.#unread.push(data);
-    if (!hasMore || this.#unread.length > segmentSize) this.#read();
+    else this.#unread.push(data, hasPiledUp || !this.#isReading);
+    if (!hasMore || this.#unread.length > (hasPiledUp ? this.maxRead : segmentSize)) this.#read();
   }
 
   onWindow(bytes: number): void {

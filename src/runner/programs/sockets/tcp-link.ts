@@ -1,6 +1,8 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { type Duration, second, type Time } from "../../../kernel/time.ts";
 import { posixErrorOf } from "../../../network/tcp/failure.ts";
+import type { MessagePacket } from "../../../network/tcp/packet.ts";
+import type { Segments, SocketBuffer } from "../../../network/tcp/socket-buffer.ts";
 import { SocketConnection } from "../../../network/tcp/socket-connection.ts";
 import type { StreamEnd, StreamHandler } from "../../../network/tcp/stream.ts";
 import type { Cancellable } from "../../../protocols/protocol.ts";
@@ -15,8 +17,8 @@ import { segmentSize } from "./read-buffer.ts";
 /** What a socket hears from the network, each in a turn of its own. */
 export interface LinkEvents {
   onOpen(): void;
-  /** `hasMore`: the next bytes are right behind these. */
-  onData(data: Uint8Array, hasMore: boolean): void;
+  /** `hasMore`: the next bytes are right behind these. `hasPiledUp`: these have waited in the kernel with others. */
+  onData(data: Uint8Array, hasMore: boolean, hasPiledUp: boolean): void;
   /** The peer's program has read this many more bytes. */
   onWindow(bytes: number): void;
   /** `EOF` or another error number. */
@@ -39,6 +41,11 @@ export class TcpLink implements Channel, StreamHandler {
   readonly #events: LinkEvents;
   #connection!: SocketConnection;
   #end!: StreamEnd;
+  #buffer: SocketBuffer | undefined;
+  #noDelay = false;
+  /** How many of the peer's writes the socket has been given, and how many it will have with its next read. */
+  #dispatched = 0;
+  #readEnd = 0;
   #peer: TcpLink | undefined;
   #accept: (() => TcpLink) | undefined;
   #lastChunk: Chunk | undefined;
@@ -61,7 +68,7 @@ export class TcpLink implements Channel, StreamHandler {
     });
   }
 
-  /** Small writes of one turn leave back to back, so their receiver reads them as one. */
+  /** Small writes of one turn are read as one, if they leave back to back. */
   send(data: Uint8Array): void {
     const [last, chunk] = [this.#lastChunk, { data, turn: this.#life.turns, hasMore: false }];
     if (last?.turn === chunk.turn && last.data.length < segmentSize) last.hasMore = true;
@@ -72,14 +79,21 @@ export class TcpLink implements Channel, StreamHandler {
     );
   }
 
+  setNoDelay(isOn: boolean): void {
+    this.#inOrder(() => {
+      this.#noDelay = isOn;
+      this.#buffer?.setNoDelay(isOn);
+    });
+  }
+
   openWindow(bytes: number): void {
     this.#inOrder(() => this.#connection.notify(this.#end.side, () => this.#tellPeer((peer) => peer.onWindow(bytes))));
   }
 
   shutDown(): void {
-    this.#inOrder(() =>
-      this.#connection.shutDown(this.#end.side, () => this.#tellPeer((peer) => peer.onEnd(errno.EOF))),
-    );
+    const sendFin = () =>
+      this.#connection.shutDown(this.#end.side, () => this.#tellPeer((peer) => peer.onEnd(errno.EOF)));
+    this.#inOrder(() => assertDefined(this.#buffer).close(sendFin));
   }
 
   abort(): void {
@@ -131,13 +145,18 @@ export class TcpLink implements Channel, StreamHandler {
   // For the processor and the network
 
   transmit(message: HostedMessage): void {
-    this.#end.send(message, message.length);
+    assertDefined(this.#buffer).write(message, message.length);
   }
 
   dispatch({ nodeId, payload }: HostedMessage): void {
     const { data, hasMore } = payload as Chunk;
     this.#life.lastSender = nodeId;
-    this.#turn((events) => events.onData(data, hasMore));
+    const { sentWrites, readableWrites } = assertDefined(assertDefined(this.#peer).#buffer);
+    const number = ++this.#dispatched;
+    const isFirst = number > this.#readEnd;
+    if (isFirst) this.#readEnd = readableWrites;
+    const isLast = number === this.#readEnd;
+    this.#turn((events) => events.onData(data, !isLast || (hasMore && number < sentWrites), !(isFirst && isLast)));
   }
 
   opened(): void {
@@ -146,13 +165,19 @@ export class TcpLink implements Channel, StreamHandler {
       const peer = assertDefined(this.#accept)();
       [this.#peer, peer.#peer, peer.#connection, peer.#end] = [peer, this, this.#connection, this.#end.peer];
       peer.#end.handler = peer;
-      peer.#tell((events) => events.onOpen());
+      peer.#open();
     });
+    this.#open();
+  }
+
+  #open(): void {
+    this.#buffer = this.#connection.openBuffer(this.#end);
+    this.#buffer.setNoDelay(this.#noDelay);
     this.#tell((events) => events.onOpen());
   }
 
-  received(message: unknown): void {
-    TransferJob.receive(this, message as HostedMessage);
+  received(_: unknown, packet: MessagePacket): void {
+    for (const message of (packet as Segments).writes) TransferJob.receive(this, message as HostedMessage);
   }
 
   closed(reason: string | null): void {

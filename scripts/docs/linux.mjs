@@ -1,0 +1,84 @@
+// @ts-check
+import { readFileSync } from "node:fs";
+import { deploymentScenario } from "#built/cli/commands/import/deployment-scenario";
+import { readMemberlistConfiguration } from "#built/protocols/memberlist/import/read";
+import { claims, comparisons } from "../fidelity/linux/claims.mjs";
+import {
+  consul,
+  failedProbes,
+  falseDeaths,
+  simulateConsul,
+  slowNodes,
+  thinUplinks,
+} from "../fidelity/linux/clusters.mjs";
+import { mean, simulateRecording } from "../fidelity/linux/programme.mjs";
+import { table } from "./blocks.mjs";
+import { library } from "./library.mjs";
+
+/**
+ * The network and processor models against recordings on Linux.
+ *
+ * @returns {Promise<import("./outputs.mjs").Output[]>}
+ */
+export async function linux() {
+  return [
+    { block: "linux-fidelity", text: await trafficTable() },
+    { block: "linux-memberlist", text: memberlistTable() },
+    { block: "linux-consul", text: consulTable() },
+  ];
+}
+
+async function trafficTable() {
+  /** @type {Map<string, import("../fidelity/linux/programme.mjs").Figures>} */
+  const simulated = new Map();
+  for (const { recording } of comparisons)
+    if (!simulated.has(recording.id)) simulated.set(recording.id, await simulateRecording(library, recording));
+  const rows = claims.map((claim) => {
+    const ratios = comparisons
+      .filter((comparison) => comparison.claim === claim)
+      .map(({ name, recording, figure, real }) => ({
+        name,
+        ratio: Number(simulated.get(recording.id)?.[figure]) / real,
+      }));
+    const misses = ratios.filter(({ ratio }) => !(Math.abs(ratio - 1) <= claim.tolerance));
+    return [
+      claim.title,
+      `${Math.round(100 * claim.tolerance)} %`,
+      `${ratios.length - misses.length} of ${ratios.length}`,
+      misses.map(({ name, ratio }) => `${name}: ${ratio.toFixed(2)}`).join("; "),
+    ];
+  });
+  return table("lrrl", ["figures", "tolerance", "within it", "misses, simulated ÷ recorded"], rows);
+}
+
+function memberlistTable() {
+  /** @type {(title: string, recorded: number[], simulate: (seed: number) => number) => string[]} */
+  const row = (title, recorded, simulate) => [title, recorded.join(", "), [1, 2, 3].map(simulate).join(", ")];
+  const rows = [
+    ...thinUplinks.map(({ buffer, recorded }) =>
+      row(`failed probes, ${buffer ? `buffers of ${buffer}` : "limited at the host"}`, recorded, (seed) =>
+        failedProbes(library, buffer, seed),
+      ),
+    ),
+    ...slowNodes.map((setUp) =>
+      row(
+        `false deaths, ${setUp.ms} ms a packet, ${setUp.hasLifeguard ? "LAN defaults" : "plain SWIM"}`,
+        setUp.recorded,
+        (seed) => falseDeaths(library, setUp, seed),
+      ),
+    ),
+  ];
+  return table("lrr", ["figure and set-up", "three recorded runs", "three seeds"], rows);
+}
+
+function consulTable() {
+  const name = "consul.hcl";
+  const text = readFileSync(new URL(`../fidelity/linux/${name}`, import.meta.url), "utf8");
+  const read = readMemberlistConfiguration([{ name, text }], { product: null, nodes: 8, nearestName: () => undefined });
+  const rows = consul.map(({ loss, wire, allDead }) => {
+    const found = simulateConsul(library, deploymentScenario(read, "consul", name), loss);
+    const seconds = [mean(allDead), found.allDead].map((ms) => `${(ms / 1000).toFixed(2)} s`);
+    return [`${loss} %`, mean(wire).toFixed(0), found.wire.toFixed(0), ...seconds];
+  });
+  return table("rrrrr", ["loss", "wire B/s per node", "simulated", "all see a killed agent dead", "simulated"], rows);
+}

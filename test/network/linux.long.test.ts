@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { library } from "../../scripts/docs/library.mjs";
+import { comparisons } from "../../scripts/fidelity/linux/claims.mjs";
+import { failedProbes, falseDeaths, slowNodes, thinUplinks } from "../../scripts/fidelity/linux/clusters.mjs";
+import { mean, simulateRecording } from "../../scripts/fidelity/linux/programme.mjs";
+
+/** Simulated ÷ recorded, as in docs/fidelity.md. None may get worse. */
+const misses: Record<string, number> = {
+  "g-cut small.afterHeal": 0.6,
+  "sparse-40-1 p99": 0.08,
+  "steady-40-1 p99": 0.6,
+  "burst-40-1 p99": 0.32,
+  "burst-40-5 p99": 0.67,
+  "rr-40-5 p90": 0.61,
+  "rr-40-5 p99": 0.66,
+  "dial-40-5 p90": 0.3,
+  "dial-40-5 p99": 0.54,
+  "bulk100-40-2 p99": 1.57,
+  "bulk10000-40-0.1 p90": 0.57,
+  "g-1 small.p90": 0.63,
+  "bulk1000-40-2bbr mean": 6.04,
+  "one-bbr probe.mean": 14.79,
+};
+
+/** At least one case of each mechanism. */
+const sample =
+  /^(fan-(64k|host)|one-(host|1500k)|crowd|over-150|nagle.*|burst-40-0|cut-40-(5|30)|cutdial-20|(steady|delta)-40-5|bulk1000-4-2)$/;
+const cases = [...new Set(comparisons.map(({ recording }) => recording))].filter(
+  ({ id }) => process.env.TEST_FULL === "1" || sample.test(id),
+);
+
+test.each(cases)("$id agrees with Linux", async (recording) => {
+  const simulated = await simulateRecording(library, recording);
+  for (const { name, claim, figure, real } of comparisons.filter((one) => one.recording === recording)) {
+    const allowed = name in misses ? Math.abs(misses[name]! - 1) + 0.01 : claim.tolerance;
+    expect.soft(Math.abs(simulated[figure]! / real - 1), name).toBeLessThanOrEqual(allowed);
+  }
+});
+
+test.each(thinUplinks)("memberlist with buffer $buffer fails probes only if real nodes do", ({ buffer, recorded }) => {
+  const failed = failedProbes(library, buffer, 1);
+  expect(failed > 0).toBe(mean(recorded) > 0);
+  expect(failed).toBeLessThanOrEqual(Math.max(...recorded));
+});
+
+test.each(slowNodes)("a node that needs $ms ms a packet accuses its peers (Lifeguard: $hasLifeguard)", (setUp) => {
+  const deaths = mean([1, 2, 3].map((seed) => falseDeaths(library, setUp, seed)));
+  // Only the mildest slowdown is within the recorded range.
+  const margin = setUp.ms === 180 ? 0 : 3;
+  expect(deaths).toBeGreaterThanOrEqual(Math.min(...setUp.recorded) - margin);
+  expect(deaths).toBeLessThanOrEqual(Math.max(...setUp.recorded) + margin);
+});
