@@ -47,6 +47,7 @@ test.each([
   ],
   [["protocol.preset=consul-wan", "faults=[{ at: 1 s, stop: 1 }]", "network.connectTimeout=1 s"], "62993f92"],
   [["protocol.preset=memberlist-lan", "cluster.descriptors=false"], "38535210"],
+  [["network.sites={ latency: null, rtt: far.csv }"], "c6f60013"],
 ])("the digest with %j does not depend on the wording of its remarks", (overrides, digest) => {
   const scenario = parse(text, { file: "x.yaml", files, overrides });
   expect(scenario.remarks).not.toEqual([]);
