@@ -78,6 +78,15 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     return state();
   }
 
+  test("runs the library's own node as the command does", async () => {
+    const folder = folderWith({ "s.yaml": small });
+    await open(folder);
+    await field("protocol").selectOption("gossipsim");
+    await expectReproduced(folder);
+    expect(await yaml()).toContain("preset: gossipsim");
+    expect(await yaml()).not.toContain("use:");
+  });
+
   test("controls, clicks and pins give the command line's runs, and the address restores them", async () => {
     const folder = folderWith({ "s.yaml": small });
     await open(folder);
