@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { defineScenario, metricOf, simulate } from "../../src/index.ts";
 import { settingsOf } from "../../src/report/run/record.ts";
+import { recoveryOf } from "../../src/scenario/cockroach/recovery.ts";
 import { record, second } from "../simulation/support.ts";
 
 const status = { key: "status:{node}", from: "all", at: "2 s", every: "5 s", phase: "random", size: "100 B" };
@@ -73,4 +74,11 @@ test("turned off, gives the digest and the fingerprint that 0.3.0 recorded", { t
   const scenario = scenarioWith({ cluster: { nodes: 20, autoSentinel: false } });
   expect(settingsOf(scenario)).toBe("7e34ec92");
   expect(simulate(scenario).fingerprint).toBe("0bd9409c41bb3755");
+});
+
+test("a duration that was long enough to expect convergence without it still is", () => {
+  const fields = { duration: "40 s", expect: { invariants: "converge" } };
+  const without = recoveryOf(scenarioWith({ ...fields, cluster: { nodes: 4, autoSentinel: false } })).from;
+  const within = (duration: string) => recoveryOf(scenarioWith({ ...fields, duration, cluster: { nodes: 4 } })).from;
+  expect([within("40 s"), within("60 s")]).toEqual([40 * second, without + 4.5 * second]);
 });

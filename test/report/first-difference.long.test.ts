@@ -12,7 +12,7 @@ import { run } from "../running.ts";
 const base = `
 name: base
 duration: 12 s
-cluster: { nodes: 6, start: { within: 50 ms } }
+cluster: { nodes: 6, autoSentinel: false, start: { within: 50 ms } }
 network:
   sites: { names: [a, b], latency: 20 ms, within: 0.5 ms }
   jitter: { kind: lognormal, sigma: 0.1 }

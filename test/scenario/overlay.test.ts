@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { printScenario } from "../../src/scenario/print.ts";
-import { valuesOf } from "./support.ts";
+import { resolvedValues } from "./support.ts";
 
 const source = (cluster: string, file = "", more = "") => ({
   file: "s.yaml",
@@ -45,7 +45,9 @@ describe("cluster.overlay", () => {
 
   test.each([...shapes, "self-organizing", "{ kind: tree, children: 3 }"])("%s is the same when printed", (shape) => {
     const given = source(`nodes: 9, overlay: ${shape}`);
-    expect(valuesOf(parseScenario({ ...given, text: printScenario(given) }))).toEqual(valuesOf(parseScenario(given)));
+    expect(resolvedValues(parseScenario({ ...given, text: printScenario(given) }))).toEqual(
+      resolvedValues(parseScenario(given)),
+    );
   });
 
   test.each([

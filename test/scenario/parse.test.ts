@@ -4,7 +4,7 @@ import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { scenarioSchema } from "../../src/scenario/schema.ts";
 import fc, { cases } from "../property.ts";
-import { base, parse, refusal, valuesOf } from "./support.ts";
+import { base, parse, refusal, resolvedValues } from "./support.ts";
 
 /** What a transport is when only its kind is written. */
 const everything = {
@@ -77,7 +77,7 @@ const files = { "scenarios/data/ab.csv": "from\\to,a,b\na,1,80\nb,90,2\n" };
 const once = { within: 0, every: null, times: 1 };
 
 test("a scenario with every field", () => {
-  expect(valuesOf(parse(full, { files }))).toEqual({
+  expect(resolvedValues(parse(full, { files }))).toEqual({
     name: "thirteen-regions",
     description: "What does it cost?",
     seeds: [7, 8841],
@@ -191,7 +191,7 @@ test("a scenario with every field", () => {
 
 test("a minimal scenario", () => {
   const least = "name: least\nduration: 10 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }\n";
-  expect(valuesOf(parse(least))).toEqual({
+  expect(resolvedValues(parse(least))).toEqual({
     name: "least",
     description: "",
     seeds: [1],

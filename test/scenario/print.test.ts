@@ -8,7 +8,7 @@ import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { folderWith, gossipsim, repository, tiny } from "../cli/support.ts";
 import { cases } from "../property.ts";
 import { mutations } from "./mutations.ts";
-import { base, valuesOf } from "./support.ts";
+import { base, resolvedValues } from "./support.ts";
 
 const read = (path: string) => readFileSync(join(repository, path), "utf8");
 const files = readdirSync(join(repository, "scenarios"), { recursive: true, encoding: "utf8" })
@@ -21,7 +21,7 @@ function print(text: string, file = "scenarios/x.yaml", overrides: readonly stri
 
 /** Read where the program runs, as the output of a command is. */
 function parsed(text: string, file = "x.yaml", overrides: readonly string[] = []) {
-  return valuesOf(parseScenario({ file, text, read, overrides }));
+  return resolvedValues(parseScenario({ file, text, read, overrides }));
 }
 
 describe("the printed scenario is equivalent", () => {

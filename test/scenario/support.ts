@@ -42,6 +42,6 @@ network:
 `;
 
 /** For comparing scenarios that differ only in which defaults they spell out. */
-export function valuesOf({ writtenFields: _, ...values }: Scenario): Scenario {
+export function resolvedValues({ writtenFields: _, ...values }: Scenario): Scenario {
   return values;
 }

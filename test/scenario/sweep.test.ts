@@ -3,7 +3,7 @@ import { printScenario } from "../../src/scenario/print.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readStudy, type Study } from "../../src/scenario/sweep/study.ts";
 import { formatLevel } from "../../src/studies/sweep/report/level-words.ts";
-import { base, refusal, valuesOf } from "./support.ts";
+import { base, refusal, resolvedValues } from "./support.ts";
 
 function study(sweep: string, { file = "scenarios/x.yaml", files = {} as Record<string, string> } = {}): Study {
   const read = (path: string): string => files[path] ?? expect.fail(`read ${path}`);
@@ -134,8 +134,8 @@ describe("the grid", () => {
     expect(Math.max(...scenarioAt(1).network.latency)).toBe(40e6);
     const printed = printScenario(source);
     expect(printed).toContain("network.sites.rtt: [ scenarios/one.csv, scenarios/two.csv ]");
-    expect(valuesOf(readStudy({ file: "printed.yaml", text: printed, read }).scenarioAt(1))).toEqual(
-      valuesOf(scenarioAt(1)),
+    expect(resolvedValues(readStudy({ file: "printed.yaml", text: printed, read }).scenarioAt(1))).toEqual(
+      resolvedValues(scenarioAt(1)),
     );
   });
 });

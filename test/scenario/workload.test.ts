@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { backgrounds } from "../../src/gossip/releases/versions.ts";
 import { printScenario } from "../../src/scenario/print.ts";
-import { base, parse, refusal, valuesOf } from "./support.ts";
+import { base, parse, refusal, resolvedValues } from "./support.ts";
 
 const workload = (item: string) => `${base}workload:\n  - ${item}\n`;
 const publishers = (from: string) => {
@@ -22,7 +22,9 @@ test.each(["use: 25.4", 'use: "25.4"', "use: { version: 25.4 }", 'use: { version
     const named = parse(`${base}workload:\n  - use: cockroach-25.4\nprotocol: { preset: cockroach-24.3 }\n`);
     const text = `${base}workload:\n  - ${use}\nprotocol: { preset: 24.3 }\n`;
     expect(parse(text)).toEqual(named);
-    expect(valuesOf(parse(printScenario({ file: "x.yaml", text, read: () => "" })))).toEqual(valuesOf(named));
+    expect(resolvedValues(parse(printScenario({ file: "x.yaml", text, read: () => "" })))).toEqual(
+      resolvedValues(named),
+    );
   },
 );
 

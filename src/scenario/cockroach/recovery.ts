@@ -28,7 +28,7 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const protocol = cockroachSettings(scenario);
   const { silence } = network.keepalive;
   const attempt = Math.max(protocol.bootstrapInterval, Math.round(1.25 * protocol.stallInterval));
-  const sentinels = [...workload, ...autoSentinelTimers(scenario)].flatMap((item) => {
+  const sentinels = workload.flatMap((item) => {
     if ("sentinelTtl" in item) return item.sentinelTtl;
     return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
   });
@@ -36,7 +36,13 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const search = overlayRepair(scenario) ?? sentinel + (cluster.nodes.length + 2) * attempt;
   const wayBack = 2 * silence + network.connectTimeout + search;
   const started = cluster.start.within + Math.max(...cluster.nodes.map(({ startDelay }) => startDelay));
-  return { from: Math.max(started, ...faults.map(endOf)) + wayBack + spread, wayBack };
+  const from = Math.max(started, ...faults.map(endOf)) + wayBack + spread;
+  const automatic = Math.max(0, ...autoSentinelTimers(scenario).map(({ sentinelTtl }) => sentinelTtl));
+  // A duration that suffices without the automatic sentinel stays valid; such a run is judged at its end.
+  return {
+    from: Math.min(from + automatic, from <= scenario.duration ? scenario.duration : Infinity),
+    wayBack: wayBack + automatic,
+  };
 }
 
 /** Nodes of a fixed overlay search for nobody: they redial, and infos then cross its diameter. Null without one. */

@@ -126,7 +126,7 @@ describe("a scenario", () => {
   test.each([
     [[], /^$/],
     [['cluster.locality="cloud=a,dc={site}"'], /treats "west" and "europe" as one region, though .* takes 160 ms/],
-    [['cluster.locality="host={node}"'], /for one region, .* tells up to 24 regions apart/],
+    [['cluster.locality="host={node}"'], /as one region, .* distinguishes up to 24 regions/],
     [
       ['cluster.locality="host={node}"', "cluster.nodes=20"],
       /^with 20 nodes in 20 regions, .* more bytes than it saves$/,

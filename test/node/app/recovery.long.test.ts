@@ -4,6 +4,7 @@ import type { App, GossipNode } from "../../../src/node/app/interface.ts";
 import { Replica } from "../../../src/node/app/store/replica.ts";
 import { settingsFrom } from "../../../src/node/process/settings.ts";
 import { printScenario } from "../../../src/scenario/print.ts";
+import { resolvedValues } from "../../scenario/support.ts";
 import { cluster, watch } from "./watch.ts";
 
 afterEach(() => void vi.restoreAllMocks());
@@ -21,8 +22,8 @@ test("a scenario with an application has the defaults of Gossip.start, unless it
   expect(await protocolOf({ protocol: { preset: "cockroach-2.1", maxHops: 5 } })).toMatchObject(own);
   const text =
     "{ name: a, duration: 9 s, cluster: { nodes: 3 }, network: { sites: { latency: 1 ms } }, workload: [appKeys: [k]] }";
-  expect(valuesOf(parseScenario(printScenario({ file: "a", text, read: () => "", overrides: [] })))).toEqual(
-    valuesOf(parseScenario(text)),
+  expect(resolvedValues(parseScenario(printScenario({ file: "a", text, read: () => "", overrides: [] })))).toEqual(
+    resolvedValues(parseScenario(text)),
   );
 });
 

@@ -5,4 +5,4 @@ faults: [{ linkDown: { nodes: 4 }, at: 5 s }, { crash: 4, at: 29 s }]
 expect: { dissemination.delivered: { min: 100 % }, dissemination.incomplete: { max: 0 } }
 network: { sites: { names: [eu, us], latency: 10 ms, within: 1 ms } }
 duration: 30 s
-cluster: { nodes: 6, start: { order: ids } }
+cluster: { nodes: 6, autoSentinel: false, start: { order: ids } }
