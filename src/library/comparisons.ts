@@ -11,7 +11,7 @@ import {
 import { comparisonDetails } from "../report/check/details.ts";
 import { sectionDigests } from "../report/check/inputs.ts";
 import { comparedLines } from "../report/check/text.ts";
-import { formatGate } from "../report/check/threshold/text.ts";
+import { formatGateWith } from "../report/check/threshold/text.ts";
 import { compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
 import { formatDeliveryGap } from "../report/compare/delivery-gap.ts";
@@ -96,8 +96,8 @@ export function comparisonInWords(comparison: BaselineComparison & Pick<PublicCo
   if (verdict === "same") return "";
   return [
     ...(appError === undefined ? [] : [`app.errors: ${appError}`]),
-    ...(gate === undefined ? [] : [formatGate(gate)]),
-    ...(shortfall === null ? [] : [formatDeliveryGap(shortfall)]),
+    ...(gate === undefined ? [] : [formatGateWith(gate, shortfall)]),
+    ...(shortfall === null || gate !== undefined ? [] : [formatDeliveryGap(shortfall)]),
     ...(changedInputs === undefined ? comparisonLines(comparison, null) : comparedLines(comparisonDetails(comparison))),
   ].join("\n");
 }

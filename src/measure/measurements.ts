@@ -31,6 +31,11 @@ export interface Measurements {
   readonly queueing?: Queueing;
   /** Set if a node sent to one that is not its neighbour in the fixed overlay. */
   readonly leftOverlay?: true;
+  /**
+   * How much the user published of the measured keys. With `stop`, the number of updates only tells when the run ended,
+   * and is null. Absent from reports before 0.4.0.
+   */
+  readonly workload?: { readonly updates: number | null; readonly kinds: number };
   readonly dissemination: DisseminationMeasurement;
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of
@@ -153,6 +158,8 @@ export interface DetectionMeasurement {
   readonly liveness: Summary<Duration>;
   /** From the start of a node that had been down until all of them held an info that it published in its new life. */
   readonly returned: Summary<Duration>;
+  /** Only with library nodes: until none of them listed the dead node in `members()`. */
+  readonly dead?: Summary<Duration>;
   /** Times that a node was back, or the run over, before all had noticed. */
   readonly undetected: number;
   /** Absent from reports before 0.3.0. */

@@ -39,8 +39,8 @@ export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: str
 }
 
 function censoredIn({ dissemination, detection, bound, protocol }: Omit<Measurements, "expected">): string[] {
-  const { connections, liveness, returned } = detection;
-  const times = { connections, liveness, returned, ...(protocol?.views ? { dead: protocol.views.dead } : {}) };
+  const { connections, liveness, returned, dead = protocol?.views?.dead } = detection;
+  const times = { connections, liveness, returned, ...(dead && { dead }) };
   return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", times)];
 }
 
@@ -55,9 +55,13 @@ function censoredOf(name: string, summaries: Record<string, Summary<number>>): s
 }
 
 export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
-  const { protocol, bytes, appErrors } = measurements;
+  const { protocol, bytes, appErrors, detection } = measurements;
   if (protocol === undefined)
-    return { ...valuesOf(metrics, valuesIn(measurements)), ...(appErrors && { "app.errors": appErrors.count }) };
+    return {
+      ...valuesOf(metrics, valuesIn(measurements)),
+      ...(detection.dead && statisticsOf("detection.dead", detection.dead)),
+      ...(appErrors && { "app.errors": appErrors.count }),
+    };
   const { views } = protocol;
   const context = {
     cluster: { descriptors: views !== null },
@@ -102,6 +106,8 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
+    "workload.updates": m.workload?.updates ?? null,
+    "workload.kinds": m.workload?.kinds ?? null,
     ...ageValues(m.age),
     ...bytesValues(m.bytes),
     "coldStart.bytes": coldStart?.total ?? null,

@@ -1,3 +1,4 @@
+import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -23,16 +24,30 @@ export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadli
   const { nodes, descriptors } = driver.scenario.cluster;
   const views = new ViewsProbe(nodes.length, window);
   const detector = driver.hasOverlay ? detectionProbe() : views;
+  // Library nodes have connections, but an application learns of a failure from `members()`.
+  const hasLists = hasMemberLists(driver.scenario);
+  const followsLists = hasLists && (driver.isStepped || driver.scenario.faults.length > 0);
   const times = (form: keyof DetectionTimes) => {
-    const of = (kind: keyof Waits) => detectionTimes(detector.waits(), kind, deadlines)[form];
+    const of = (kind: keyof Waits) =>
+      detectionTimes((kind === "dead" ? views : detector).waits(), kind, deadlines)[form];
     return { connections: of("connections"), liveness: of("liveness"), returned: of("returned"), dead: of("dead") };
   };
   const detection = () => {
-    const { dead: _, ...common } = times("reported");
-    return { ...common, undetected: detector.undetected(), account: detectionAccount(detector.waits(), deadlines) };
+    const { dead, ...common } = times("reported");
+    return {
+      ...common,
+      ...(hasLists && { dead }),
+      undetected: detector.undetected(),
+      account: detectionAccount(detector.waits(), deadlines),
+    };
   };
   if (driver.hasOverlay)
-    return { probes: [detector], views: null, times, measurement: () => ({ detection: detection() }) };
+    return {
+      probes: [detector, ...(followsLists ? [views] : [])],
+      views: null,
+      times,
+      measurement: () => ({ detection: detection() }),
+    };
   const counts = protocolCountsProbe(driver);
   return {
     probes: [window === everything ? counts : within(window, counts), ...(descriptors ? [views] : [])],

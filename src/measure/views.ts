@@ -86,6 +86,10 @@ export class ViewsProbe implements Probe {
     if (state === "dead" && isFalse) this.#counts.falseDeaths++;
   }
 
+  memberChanged(time: Time, node: number, peer: number, state: PeerState): void {
+    this.viewChanged(time, node, peer, state);
+  }
+
   ended(time: Time): void {
     for (const change of this.#pending.values()) change.lasted = time - change.since;
   }

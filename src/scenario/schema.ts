@@ -3,7 +3,6 @@ import { chartsSchema } from "./charts.ts";
 import { clusterSchema } from "./cluster/schema.ts";
 import { defaults } from "./defaults.ts";
 import { expectationFields, toleranceSchema } from "./expect/schema.ts";
-import { headlineMetrics } from "./expect/threshold.ts";
 import { exploreSchema } from "./explore/schema.ts";
 import { faultSchema } from "./faults/schema.ts";
 import {
@@ -108,7 +107,7 @@ export const scenarioSchema = mapping({
       ),
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
-      .describe(`The metrics that \`threshold\` applies to; by default ${headlineMetrics.join(", ")}.`),
+      .describe("The metrics that `threshold` applies to, in place of the default ones (ci.md#what-is-checked)."),
     tolerance: toleranceSchema
       .exactOptional()
       .describe("Allowed deviation from the baseline, for all metrics or by pattern (ci.md#exact-baselines)."),

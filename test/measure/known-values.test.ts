@@ -192,6 +192,8 @@ const worlds: [string, object, Known][] = [
       "dissemination.overtaken": 1,
       "dissemination.incomplete": 1,
       "dissemination.deliveries": 2,
+      "workload.updates": 3,
+      "workload.kinds": 2,
       "dissemination.delivered": 2 / 3,
     },
   ],

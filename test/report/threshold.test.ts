@@ -70,7 +70,7 @@ test("lost membership fails as delivery does, unless it is in a single seed", ()
     compareToBaseline(record(twenty(1)), record(shares), { tolerances: [], gate }).verdict;
   expect(verdict(twenty(0.5))).toBe("changed");
   expect(verdict(twenty(1, 0.8))).toBe("tolerated");
-  expect(verdict(twenty(0.5), gateOn(bytes))).toBe("tolerated");
+  expect(verdict(twenty(0.5), gateOn(bytes))).toBe("changed");
 });
 
 describe("a program", () => {

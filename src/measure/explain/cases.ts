@@ -33,6 +33,7 @@ function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
   if (threshold !== undefined) return disseminationCases(threshold);
   if (metric.endsWith(".membership") || metric === "membership.time") return membershipCases;
   if (!hasOverlay) return metric.startsWith("detection.") ? noticedCases(metric === "detection.returned.") : viewCases;
+  if (metric === "detection.dead.") return noticedCases(false);
   if (metric === "detection.connections.") return (_, add) => detectionProbe({ onMissed: add });
   if (metric === "detection.returned.") return (_, add) => detectionProbe({ onReturned: add });
   return connectionCases;
@@ -166,15 +167,17 @@ function noticedCases(ofReturns: boolean): CaseProbe {
     const views = new ViewsProbe(cluster.nodes.length, everything, (_, took) => {
       if (change?.what.type === "view" && isMemberState(change.what.state) === ofReturns) add({ ...change, took });
     });
+    const viewChanged: Probe["viewChanged"] = (time, node, peer, state) => {
+      change = { time, took: null, what: { type: "view", node, peer, state } };
+      views.viewChanged(time, node, peer, state);
+      change = null;
+    };
     return {
       nodeUp: (time, node) => views.nodeUp(time, node),
       nodeDown: (time, node) => views.nodeDown(time, node),
       fault: (time, effect, isActive) => views.fault(time, effect, isActive),
-      viewChanged(time, node, peer, state) {
-        change = { time, took: null, what: { type: "view", node, peer, state } };
-        views.viewChanged(time, node, peer, state);
-        change = null;
-      },
+      viewChanged,
+      memberChanged: viewChanged,
     };
   };
 }

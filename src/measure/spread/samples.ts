@@ -77,8 +77,18 @@ export class SpreadSamples {
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
       cdf: this.arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
-      byKey: groups.map(({ t50, t99, ...counts }) => ({ ...counts, t50: t50.summary(), t99: t99.summary() })),
+      byKey: groups.map(({ t50, t99, byUser: _, ...counts }) => ({
+        ...counts,
+        t50: t50.summary(),
+        t99: t99.summary(),
+      })),
     };
+  }
+
+  /** How much the user published of the measured keys. */
+  workload(): { readonly updates: number; readonly kinds: number } {
+    const kinds = [...this.#groups.values()].filter(({ byUser }) => byUser > 0);
+    return { updates: sumBy(kinds, ({ byUser }) => byUser), kinds: kinds.length };
   }
 
   /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
@@ -105,6 +115,7 @@ export class SpreadSamples {
     const group = this.#groups.get(id) ?? {
       ...names,
       published: 0,
+      byUser: 0,
       deliveries: { done: 0, missed: 0, overtaken: 0 },
       t50: new Sample(),
       t99: new Sample(),

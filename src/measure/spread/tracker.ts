@@ -96,7 +96,10 @@ export class SpreadTracker {
       shortfall: null,
     };
     this.deliveries.owe(version, version.audience - Number(this.#options.part.hasNode(origin)));
-    if (version.group !== null) version.group.published++;
+    if (version.group !== null) {
+      version.group.published++;
+      if (key.isUsers) version.group.byUser++;
+    }
     if (isNewest) key.newest = version;
     else if (newest.sequence !== sequence && newest.valueTime === write.time) newest.isOutranked = true;
     if (this.#endTime === null) {

@@ -11,6 +11,8 @@ export interface GroupSamples {
   readonly key: string;
   readonly pattern?: string;
   published: number;
+  /** The part of `published` that had keys of the user's. */
+  byUser: number;
   readonly deliveries: { done: number; missed: number; overtaken: number };
   readonly t50: Sample;
   readonly t99: Sample;

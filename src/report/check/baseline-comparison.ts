@@ -1,5 +1,7 @@
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Comparison, compareRecords } from "../compare/comparison.ts";
+import { gapOf } from "../compare/delivery-gap.ts";
+import { lapsesOf } from "../compare/duties.ts";
 import type { Baseline } from "./baseline.ts";
 import { type Correction, correctionsSince } from "./corrections.ts";
 import { changedInputs } from "./inputs.ts";
@@ -38,9 +40,16 @@ export function compareToBaseline(
 }
 
 function compareBy({ gate, tolerances }: Rules, baseline: Baseline, current: Baseline): BaselineComparison {
-  return gate === undefined
-    ? compareRecords(baseline, current, tolerances)
-    : compareWithThreshold(baseline, current, gate);
+  if (gate !== undefined) return compareWithThreshold(baseline, current, gate);
+  const comparison = compareRecords(baseline, current, tolerances);
+  // No tolerance excuses a lapse.
+  const [lapse] = lapsesOf(current.runs, baseline.runs);
+  if (lapse === undefined) return comparison;
+  return {
+    ...comparison,
+    verdict: "changed",
+    shortfall: comparison.shortfall?.isLoss ? comparison.shortfall : gapOf(lapse),
+  };
 }
 
 export function hasSameEvents({ fingerprintsCompared, divergences }: Comparison): boolean {

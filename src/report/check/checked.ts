@@ -73,7 +73,7 @@ export function isTooNoisy({ sensitivity = [] }: CheckedScenario): boolean {
 }
 
 export function isRedefined({ comparison }: CheckedScenario): boolean {
-  return (comparison?.redefined ?? []).length > 0;
+  return (comparison?.redefined ?? []).length > 0 || comparison?.gate?.isOutdated === true;
 }
 
 /** Whether there is more to say than its row in the overview. */

@@ -5,7 +5,7 @@ import { formatAttribution, formatFirstDifference, someNames, uncomparedLines } 
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
 import { mayBeNoise, usualThreshold } from "./threshold/gate.ts";
-import { gateRow, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
+import { gateRow, isTotal, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
 
 /** What the reporters say about one scenario, in the order of reading. Each of them only lays it out. */
 export interface Details extends ComparisonDetails {
@@ -62,7 +62,7 @@ export function comparisonDetails(comparison: BaselineComparison): ComparisonDet
   const notes = notesOn(comparison);
   if (gate === undefined)
     return { notes, gateRows: [], changes, sources: attribute(comparison).map(formatAttribution) };
-  const bytesMoved = gate.metrics.some(({ metric, result }) => metric.unit.startsWith("B") && result !== "ok");
+  const bytesMoved = gate.metrics.some(({ metric, result }) => isTotal(metric) && result !== "ok");
   const sources = [...gate.metrics.flatMap(outlierLines), ...(bytesMoved ? gate.sources.map(formatAttribution) : [])];
   return { notes, gateRows: gate.metrics.map(gateRow), changes: [], sources };
 }
@@ -92,13 +92,13 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
   if (outcomeOf(checked) === "violated") return advice;
   if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, seeds.length));
+  if (gate?.isOutdated)
+    advice.push(
+      "this baseline is from before 0.4.0; record it again (--update) to gate publishing, detection, the steady rate and more",
+    );
   // With --set, recording would not give what was compared.
   if (commands.record === null) return advice;
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);
-  else if (gate?.result === "better" && comparison.shortfall !== null)
-    advice.push(
-      `a broken application also sends less; if the drop in deliveries is intended, record it: ${commands.record}`,
-    );
   else if (gate?.result === "better") advice.push(`to keep the improvement, record it: ${commands.record}`);
   else if (redefined.length > 0) advice.push(`to record with today's definitions: ${commands.record}`);
   if (gate === undefined && !changedInputs.some((input) => input.startsWith("settings (")) && mayBeNoise(comparison))

@@ -9,7 +9,7 @@ import { countOf } from "../format.ts";
 import { keyMetrics } from "../run/key-metrics.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
-import { formatGate } from "./threshold/text.ts";
+import { formatGateWith } from "./threshold/text.ts";
 
 /**
  * The result of a scenario in a few words, without its name, as all reporters print it.
@@ -41,7 +41,7 @@ export function formatChange(comparison: BaselineComparison): string {
   if (verdict === "same" && redefined.length > 0) return "the same events as recorded";
   if (verdict === "same")
     return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
-  if (gate !== undefined) return formatGate(gate) + (shortfall === null ? "" : `; ${formatDeliveryGap(shortfall)}`);
+  if (gate !== undefined) return formatGateWith(gate, shortfall);
   if (changes.length === 0) return "other events, with the same metrics";
   const told = tellings(comparison).map(({ words }) => words);
   return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join("; ")}`;

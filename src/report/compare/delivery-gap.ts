@@ -2,43 +2,69 @@ import { meanOrNull } from "../../kernel/sum.ts";
 import { formatPercent } from "../../kernel/units.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { deliveredLess, formatShortfall } from "../delivery.ts";
+import { dutyMetrics, formatShare, type Lapse, lapsesOf } from "./duties.ts";
 
-/** How one side delivered less than another. Its savings in time and bytes must never be reported without this. */
+/** How one side did less than another. Its savings in time and bytes must never be reported without this. */
 export interface DeliveryGap {
   /**
-   * Live nodes were left without versions or members: whatever the side saved is no gain. False where there was merely
-   * less to deliver, as with fewer nodes or a lighter workload, and where both sides lost about as much.
+   * It published, delivered, knew or detected less: whatever it saved is no gain. False where it was merely given less
+   * to do, as with fewer nodes or a lighter workload, and where both sides lost about as much.
    */
   readonly isLoss: boolean;
-  /** Set where there was merely less to deliver. */
+  /** Set where it was merely given less to do. */
   readonly isLighter?: true;
+  /** What it did less of; absent: it delivered less. */
+  readonly duty?: Lapse["duty"];
   /** `787 of 902 updates did not reach every node`. */
   readonly words: string;
 }
 
-/** Runs, of which only the metrics of `deliveryOf` are read. */
-export type Delivery = readonly Pick<RunMetrics, "metrics">[];
+/**
+ * Runs, of which only the metrics of `deliveryOf` are read. Those with the same `task` were given the same to do, and so
+ * should publish and detect as much as each other.
+ */
+export type Delivery = readonly (RunMetrics & { readonly task?: string })[];
 
-/** How `runs` delivered less than `others`, in the mean; null if they did not. */
+/**
+ * How `runs` did less than `others`; null if they did not. Beside clear lapses, any lost update or member counts, since
+ * a ranking should rather name no winner than a broken one.
+ */
 export function deliveryGapOf(runs: Delivery, others: Delivery): DeliveryGap | null {
-  const found = [lostVersions(runs, others), lostMembers(runs, others), lessToDeliver(runs, others)];
+  const isSameTask = runs[0]?.task !== undefined && runs[0].task === others[0]?.task;
+  const lapses = lapsesOf(runs, others).flatMap((lapse): DeliveryGap | [] => {
+    if (isSameTask) return gapOf(lapse);
+    return lapse.duty === "published" ? { isLoss: false, isLighter: true, words: lapse.words } : [];
+  });
+  const found = [lostVersions(runs, others), lostMembers(runs, others), ...lapses, lessToDeliver(runs, others)];
   return found.find((shortfall) => shortfall?.isLoss) ?? found.find((shortfall) => shortfall !== null) ?? null;
 }
 
-/** For each side, what it lost and the side that delivered most did not; null for nothing. */
+export function gapOf({ duty, words }: Lapse): DeliveryGap {
+  return { isLoss: true, duty, words };
+}
+
+/** For each side, what it lost and the side that did most, overall or with the same task, did not; null for nothing. */
 export function lossesAmong(sides: readonly Delivery[]): (string | null)[] {
+  const better = (most: Delivery | undefined, runs: Delivery) =>
+    most === undefined || deliveryGapOf(most, runs)?.isLoss ? runs : most;
   const finished = sides.filter(({ length }) => length > 0);
-  const most = finished.reduce((most, runs) => (deliveryGapOf(most, runs)?.isLoss ? runs : most), finished[0] ?? []);
+  const overall = finished.reduce(better, finished[0] ?? []);
+  const byTask = new Map<string | undefined, Delivery>();
+  for (const runs of finished) byTask.set(runs[0]?.task, better(byTask.get(runs[0]?.task), runs));
   return sides.map((runs) => {
-    const shortfall = runs.length === 0 ? null : deliveryGapOf(runs, most);
-    return shortfall?.isLoss ? shortfall.words : null;
+    const leaders = runs.length === 0 ? [] : [overall, byTask.get(runs[0]?.task) ?? []];
+    return leaders.map((most) => deliveryGapOf(runs, most)).find((gap) => gap?.isLoss)?.words ?? null;
   });
 }
 
 /** The part of a run from which a shortfall is judged, for keeping it of thousands. */
-export function deliveryOf({ metrics }: RunMetrics): Delivery[number] {
-  const kept = Object.entries(metrics).filter(([name]) => isDeliveryMetric(name) || name === "bytes.total");
-  return { metrics: Object.fromEntries(kept.filter(([, value]) => value !== null)) };
+export function deliveryOf({ metrics, censored = [] }: RunMetrics): RunMetrics {
+  const isKept = (name: string) => isDeliveryMetric(name) || dutyMetrics.includes(name) || name === "bytes.total";
+  // A null says that no death was noticed; elsewhere it may stand for a metric that an older version lacked.
+  const kept = Object.entries(metrics).filter(
+    ([name, value]) => isKept(name) && (value !== null || !isDeliveryMetric(name)),
+  );
+  return { metrics: Object.fromEntries(kept), censored: censored.filter(isKept) };
 }
 
 /** What runs left live nodes without, whatever other runs did; null for nothing. */
@@ -52,9 +78,9 @@ export function formatDeliveryGap(gap: DeliveryGap): string {
   return `${gapLabel(gap)}: ${gap.words}`;
 }
 
-/** Tells a lighter workload from missed deliveries. */
-export function gapLabel({ isLighter }: DeliveryGap): "had less to deliver" | "delivered less" {
-  return isLighter ? "had less to deliver" : "delivered less";
+/** Tells a lighter workload from a failure. */
+export function gapLabel({ isLighter, duty = "delivered" }: DeliveryGap): string {
+  return isLighter ? "had less to deliver" : `${duty} less`;
 }
 
 /** The metrics from which a shortfall is judged. */
@@ -97,11 +123,6 @@ function lostMembers(runs: Delivery, others: Delivery): DeliveryGap | null {
 
 function formatMembers(share: number): string {
   return `${formatShare(share)} of membership known at the end`;
-}
-
-/** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
-export function formatShare(share: number): string {
-  return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
 }
 
 /**

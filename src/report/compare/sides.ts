@@ -52,7 +52,9 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
   const seeds = commonSeeds(named.map(({ report }) => report.runs.map(({ seed }) => seed)));
   const all = named.map((side) => ({
     ...side,
-    runs: side.report.runs.filter(({ seed }) => seeds.includes(seed)).map(withKindMetrics),
+    runs: side.report.runs
+      .filter(({ seed }) => seeds.includes(seed))
+      .map((run) => ({ ...withKindMetrics(run), task: taskOf(side.report) })),
   }));
   const columns = sideColumns.filter(({ metric }) =>
     all.some(({ report, runs }) =>
@@ -69,6 +71,17 @@ export function sideBySide(named: readonly NamedReport[]): SideBySide {
     loss: all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null,
   }));
   return { seeds, columns, sides };
+}
+
+/** What a scenario asks of its cluster. An application is part of the answer. */
+function taskOf({ scenario: { cluster, duration, workload, faults, measure } }: Report): string {
+  return JSON.stringify([
+    cluster.nodes,
+    duration,
+    workload.filter((item) => "infos" in item || "replay" in item),
+    faults,
+    measure,
+  ]);
 }
 
 /** The seeds that are in every list, in the order of the first. */

@@ -3,7 +3,7 @@ import { formatPercent } from "../../kernel/units.ts";
 import type { DisseminationMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { rankOf, type Summary } from "../../measure/statistics.ts";
-import { formatShare } from "../compare/delivery-gap.ts";
+import { formatShare } from "../compare/duties.ts";
 import { countOf, formatStatistic, shareOf } from "../format.ts";
 import { formatPatterns } from "../subject.ts";
 import type { Report } from "./report.ts";

@@ -6,7 +6,7 @@ import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
-import { kindIn } from "./key-kinds.ts";
+import { kindIn, withKindMetrics } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
 import { type ReportedScenario, reportedScenario } from "./reported-scenario.ts";
 
@@ -36,13 +36,15 @@ export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Record
     scenario: scenario.name,
     settings: settingsDigest(scenario),
     ...(hasOldFingerprints ? { hasOldFingerprints } : {}),
-    runs: runs.map(({ seed, fingerprint, course, metrics, censored, measurements }) => ({
-      seed,
-      fingerprint,
-      course,
-      metrics: { ...metrics, ...byKey(measurements.bytes.infosByKey) },
-      ...(censored === undefined ? {} : { censored }),
-    })),
+    runs: (scenario.gate?.isDefault ? runs.map(withKindMetrics) : runs).map(
+      ({ seed, fingerprint, course, metrics, censored, measurements }) => ({
+        seed,
+        fingerprint,
+        course,
+        metrics: { ...metrics, ...byKey(measurements.bytes.infosByKey) },
+        ...(censored === undefined ? {} : { censored }),
+      }),
+    ),
   };
 }
 

@@ -9,11 +9,13 @@ export interface Gate {
   /** How much worse a metric may get, as a fraction of its recorded mean. */
   readonly threshold: number;
   readonly metrics: readonly string[];
+  /** Set where the scenario names no `metrics`. Further ones are then judged too, less strictly. */
+  readonly isDefault?: true;
   /** Whether the scenario has `seeds`. Otherwise `check --update` chooses how many to run. */
   readonly hasFixedSeeds: boolean;
 }
 
-/** What a threshold applies to by default. */
+/** The default metrics whose noise decides how many seeds are recorded. */
 export const headlineMetrics: readonly string[] = [
   "bytes.wire",
   "bytes.total",
@@ -49,7 +51,14 @@ export function resolveGate(
     const problem = whyNotGated(name, scenario);
     if (problem !== null) problems.add(["baseline", "metrics", index], problem);
   }
-  return { gate: { threshold, metrics: [...new Set(metrics ?? headlineMetrics)], hasFixedSeeds: seeds !== undefined } };
+  return {
+    gate: {
+      threshold,
+      metrics: [...new Set(metrics ?? headlineMetrics)],
+      hasFixedSeeds: seeds !== undefined,
+      ...(metrics === undefined && { isDefault: true }),
+    },
+  };
 }
 
 function whyNotGated(name: string, scenario: MetricContext): string | null {

@@ -179,6 +179,8 @@ const list = [
     ],
   ),
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
+  metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
+  ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
 ];
 
 /** The metrics of protocols whose nodes report their views of each other. Counts are of events at each observer. */

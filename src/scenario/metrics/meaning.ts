@@ -1,4 +1,5 @@
 import { cockroachKinds, cockroachMetrics } from "../cockroach/metrics.ts";
+import { ownPreset } from "../cockroach/settings.ts";
 import { isCockroach, isProgram } from "../protocol/settings.ts";
 import { metrics } from "./catalog.ts";
 
@@ -21,9 +22,10 @@ const ofContents = /^(?:infos\.|redundancy|hops\.|bytes\.(?:infos|envelope))/;
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
 export function whyNotApplicable(name: string, { cluster, protocol, workload }: MetricContext): string | null {
-  if (name === "app.errors")
-    return workload?.some((item) => "module" in item) ? null : "has no meaning without an application";
+  const hasApplication = workload?.some((item) => "module" in item);
+  if (name === "app.errors") return hasApplication ? null : "has no meaning without an application";
   if (isCockroach(protocol)) {
+    if (name.startsWith("detection.dead") && (hasApplication || protocol.preset === ownPreset)) return null;
     if (ofOthers.test(name)) return "has no meaning for CockroachDB's protocol";
     return cluster.descriptors || !ofMembership.test(name)
       ? null
@@ -43,5 +45,6 @@ export function isApplicable(name: string, scenario: MetricContext): boolean {
 /** The metrics that a run with these values would have, if today's gossipsim had made it. */
 export function dueMetrics(values: object): readonly string[] {
   const names = Object.keys(values);
-  return names.some((name) => name.startsWith("protocol.")) ? names : metrics.map(({ name }) => name);
+  if (names.some((name) => name.startsWith("protocol."))) return names;
+  return [...metrics.map(({ name }) => name), ...names.filter((name) => name.startsWith("detection.dead"))];
 }

@@ -2,9 +2,11 @@ import { meanOrNull } from "../../../kernel/sum.ts";
 import { type Gate, headlineMetrics } from "../../../scenario/expect/threshold.ts";
 import { type Attribution, attribute } from "../../compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../compare/comparison.ts";
-import { isDeliveryMetric } from "../../compare/delivery-gap.ts";
+import { gapOf, isDeliveryMetric } from "../../compare/delivery-gap.ts";
+import { dutyMetrics, type Lapse, lapsesOf } from "../../compare/duties.ts";
 import type { Recorded, RecordedRun } from "../../run/record.ts";
 import type { Baseline } from "../baseline.ts";
+import { furtherMetricsIn, judgeFurther } from "./further-metrics.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
 import { maximumOf, valuesOf } from "./outliers.ts";
 
@@ -15,15 +17,24 @@ export interface GateResult {
   readonly metrics: readonly JudgedMetric[];
   /** The parts and keys in which the mean bytes changed. */
   readonly sources: readonly Attribution[];
+  /** What the runs did clearly less of than the recorded ones. Each fails the check, whatever the threshold. */
+  readonly lapses?: readonly Lapse[];
+  /** Set for a baseline from before 0.4.0, which lacks much of what is judged today. */
+  readonly isOutdated?: true;
 }
 
 /**
  * What the baseline of a gate holds: a few metrics for each seed, and the means that explain a change in them. All
  * metrics of a hundred seeds could not be read in a diff.
  */
-export function gateRecord(record: Baseline, { metrics }: Pick<Gate, "metrics">): Baseline {
+export function gateRecord(record: Baseline, { metrics, isDefault }: Pick<Gate, "metrics" | "isDefault">): Baseline {
   if (record.means !== undefined) return record;
-  const shown = [...metrics, ...headlineMetrics, "membership.time", "membership.share"];
+  const names = [...new Set(record.runs.flatMap((run) => Object.keys(run.metrics)))];
+  const further = [
+    ...(isDefault ? furtherMetricsIn(record.runs) : []),
+    ...dutyMetrics.filter((name) => names.includes(name)),
+  ];
+  const shown = [...metrics, ...headlineMetrics, "membership.time", "membership.share", ...further];
   const columns = [...new Set([...shown, ...shown.map(maximumOf)])];
   const runs = record.runs.map(({ seed, fingerprint, course, ...run }): RecordedRun => {
     const censored = columns.filter((name) => run.censored?.includes(name));
@@ -35,7 +46,6 @@ export function gateRecord(record: Baseline, { metrics }: Pick<Gate, "metrics">)
       ...(censored.length === 0 ? {} : { censored }),
     };
   });
-  const names = [...new Set(record.runs.flatMap((run) => Object.keys(run.metrics)))];
   const explaining = names.filter((name) => byteParts.test(name) || isDeliveryMetric(name)).sort();
   const means = [...shown, ...explaining].map((name) => [name, roundedMean(record.runs, name)]);
   return { ...record, runs, means: Object.fromEntries(means) };
@@ -61,12 +71,13 @@ export function compareWithThreshold(
   const [before, after] = [gateRecord(baseline, gate), gateRecord(current, gate)];
   const ofSeeds = compareRecords(before, after);
   const ofMeans = compareRecords(meanRun(before), meanRun(after));
-  const judged = [
-    ...gate.metrics.map((name) => judgeMetric(name, threshold, before.runs, after.runs)),
-    ...lostMembership(gate, before, after),
-  ];
+  const lapses = lapsesOf(after.runs, before.runs);
+  const judged = judgeAll(gate, lapses, before, after);
+  const shortfall = lapses[0] === undefined ? ofMeans.shortfall : gapOf(lapses[0]);
+  const isOutdated = ofSeeds.unpaired.includes("workload.kinds");
   const isLoss =
-    ofMeans.shortfall?.isLoss ||
+    // An old baseline cannot tell the user's updates from housekeeping, so any drop may be a loss.
+    (shortfall !== null && (shortfall.isLoss || isOutdated)) ||
     judged.some(({ metric, result }) => result === "worse" && isDeliveryMetric(metric.name));
   // A cluster that loses updates sends less, which is no improvement.
   const metrics = judged.map(
@@ -78,10 +89,25 @@ export function compareWithThreshold(
   return {
     ...ofSeeds,
     changes: ofSeeds.changes.map((change) => asJudged(change, metrics)),
-    shortfall: ofMeans.shortfall,
+    shortfall,
     verdict: result === "worse" ? "changed" : result === "undecided" ? result : passed,
-    gate: { threshold, result, metrics, sources },
+    gate: { threshold, result, metrics, sources, lapses, ...(isOutdated && { isOutdated }) },
   };
+}
+
+/** The metrics of lapses come first. */
+function judgeAll(gate: Gate, lapses: readonly Lapse[], before: Recorded, after: Recorded): JudgedMetric[] {
+  const judge = (name: string) => judgeMetric(name, gate.threshold, before.runs, after.runs);
+  const lapsed = lapses.map(({ metric }) => metric);
+  const others = [
+    ...gate.metrics.map(judge),
+    ...lostMembership(gate, before, after),
+    ...(gate.isDefault ? judgeFurther(gate.threshold, before.runs, after.runs) : []),
+  ];
+  return [
+    ...lapsed.map((name): JudgedMetric => ({ ...judge(name), result: "worse", outliers: [] })),
+    ...others.filter(({ metric }) => !lapsed.includes(metric.name)),
+  ];
 }
 
 /**

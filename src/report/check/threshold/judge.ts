@@ -39,7 +39,7 @@ export function judgeMetric(
   after: readonly RecordedRun[],
 ): JudgedMetric {
   const metric = metricNamed(name);
-  const pairs = pairsOf(before, after);
+  const pairs = pairedRuns(before, after);
   const values = pairs.flatMap(([a, b]) => {
     const [was, is] = [finiteValue(a, name), finiteValue(b, name)];
     return was === null || is === null ? [] : [{ seed: a.seed, was, is, regression: signOf(metric) * (is - was) }];
@@ -63,7 +63,7 @@ export function judgeMetric(
   };
 }
 
-function pairsOf(before: readonly RecordedRun[], after: readonly RecordedRun[]): Pair[] {
+export function pairedRuns(before: readonly RecordedRun[], after: readonly RecordedRun[]): Pair[] {
   const bySeed = new Map(before.map((run) => [run.seed, run]));
   return after.flatMap((run): Pair[] => {
     const recorded = bySeed.get(run.seed);

@@ -1,13 +1,23 @@
 import { exactPercent, formatPercent } from "../../../kernel/units.ts";
 import { formatRelative, signed } from "../../compare/change-words.ts";
+import { type DeliveryGap, formatDeliveryGap, gapOf } from "../../compare/delivery-gap.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { keysOf } from "../../run/record.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import type { JudgedMetric } from "./judge.ts";
 import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
 
+/** The verdict, after any shortfall that it must be read with. */
+export function formatGateWith(gate: GateResult, shortfall: DeliveryGap | null): string {
+  if (shortfall === null || gate.lapses?.length) return formatGate(gate);
+  const parts = [formatDeliveryGap(shortfall), formatGate(gate)];
+  return (gate.result === "worse" ? parts.reverse() : parts).join("; ");
+}
+
 /** `worse by more than 5 %: bytes.total +12 %; most in infos (load)`. */
 export function formatGate(gate: GateResult): string {
+  const [lapse] = gate.lapses ?? [];
+  if (lapse !== undefined) return `${formatDeliveryGap(gapOf(lapse))} (${lapse.metric})`;
   const { result, metrics } = gate;
   const threshold = exactPercent(gate.threshold);
   const list = (some: readonly JudgedMetric[]) =>
@@ -15,7 +25,7 @@ export function formatGate(gate: GateResult): string {
   if (result === "ok") return `no regression beyond the threshold of ${threshold}`;
   if (result === "undecided") return `cannot tell at a threshold of ${threshold}: ${list(openMetrics(metrics))}`;
   const moved = metrics.filter((one) => one.result === result);
-  const source = moved.some(({ metric }) => metric.unit.startsWith("B")) ? mainSource(gate) : "";
+  const source = moved.some(({ metric }) => isTotal(metric)) ? mainSource(gate) : "";
   if (moved.some(({ outliers }) => outliers.length === 0))
     return `${result} by more than ${threshold}: ${list(moved)}${source}`;
   const seeds = [...new Set(moved.flatMap(({ outliers }) => outliers.map(({ seed }) => seed)))];
@@ -25,6 +35,11 @@ export function formatGate(gate: GateResult): string {
 }
 
 const maxOutliers = 4;
+
+/** Only the totals are broken down by source. */
+export function isTotal({ name, unit }: JudgedMetric["metric"]): boolean {
+  return unit === "B" && !/^bytes\.(?:per|crossSite)/.test(name);
+}
 
 function mainSource({ sources }: GateResult): string {
   const payload = sources.find(({ area }) => area === "bytes");

@@ -69,19 +69,24 @@ export function sweepStatistics(sweep: SweepResult): SweepStatistics {
   const failed = new Set(sweep.failed.map(({ point }) => point));
   const points = sweep.points.map((levels, point) => {
     const runs = sweep.runsOf(point);
+    const task = levels.filter((_, axis) => sweep.axes[axis]?.paths.some((path) => taskFields.test(path))).join();
     const verdicts = runs.length === 0 || sweep.expect === undefined ? [] : sweep.expect.judge(point, runs);
     return {
       point,
       levels,
       seeds: runs.map(({ seed }) => seed),
       metrics: new Map(list.map((metric) => [metric.name, metricStatistics(runs, metric)])),
-      delivery: runs.map(deliveryOf),
+      delivery: runs.map((run) => ({ ...deliveryOf(run), task })),
       verdicts: failed.has(point) && sweep.expect !== undefined ? [failedRun, ...verdicts] : verdicts,
     };
   });
   const losses = lossesAmong(points.map(({ delivery }) => delivery));
   return { sweep, metrics: list, points: points.map((point, index) => ({ ...point, loss: losses[index] ?? null })) };
 }
+
+/** Fields that change what a scenario asks of its cluster. An application and its settings are part of the answer. */
+const taskFields =
+  /^(?:faults|duration|measure|cluster\.(?:nodes|groups|scale)|workload(?!\.\d+\.(?:options|module|failureTimeout)))\b/;
 
 /** What charts and tables show beside the key metrics. */
 const unlisted: readonly MetricName[] = ["dissemination.delivered", "bound.time", "bound.bytes", "steady.needs"];

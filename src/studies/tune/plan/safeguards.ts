@@ -44,6 +44,7 @@ function safeguardsOf({ expect }: Scenario): Safeguard[] {
     share("membership.share", 0.001, most),
     count("membership.falseDeaths"),
     count("detection.undetected"),
+    silence,
   ];
   return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
 }
@@ -68,6 +69,15 @@ function share(metric: string, least: number, most: number): Safeguard {
   };
 }
 
+/** Fewer updates may be what is being tuned, and get a warning. None at all are no answer. */
+const silence: Safeguard = {
+  subject: "workload.kinds",
+  lossIn: (runs) => Number(meanIn(runs, "workload.kinds") === 0),
+  allowed: (usual) => usual,
+  unit: 1,
+  finding: (loss) => (loss > 0 ? "none of your keys is published" : "your keys are published"),
+};
+
 function count(metric: string): Safeguard {
   return {
     subject: metric,
@@ -83,7 +93,7 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
   return safeguardsOf(scenario).flatMap(({ subject, lossIn, allowed: allowedBy, unit, finding }) => {
     const inAll = lossIn(usual);
     // There is nothing to lose, or `cluster.nodes: 1` has nobody to tell.
-    if (inAll === null) return [];
+    if (inAll === null || (subject === silence.subject && inAll > 0)) return [];
     const [loss, allowed] = [lossIn(runs) ?? 1, allowedBy(lossIn(usual.slice(0, runs.length)) ?? inAll)];
     const met = loss <= allowed;
     return {

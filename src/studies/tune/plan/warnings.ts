@@ -1,4 +1,5 @@
 import { formatDuration } from "../../../kernel/units.ts";
+import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
@@ -40,6 +41,9 @@ export function warningsOn(
   const isUnsteady =
     judged.some((name) => name.startsWith("steady.")) && runs.some(({ metrics }) => metrics["steady.needs"] !== 0);
   return [
+    ...lapsesOf(runs, usual).map(
+      ({ duty, words }) => `the cluster ${duty} less than with the present settings: ${words}`,
+    ),
     ...untested,
     ...(scenario.cluster.descriptors ? setbacks(runs, usual) : []),
     ...(isUnsteady ? ["the rates are not steady; `run` with these settings says what is missing"] : []),

@@ -1,0 +1,98 @@
+// The one rule for whether runs did their job as well as others: they publish, deliver, know and detect no less.
+
+import { mean, sampleVariance } from "../../kernel/sum.ts";
+import { formatPercent } from "../../kernel/units.ts";
+import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { studentTails } from "../../measure/significance.ts";
+import { formatMean } from "../format.ts";
+
+/** A duty in which one side clearly fell short of another. */
+export interface Lapse {
+  readonly metric: string;
+  readonly duty: "published" | "delivered" | "knew" | "detected";
+  readonly words: string;
+}
+
+interface Duty extends Pick<Lapse, "metric" | "duty"> {
+  /** Higher is better. Null where a run does not tell. */
+  readonly scoreOf?: (run: RunMetrics) => number | null;
+  /** The relative drop that is too small to matter. */
+  readonly slack: number;
+  /** Describes the mean scores. */
+  readonly format: (is: number, was: number) => string;
+}
+
+/** Timers that are shifted a little gain or lose an update at the end of the run, and one seed shows no noise. */
+const usualSlack = 0.05;
+
+/** For each duty, so that all together add little to the false alarms of a check. */
+const falseAlarms = 0.0005;
+
+const duties: readonly Duty[] = [
+  {
+    metric: "dissemination.delivered",
+    duty: "delivered",
+    slack: 0.001,
+    format: (is, was) => `the delivery ratio is ${formatShare(is)} against ${formatShare(was)}`,
+  },
+  {
+    metric: "membership.share",
+    duty: "knew",
+    slack: 0.001,
+    format: (is, was) => `${formatShare(is)} of membership known at the end (against ${formatShare(was)})`,
+  },
+  {
+    metric: "workload.updates",
+    duty: "published",
+    slack: usualSlack,
+    format: (is, was) => `${formatMean(is)} updates were published instead of ${formatMean(was)}`,
+  },
+  {
+    metric: "workload.kinds",
+    duty: "published",
+    slack: 0,
+    format: (is, was) => `the kinds of key published fell from ${formatMean(was)} to ${formatMean(is)}`,
+  },
+  {
+    metric: "detection.undetected",
+    duty: "detected",
+    scoreOf: ({ metrics: { "detection.undetected": count = null } }) => count && -count,
+    slack: usualSlack,
+    format: (is, was) => `unnoticed outages and returns rose from ${formatMean(Math.abs(was))} to ${formatMean(-is)}`,
+  },
+  {
+    metric: "detection.dead.max",
+    duty: "detected",
+    scoreOf(run) {
+      const time = run.metrics["detection.dead.max"];
+      return time === undefined ? null : Number(time !== null && !isCensored(run, "detection.dead.max"));
+    },
+    slack: usualSlack,
+    format: () => "a dead node is no longer dropped by all members",
+  },
+];
+
+export const dutyMetrics: readonly string[] = duties.map(({ metric }) => metric);
+
+/** The duties in which `runs` fell short of `others`, by more than chance explains. */
+export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
+  return duties.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
+    const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
+    return isClearlyLess(is, was, slack) ? { metric, duty, words: format(mean(is), mean(was)) } : [];
+  });
+}
+
+/** A one-sided t test for two samples. */
+function isClearlyLess(is: readonly number[], was: readonly number[], slack: number): boolean {
+  const seeds = Math.min(is.length, was.length);
+  if (seeds === 0) return false;
+  const drop = mean(was) - mean(is);
+  if (drop <= (seeds === 1 ? usualSlack : slack) * Math.abs(mean(was))) return false;
+  const error = seeds === 1 ? 0 : Math.sqrt(sampleVariance(is) / is.length + sampleVariance(was) / was.length);
+  return error === 0 || studentTails(drop / error, 2 * seeds - 2) / 2 < falseAlarms;
+}
+
+/** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
+export function formatShare(share: number): string {
+  return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
+}
