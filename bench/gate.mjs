@@ -11,18 +11,20 @@ import { parseArgs } from "node:util";
 import seedrandom from "seedrandom";
 import { assertDefined } from "#built/kernel/assert";
 import { loadScenario } from "#built/library/scenarios";
+import { runMetrics } from "#built/measure/metric-values";
 import { compareToBaseline } from "#built/report/check/baseline-comparison";
 import { gateRecord } from "#built/report/check/threshold/gate";
 import { maxSeeds, nextSeeds, sensitivityOf } from "#built/report/check/threshold/sensitivity";
+import { withKindMetrics } from "#built/report/run/key-kinds";
 import { alignedTable } from "#built/report/text-table";
-import { summarizeRun } from "#built/runner/simulate";
+import { simulateSeed } from "#built/runner/simulate";
 
 /** @typedef {import("../src/report/run/record.ts").RecordedRun} Run */
 /** @typedef {import("../src/scenario/scenario.ts").Scenario} Scenario */
 
 const { values: options } = parseArgs({
   options: {
-    scenarios: { type: "string", default: "application,memberlist,cockroach" },
+    scenarios: { type: "string", default: "application,memberlist,cockroach,outage" },
     pool: { type: "string", default: "400" },
     trials: { type: "string", default: "2000" },
     // A folder for the pools, to try other statistics without simulating again. Empty it after any other change.
@@ -49,8 +51,9 @@ function poolOf(scenario) {
   const kept = options.keep && join(options.keep, `${scenario.name}-${poolSize}.json`);
   if (kept && existsSync(kept)) return JSON.parse(readFileSync(kept, "utf8"));
   const all = Array.from({ length: poolSize }, (_, index) => {
-    const run = summarizeRun({ scenario, seed: index + 1, wire: "counted" }, () => {});
-    return { ...run, seed: index + 1, course: { events: run.events, marks: "" } };
+    const { run } = simulateSeed({ scenario, seed: index + 1, wire: "counted" }, () => {});
+    const { measurements: __, ...recorded } = withKindMetrics({ ...run, ...runMetrics(run.measurements) });
+    return recorded;
   });
   const { runs } = gateRecord(recordOf(all), assertDefined(scenario.gate));
   if (kept) writeFileSync(kept, JSON.stringify(runs));
@@ -82,6 +85,7 @@ function trial(scenario, pool, random) {
     noisy: sensitivityOf(baseline.runs, gate).some(({ isTooNoisy }) => isTooNoisy),
     undecided: unchanged === "undecided",
     falseAlarm: unchanged === "changed",
+    withFive: compareToBaseline(recordOf(runs.slice(0, 5)), recordOf(runs.slice(-5)), scenario).verdict === "changed",
     twice: verdictOn(() => 1 + 2 * gate.threshold) === "changed",
     rare: verdictOn(() => (random() < 0.1 ? 2 : 1)) === "changed",
   };
@@ -95,7 +99,7 @@ function rowOf(name) {
   /** @param {keyof ReturnType<typeof trial>} key */
   const mean = (key) => results.reduce((sum, result) => sum + Number(result[key]), 0) / trials;
   if (options.check && (mean("falseAlarm") > 0.01 || mean("twice") < 0.99 || mean("rare") < 0.8)) process.exitCode = 1;
-  const rates = [mean("noisy"), mean("undecided"), mean("falseAlarm"), mean("twice"), mean("rare")];
+  const rates = [mean("noisy"), mean("undecided"), mean("falseAlarm"), mean("withFive"), mean("twice"), mean("rare")];
   return [name, mean("seeds").toFixed(0), ...rates.map((rate) => `${(100 * rate).toFixed(2)} %`)];
 }
 
@@ -120,7 +124,16 @@ function timeOfCheck(name) {
 }
 
 const names = options.scenarios.split(",");
-const head = ["", "seeds", "too noisy", "same: undecided", "same: fails", "2 × threshold: fails", "rare: fails"];
-console.log(alignedTable("lrrrrrr", [head, ...names.map(rowOf)]).join("\n"));
+const head = [
+  "",
+  "seeds",
+  "too noisy",
+  "same: undecided",
+  "same: fails",
+  "with 5 seeds",
+  "2 × threshold: fails",
+  "rare: fails",
+];
+console.log(alignedTable("lrrrrrrr", [head, ...names.map(rowOf)]).join("\n"));
 if (names.includes("application"))
   console.log(`one check of the application: ${timeOfCheck("application").toFixed(1)} s`);

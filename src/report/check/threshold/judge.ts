@@ -2,7 +2,7 @@ import { mean, meanOrNull } from "../../../kernel/sum.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
 import { isClearMajority, looseMarginOfMean, marginOfMean } from "./noise.ts";
-import { finiteValue, isUnfinished, type Outlier, outliersOf, signOf } from "./outliers.ts";
+import { finiteValue, isUnfinished, type Outlier, outliersOf, signOf, valuesOf } from "./outliers.ts";
 
 /**
  * `worse` and `better`: by more than the threshold, and beyond noise. `ok`: within the threshold, and twice the
@@ -14,7 +14,7 @@ export type MetricResult = "ok" | "better" | "worse" | "undecided" | "unmeasured
 export interface JudgedMetric {
   readonly metric: RecordedMetric;
   readonly result: MetricResult;
-  /** Means over the seeds that have a value on both sides; null without any. */
+  /** Means over the seeds that have a value on both sides. Without any, only `before` can have one. */
   readonly before: number | null;
   readonly after: number | null;
   /** Half the confidence interval of their difference; null for fewer than two seeds. */
@@ -54,7 +54,7 @@ export function judgeMetric(
   return {
     metric,
     result: outliers.length > 0 ? "worse" : withUnfinished(ofMean, pairs, name),
-    before: recorded,
+    before: recorded ?? meanOrNull(valuesOf(before, name)),
     after: meanOrNull(values.map(({ is }) => is)),
     margin: values.length < 2 ? null : marginOfMean(regressions),
     unfinished: { before: unfinished(0), after: unfinished(1) },

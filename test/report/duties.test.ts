@@ -1,0 +1,141 @@
+import { describe, expect, test } from "vitest";
+import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
+import { formatChange } from "../../src/report/check/headline.ts";
+import { deliveryGapOf, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
+import { lapsesOf } from "../../src/report/compare/duties.ts";
+import { recordOf } from "../../src/report/run/record.ts";
+import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
+import { modules } from "../measure/modules.ts";
+import { reportOf, scenarioOf } from "../measure/support.ts";
+import { makeRecord, makeRun } from "./make-records.ts";
+
+const runsOf = (name: string, values, more = {}) =>
+  values.map((value, index) => makeRun(index + 1, { "bytes.wire": 9, ...more, [name]: value }, `${value}`));
+const times = (count: number, value) => Array(count).fill(value);
+const gate = { threshold: 0.05, metrics: headlineMetrics, hasFixedSeeds: true, isDefault: true };
+const check = (before, after, rules = { tolerances: [], gate }) =>
+  compareToBaseline(makeRecord(...before), makeRecord(...after), rules);
+
+test.each([
+  ["workload.updates", [100], [94], "published"],
+  ["workload.updates", times(5, 100), times(5, 96), undefined],
+  ["workload.updates", [80, 100, 120], [70, 90, 110], undefined],
+  ["workload.updates", [100], [200], undefined],
+  ["workload.kinds", times(2, 30), times(2, 29), "published"],
+  ["dissemination.delivered", times(5, 1), times(5, 0.995), "delivered"],
+  ["dissemination.delivered", times(5, 1), [1, 1, 1, 1, 0.98], undefined],
+  ["dissemination.delivered", [1], [0.995], undefined],
+  ["membership.share", times(3, 1), times(3, 0.99), "knew"],
+  ["detection.undetected", times(3, 0), times(3, 1), "detected"],
+  ["detection.undetected", times(3, 1), times(3, 0), undefined],
+  ["detection.dead.max", [5, 6], [null, null], "detected"],
+  ["detection.dead.max", [5, 6], [undefined, undefined], undefined],
+])("%s from %j to %j is a lapse in: %s", (name, before, after, duty) => {
+  expect(lapsesOf(runsOf(name, after), runsOf(name, before))[0]?.duty).toBe(duty);
+});
+
+test("fewer updates are a loss only against a side with the same task", () => {
+  const side = (updates: number, task: string) => [{ metrics: { "workload.updates": updates }, task }];
+  expect(deliveryGapOf(side(10, "small"), side(40, "large"))).toMatchObject({ isLoss: false, isLighter: true });
+  expect(lossesAmong([side(40, "large"), side(1, "small"), side(10, "small")]).map(Boolean)).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
+test("neither a wide threshold, nor other metrics, nor a tolerance excuses a lapse", () => {
+  const [before, after] = [100, 80].map((count) => runsOf("workload.updates", times(3, count)));
+  const lenient = [
+    { gate: { threshold: 0.5, metrics: ["bytes.wire"] } },
+    { tolerances: [{ metrics: "*", tolerance: 0.5 }] },
+  ];
+  expect(lenient.map((rules) => check(before, after, rules).verdict)).toEqual(["changed", "changed"]);
+});
+
+describe("a further metric", () => {
+  const name = "bytes.crossSite";
+  test.each([
+    ["worse", times(3, 100), times(3, 106)],
+    ["worse", times(3, 0), times(3, 10)],
+    ["ok", times(3, 100), times(3, 104)],
+    ["ok", times(5, 100), [90, 300, 100, 95, 140]],
+    ["better", times(3, 100), times(3, 90)],
+    ["undecided", [100], [500]],
+  ])("is %s from %j to %j", (result, before, after) => {
+    expect(check(runsOf(name, before), runsOf(name, after)).gate.result).toBe(result);
+  });
+
+  test("is not judged beside `metrics`, or against a baseline that lacks it", () => {
+    const [before, after] = [100, 500].map((bytes) => runsOf(name, times(3, bytes), { "workload.kinds": 1 }));
+    expect(check(before, after, { gate: { ...gate, isDefault: undefined } }).gate.result).toBe("ok");
+    expect(check(runsOf("bytes.wire", times(3, 9)), after).gate).toMatchObject({ result: "ok", isOutdated: true });
+  });
+});
+
+test("an old baseline gets the reason why the same events give other values, and passes", () => {
+  const record = (gossipsim: string, time: number) => ({
+    ...makeRecord(makeRun(1, { "dissemination.t99.p50": time }, "same")),
+    inputs: { gossipsim, settings: {} },
+  });
+  const reasonsFor = (more: object) => {
+    const scenario = scenarioOf({
+      duration: "5 s",
+      cluster: { nodes: 2 },
+      workload: [{ key: "x", from: 1, size: "1 B" }],
+      ...more,
+    });
+    const { verdict, corrections } = compareToBaseline(record("0.3.0", 1), record("0.4.0", 9), scenario, scenario);
+    expect(verdict).toBe("same");
+    return corrections.join();
+  };
+  expect(reasonsFor({})).toContain('`measure.keys: "*"`');
+  expect(reasonsFor({ measure: { keys: "*" } })).toMatch(/^since 0.4.0, a run goes on[^`]*$/);
+});
+
+describe("the default gate fails", { tags: "slow" }, () => {
+  const app = (more = {}) => ({ workload: [{ module: "./app.mjs", ...more }] });
+  const outage = (fault: string) => ({ ...app(), duration: "30 s", faults: [{ at: "5 s", [fault]: 4 }] });
+  const zones = {
+    cluster: { nodes: 6, overlay: "line", placement: "even" },
+    network: { sites: { names: ["a", "b"], latency: "0.5 ms", within: "0.2 ms" } },
+    workload: [{ key: "load:{node}", size: "500 B", from: "all", at: "1 s", every: "1 s", phase: "random" }],
+  };
+  const uplink = (up: string) => ({
+    network: { sites: { latency: "40 ms" }, congestionWindow: "none", host: { up } },
+    workload: [{ key: "config", from: 1, at: "4.3 s", size: "800 KiB" }],
+  });
+  const table = (every: string) => ({
+    workload: [
+      { key: "routes:{node}", from: "all", at: "1 s", size: "100 kB" },
+      ...app({ options: { every } }).workload,
+    ],
+  });
+  test.each([
+    ["an application that falls silent", app(), app({ options: { every: "1 h" } }), /^published less/],
+    ["values that expire on the way", app(), app({ options: { ttl: 2 } }), /^delivered less/],
+    ["a steady rate behind a large start", table("2 s"), table("1 s"), /5 %: steady.wirePerSecond \+/],
+    [
+      "more bytes across zones",
+      zones,
+      { cluster: { ...zones.cluster, placement: "round-robin" } },
+      /crossSite \+[34]\d\d %/,
+    ],
+    ["a busier hub", zones, { cluster: { ...zones.cluster, overlay: "star" } }, /bytes.perNode.max \+2\d\d %/],
+    ["a slower key", uplink("80 Mbit/s"), uplink("40 Mbit/s"), /dissemination.t99.p50 \+/],
+    ["an unnoticed power-off", outage("powerOff"), app({ failureTimeout: "10 min" }), /^detected less/],
+    ["a crashed node that stays a member", outage("crash"), app({ failureTimeout: "10 min" }), /^detected less/],
+  ])("%s", (_, fields, change, words) => {
+    const usual = {
+      duration: "15 s",
+      seeds: 5,
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 4, overlay: "ring" },
+      baseline: { threshold: "5 %" },
+      ...fields,
+    };
+    const [before, after] = [usual, { ...usual, ...change }].map((side) => reportOf(side, modules));
+    const comparison = compareToBaseline(recordOf(before), recordOf(after), before.scenario);
+    expect([comparison.verdict, formatChange(comparison)]).toEqual(["changed", expect.stringMatching(words)]);
+  });
+});
