@@ -61,9 +61,9 @@ export function verdictLines(compared: ComparedReports): string[] {
   return formatRanking(compared.table);
 }
 
-/** What a reader must know beside the verdict. */
-export function warningLines({ table }: ComparedReports): string[] {
-  return [...formatWarnings(table), ...formatCaveats(table)];
+/** What is wrong with a side comes first, since it puts the verdict in doubt. */
+function answerLines(compared: ComparedReports): string[] {
+  return [...formatWarnings(compared.table), ...verdictLines(compared), ...formatCaveats(compared.table)];
 }
 
 /**
@@ -80,7 +80,7 @@ export function comparisonText(
   const { table } = compared;
   const pair = onlyPair(compared);
   const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
-  const answer = [...verdictLines(compared), ...warningLines(compared)].filter((line) => !shownRemarks.includes(line));
+  const answer = answerLines(compared).filter((line) => !shownRemarks.includes(line));
   const blocks = [
     [
       visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`),
@@ -164,7 +164,9 @@ export function comparisonSummary(
   const pair = onlyPair(compared);
   const blocks = [
     `# ${plain(comparisonName(compared))}: ${plain(formatConditions(table))}`,
-    [...verdictLines(compared), ...warningLines(compared)].map((line) => `- ${plain(line)}`).join("\n"),
+    answerLines(compared)
+      .map((line) => `- ${plain(line)}`)
+      .join("\n"),
     markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
     figuresNote(table),
     billLines(table)

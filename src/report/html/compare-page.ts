@@ -10,10 +10,9 @@ import {
   formatConditions,
   onlyPair,
   verdictLines,
-  warningLines,
 } from "../compare/comparison-report.ts";
 import { winnersOf } from "../compare/ranking.ts";
-import { figuresNote, type SideBySide } from "../compare/sides.ts";
+import { figuresNote, formatCaveats, formatWarnings, type SideBySide } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { changeTables } from "./change-table.ts";
@@ -52,8 +51,8 @@ export function comparePage(
     body: html`
 <header class="intro">
 <h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
-<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
-${warningLines(compared).map((line) => html`<p class="warning">${withUnitsTied(line)}</p>`)}
+${formatWarnings(table).map(warning)}<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
+${formatCaveats(table).map(warning)}
 </header>
 ${sideCards(table)}
 <p class="note">${figuresNote(table)}</p>${billLines(table).map((line) => html`\n<p>${withUnitsTied(line)}</p>`)}
@@ -123,4 +122,8 @@ function settingsChanged(settings: ComparedPair["settings"]): Markup | null {
   )}</ul>`;
   if (settings.length <= 3) return list;
   return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
+}
+
+function warning(line: string): Html {
+  return html`<p class="warning">${withUnitsTied(line)}</p>`;
 }
