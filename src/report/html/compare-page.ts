@@ -124,6 +124,6 @@ function settingsChanged(settings: ComparedPair["settings"]): Markup | null {
   return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
 }
 
-function warning(line: string): Html {
+function warning(line: string): Markup {
   return html`<p class="warning">${withUnitsTied(line)}</p>`;
 }
