@@ -14,14 +14,15 @@ function wordsOf(line: string, cwd: string): string[] {
   return execFileSync("sh", ["-c", script], { cwd, encoding: "utf8" }).trimEnd().split("\n");
 }
 
-/** Searches and sweeps get a small budget. */
+/** Commands with many runs get a small budget. */
 function shortened(line: string): string {
   const budgets: Record<string, string> = {
+    compare: " --seeds 1 --no-charts",
     tune: " --runs 20 --seeds 2 --confirm 2 --no-charts",
     explore: " --runs 2 --shrink 0 --no-charts",
     sweep: " --seeds 2 --pages 0 --no-charts",
   };
-  return line.replace(/ --runs \d+/, "") + (budgets[line.split(" ")[2]!] ?? "");
+  return line.replace(/ --(?:runs|seeds) \d+/, "") + (budgets[line.split(" ")[2]!] ?? "");
 }
 
 test.each(commands.map(nameOf))("the examples of %s can be pasted, in order, in an empty folder", async (name) => {

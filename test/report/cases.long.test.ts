@@ -23,8 +23,8 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["overload", 1, /cause .*the uplink of node 1 \(`network.host.up`\) was saturated/, "network.host.up=10Mbit/s"],
     ["wrong-cause", 1, /cause .*`network.host.up`\) was saturated/, "network.host.up=1Gbit/s"],
     ["udp-over-capacity", 0, /1\.7\d MiB on the wire\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
-    ["overlay-ignored", 0, /remark +`cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
-    ["line", 0, /remark +`cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
+    ["overlay-ignored", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
+    ["line", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["first-broadcast", 1, /✗ .*published before the other nodes started/, "workload.0.at=5s"],
     ["cut-then-crash", 1, /1 missed[\s\S]*cause .*link down/, "faults.0.for=6s"],
     ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
@@ -51,7 +51,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     const mixed = "run second.yaml --set";
     const { text } = await said(mixed, "workload=[{ use: cockroach-25.4 }]");
     expect(text).toMatch(
-      /^second: .*; cockroach-2.1, shipped policy, self-organizing\n +remark .*`protocol.preset: cockroach-25.4`/,
+      /^second: .*; cockroach-2.1, shipped policy, self-organizing\n[\s\S]*\nremark: .*`protocol.preset: cockroach-25.4`/,
     );
     expect(
       (await said(mixed, "workload=[{ use: cockroach-25.4 }]", "--set", "protocol.preset=cockroach-25.4")).text,

@@ -42,7 +42,7 @@ export const compare: Command = {
     ["compare quickstart --vary cluster.overlay=ring,star,tree,random --open", "four topologies in one chart"],
     ["compare --vary protocol.preset=cockroach-25.4,memberlist-lan", "two protocols, without a file"],
     ["compare quickstart --set protocol.batchDelay=50ms --seeds 20", "what does this setting change?"],
-    ["compare quickstart partition", "two scenarios; files and the folders of reports work too"],
+    ["compare quickstart replay", "two scenarios; files and the folders of reports work too"],
     [
       "compare --real --set-both cluster.nodes=5 --set-both duration=3s",
       "how far is the simulation from real processes?",

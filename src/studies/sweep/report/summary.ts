@@ -30,7 +30,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
     ...bestBlocks(analysis, options.setLine),
-    `${formatSize(analysis)}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
+    `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     "## Findings",
     list(findings(analysis).map((finding) => `${plain(finding)}.`)),
