@@ -7,6 +7,9 @@ inputs:
   allow-code:
     description: Whether to run the modules that scenarios name, with all the rights of the job
     default: "false"
+  strict:
+    description: Whether an undecided scenario, too noisy for its threshold, fails the job
+    default: "false"
   comment:
     description: Whether to write the result as a comment on the pull request, which needs the permission pull-requests write
     default: "false"
@@ -33,6 +36,7 @@ runs:
       env:
         SCENARIOS: ${{ inputs.scenarios }}
         ALLOW_CODE: ${{ inputs.allow-code }}
+        STRICT: ${{ inputs.strict }}
       # The package comes built; a checkout of the repository does not.
       run: |
         gossipsim="$GITHUB_ACTION_PATH/dist/bundle/gossipsim.js"
@@ -40,7 +44,9 @@ runs:
         report="$RUNNER_TEMP/gossipsim"
         code=
         [ "$ALLOW_CODE" != true ] || code=--allow-code
-        node "$gossipsim" check $SCENARIOS $code --reporter github --reporter "markdown=$report/check.md" \
+        strict=
+        [ "$STRICT" != true ] || strict=--strict
+        node "$gossipsim" check $SCENARIOS $code $strict --reporter github --reporter "markdown=$report/check.md" \
           --reporter "json=$report/check.json" --reporter "junit=$report/check.xml" \
           --reporter "html=$report/check.html"
     - name: Keep the report

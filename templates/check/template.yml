@@ -8,6 +8,10 @@ spec:
       description: Whether to run the modules that scenarios name, with all the rights of the job
       type: boolean
       default: false
+    strict:
+      description: Whether an undecided scenario, too noisy for its threshold, fails the job
+      type: boolean
+      default: false
     stage:
       default: test
     image:
@@ -23,7 +27,8 @@ gossipsim:
   script:
     - npm ci --cache .npm --prefer-offline
     - if [ "$[[ inputs.allow-code ]]" = true ]; then code=--allow-code; else code=; fi
-    - npx gossipsim check $[[ inputs.scenarios ]] $code --reporter junit=out/check.xml --reporter markdown=out/check.md
+    - if [ "$[[ inputs.strict ]]" = true ]; then strict=--strict; else strict=; fi
+    - npx gossipsim check $[[ inputs.scenarios ]] $code $strict --reporter junit=out/check.xml --reporter markdown=out/check.md
   artifacts:
     when: always
     paths: [out/]

@@ -23,6 +23,16 @@ async function withModule(): Promise<string> {
   return folder;
 }
 
+/** One seed cannot tell its larger values from noise. */
+async function undecided(): Promise<string> {
+  const sized = (size: string) =>
+    `${tiny}seeds: 1\nbaseline: { threshold: 5 % }\nworkload: [{ key: k, from: 1, at: 0 s, size: ${size} }]\n`;
+  const folder = project(sized("1000 B"));
+  await gossipsim(folder, ["check", "--update"]);
+  writeFileSync(join(folder, "scenarios/tiny.yaml"), sized("1300 B"));
+  return folder;
+}
+
 describe("the GitHub Action", () => {
   const action = parse(read(repository, "action.yml")) as {
     readonly inputs: Readonly<Record<string, { readonly default: string }>>;
@@ -90,7 +100,7 @@ describe("the GitHub Action", () => {
     const { code, out, uploaded } = runAction(folder, { comment: "true" });
     expect(code).toBe(1);
     expect(out).toContain("::error file=scenarios/tiny.yaml,title=gossipsim%3A tiny changed::");
-    expect(read(folder, "step-summary.md")).toContain("gossipsim check: 1 changed");
+    expect(read(folder, "step-summary.md")).toContain("gossipsim check failed: 1 changed");
     expect(uploaded).toEqual([join(folder, "temp/gossipsim")]);
     expect(JSON.parse(read(folder, "temp/gossipsim/check.json"))).toMatchObject({ scenarios: [{ name: "tiny" }] });
     expect(XMLValidator.validate(read(folder, "temp/gossipsim/check.xml"))).toBe(true);
@@ -134,6 +144,11 @@ describe("the GitHub Action", () => {
     expect([runAction(folder).code, runAction(folder, { "allow-code": "true" }).code]).toEqual([2, 0]);
   });
 
+  test("fails an undecided scenario only with strict", async () => {
+    const folder = await undecided();
+    expect([runAction(folder).code, runAction(folder, { strict: "true" }).code]).toEqual([0, 1]);
+  });
+
   test("checks only the given scenarios", async () => {
     const folder = await regressed();
     expect(runAction(folder, { scenarios: "scenarios/missing.yaml" })).toMatchObject({ code: 2 });
@@ -153,6 +168,10 @@ test("the GitLab component", async () => {
   expect(read(folder, jobs.gossipsim.artifacts.reports.junit)).toContain(
     '<testsuite name="tiny" file="scenarios/tiny.yaml"',
   );
+  const noisy = await undecided();
+  expect(bash(noisy, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(0);
+  head.spec.inputs.strict.default = true;
+  expect(bash(noisy, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(1);
   const withCode = await withModule();
   expect(bash(withCode, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(2);
   head.spec.inputs["allow-code"].default = true;

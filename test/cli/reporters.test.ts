@@ -64,7 +64,9 @@ describe("destinations", () => {
     expect(out.slice(table.out.length)).toMatch(
       new RegExp(`^::error file=${root}/tiny\\.yaml,title=gossipsim%3A tiny changed::[^\\n]+\\n$`),
     );
-    expect(read(folder, "summary.md")).toMatch(/^## before\n<!-- gossipsim-check -->\n### gossipsim check: 1 changed/);
+    expect(read(folder, "summary.md")).toMatch(
+      /^## before\n<!-- gossipsim-check -->\n### ❌ gossipsim check failed: 1 changed/,
+    );
   });
 
   test("GitHub annotations without GitHub's environment variables", { tags: "slow" }, async () => {

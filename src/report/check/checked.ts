@@ -2,6 +2,8 @@ import type { ShownDivergence } from "../compare/comparison-text.ts";
 import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
+import { openMetrics } from "./threshold/gate.ts";
+import type { JudgedMetric } from "./threshold/judge.ts";
 import type { Sensitivity } from "./threshold/sensitivity.ts";
 
 /** The result of checking one scenario against its expectations and its baseline. */
@@ -25,6 +27,8 @@ export interface CheckedScenario {
   readonly failed: readonly FailedRun[];
   /** With `--update` and a threshold: what the new baseline can detect. */
   readonly sensitivity?: readonly Sensitivity[];
+  /** With `--strict`: an undecided result fails the check. */
+  readonly isStrict?: boolean;
   /** Shell commands for advice. `record` is null with `--set`. */
   readonly commands?: { readonly replay: (seed: number) => string; readonly record: string | null };
 }
@@ -43,7 +47,7 @@ export interface CheckedExpectation {
 
 /**
  * `failed`: a run failed. `violated`: an expectation is violated. `changed`: against the baseline, with all
- * expectations met. `undecided`: too noisy for its threshold, which does not fail the check.
+ * expectations met. `undecided`: too noisy for its threshold, which fails only a strict check.
  */
 export type Outcome = "ok" | "undecided" | "changed" | "violated" | "failed";
 
@@ -51,6 +55,21 @@ export function outcomeOf({ expectations, comparison, failed }: CheckedScenario)
   if (failed.length > 0) return "failed";
   if (expectations.some(({ met }) => !met)) return "violated";
   return comparison?.verdict === "changed" || comparison?.verdict === "undecided" ? comparison.verdict : "ok";
+}
+
+/** Whether the scenario makes `check` exit with an error. */
+export function failsCheck(checked: CheckedScenario, recording: Recording): boolean {
+  const outcome = outcomeOf(checked);
+  if (outcome === "failed" || outcome === "violated") return true;
+  return recording === "none" && (outcome === "changed" || (outcome === "undecided" && checked.isStrict === true));
+}
+
+/** The metrics under a threshold that fail the check. */
+export function failingMetrics({ comparison, isStrict }: CheckedScenario, recording: Recording): JudgedMetric[] {
+  const gate = comparison?.gate;
+  if (gate === undefined || recording !== "none") return [];
+  if (isStrict && gate.result === "undecided") return [...openMetrics(gate.metrics)];
+  return gate.metrics.filter(({ result }) => result === "worse");
 }
 
 /** With `--update`, what happened to the baseline; otherwise whether it matches. */

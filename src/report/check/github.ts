@@ -1,6 +1,6 @@
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
-import { type CheckedScenario, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
+import { type CheckedScenario, failsCheck, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
 import { detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import { worstFirst } from "./overview.ts";
@@ -56,7 +56,7 @@ function titleWord(checked: CheckedScenario, recording: Recording): string {
 
 function levelOf(checked: CheckedScenario, recording: Recording): Level {
   const outcome = outcomeOf(checked);
-  if (isBroken(checked) || (recording === "none" && outcome === "changed")) return "error";
+  if (failsCheck(checked, recording)) return "error";
   return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked)) ? "warning" : "notice";
 }
 

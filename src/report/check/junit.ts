@@ -4,7 +4,7 @@ import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
-import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
+import { type CheckedScenario, failingMetrics, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
 import { comparedLines } from "./text.ts";
@@ -108,7 +108,7 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
     return baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
   }
-  if (comparison.gate !== undefined) return gateCases(comparison.gate, detailsOf(checked, recording), recording);
+  if (comparison.gate !== undefined) return gateCases(comparison.gate, checked, recording);
   const { changes, unpaired, verdict } = comparison;
   const isHeld = recording === "none" && verdict === "changed";
   const metrics = groups.map((group): CaseOfSuite => {
@@ -143,17 +143,20 @@ function courseCase(
   return { ...name, failure: { "@type": "baseline", "@message": words, "#text": text } };
 }
 
-/** A case for each metric under a threshold. An undecided one is skipped, so that it does not count as passed. */
-function gateCases({ metrics }: GateResult, details: Details, recording: Recording): CaseOfSuite[] {
+/** A case for each metric under a threshold. An undecided one never counts as passed: it fails or is skipped. */
+function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
+  const details = detailsOf(checked, recording);
+  const failing = failingMetrics(checked, recording);
   const text = `${[...comparedLines(details), ...details.advice].join("\n")}\n`;
   return metrics.map((judged) => {
     const [metric, before, after, change, noise, result] = gateRow(judged);
     const name = { "@name": `threshold: ${metric}` };
     const message = `${result}: ${before} → ${after} (${change} ${noise})`;
+    if (failing.includes(judged))
+      return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
     if (judged.result === "undecided" || judged.result === "unmeasured")
       return { ...name, skipped: { "@message": message } };
-    if (judged.result !== "worse" || recording !== "none") return { ...name, "system-out": message };
-    return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
+    return { ...name, "system-out": message };
   });
 }
 

@@ -4,18 +4,26 @@ import { mostSignificant } from "../compare/comparison-text.ts";
 import { andMore, countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
-import { type CheckedScenario, hasDetails, outcomeOf, type Recording, subjectLines } from "./checked.ts";
+import {
+  type CheckedScenario,
+  failingMetrics,
+  hasDetails,
+  outcomeOf,
+  type Recording,
+  subjectLines,
+} from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import {
   formatBandwidth,
   formatStates,
+  leadingFailures,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
   overviewOf,
 } from "./overview.ts";
-import { gateAlignment, gateColumns } from "./threshold/text.ts";
+import { gateAlignment, gateColumns, gateRow } from "./threshold/text.ts";
 
 /** The first line, by which bots find the comment. */
 export const markdownMarker = "<!-- gossipsim-check -->";
@@ -24,8 +32,8 @@ export const markdownMarker = "<!-- gossipsim-check -->";
 export const commentLimit = 65_536;
 
 /**
- * Checked scenarios as a comment on a pull request: the effect on bandwidth and the worst scenarios, within one screen;
- * all else folded away. Of at most `limit` bytes: what matters least is left out first, and said to be.
+ * Checked scenarios as a comment on a pull request: what failed, the effect on bandwidth and the worst scenarios; all
+ * else folded away. Of at most `limit` bytes: what matters least is left out first, and said to be.
  */
 export function checkedMarkdown(
   all: readonly CheckedScenario[],
@@ -71,8 +79,11 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
   const sections = detailed.map((row) => section(row, recording, detail)).join("\n\n");
   const subjects = subjectLines(rows.map(({ checked }) => checked));
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
+  const failures = leadingFailures(rows);
+  const title = failures.length === 0 ? "gossipsim check" : "❌ gossipsim check failed";
   return [
-    `${markdownMarker}\n### gossipsim check: ${formatStates(rows)}${withheld}`,
+    `${markdownMarker}\n### ${title}: ${formatStates(rows)}${withheld}`,
+    ...failures.flatMap(({ checked }) => failureBlocks(checked, recording)),
     ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
     ...(shown.length === 0 ? [] : [overviewTable(shown)]),
     ...(subjects.length > 1
@@ -84,6 +95,22 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
   ];
 }
 
+function failureBlocks(checked: CheckedScenario, recording: Recording): string[] {
+  const { problems, advice } = detailsOf(checked, recording);
+  const found = problems[0] === undefined ? "" : ` (${problems[0].text})`;
+  const head = `❌ **${plain(checked.name)}**: ${plain(headline(checked) + found)}`;
+  const rows = failingMetrics(checked, recording).map(gateRow);
+  return rows.length === 0 ? [head] : [head, gateTable(rows), ...(advice.length === 0 ? [] : [codeBlock(advice)])];
+}
+
+function gateTable(rows: Details["gateRows"]): string {
+  return markdownTable(
+    gateAlignment,
+    gateColumns,
+    rows.map(([name = "", ...cells]) => [code(name), ...cells.map(plain)]),
+  );
+}
+
 function folded(summary: string, content: string): string {
   return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>`;
 }
@@ -92,8 +119,8 @@ function overviewTable(rows: readonly OverviewRow[]): string {
   return markdownTable(
     `ll${"r".repeat(overviewColumns.length)}`,
     ["scenario", "result", ...overviewColumns.map(({ title }) => title)],
-    rows.map(({ checked, state, cells, note }) => [
-      code(checked.name),
+    rows.map(({ checked, state, fails, cells, note }) => [
+      `${fails ? "❌ " : ""}${code(checked.name)}`,
       note === "" ? state : outcomeOf(checked) === "violated" ? `**${plain(note)}**` : `${state}: ${plain(note)}`,
       ...cells.map(formatCell),
     ]),
@@ -124,8 +151,7 @@ function section({ checked, state }: OverviewRow, recording: Recording, detail: 
   const { problems, notes, gateRows, changes, sources, events, advice } = detailsOf(checked, recording);
   const head = `**${plain(checked.name)}** ${state}: ${plain(headline(checked))} (${code(checked.file)})`;
   const blocks = [head, ...problemBlocks(problems), ...notes.map((note) => `- ${plain(note)}`)];
-  const rows = gateRows.map(([name = "", ...cells]) => [code(name), ...cells.map(plain)]);
-  if (detail.keyMetrics && rows.length > 0) blocks.push(markdownTable(gateAlignment, gateColumns, rows));
+  if (detail.keyMetrics && gateRows.length > 0) blocks.push(gateTable(gateRows));
   const telling = mostSignificant(changes);
   if (detail.keyMetrics && telling.length > 0) blocks.push(comparisonTable(telling));
   const lines = [...(detail.origin ? [...sources, ...events.map((line) => `  ${line}`)] : []), ...advice];

@@ -8,6 +8,7 @@ import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
 import {
   type CheckedScenario,
+  failsCheck,
   isRedefined,
   isTooNoisy,
   outcomeOf,
@@ -27,6 +28,8 @@ export const overviewColumns = [
 export interface OverviewRow {
   readonly checked: CheckedScenario;
   readonly state: State;
+  /** Whether it fails the check. */
+  readonly fails: boolean;
   /** In the order of `overviewColumns`. */
   readonly cells: readonly OverviewCell[];
   /** What the cells do not show; may be empty. */
@@ -48,13 +51,15 @@ export function overviewOf(all: readonly CheckedScenario[], recording: Recording
   return worstFirst(all).map((checked) => {
     const cells = overviewColumns.map(({ metric }) => cellOf(checked, metric));
     const isOlder = recording !== "done" && checked.comparison?.fingerprintsCompared === false;
+    const fails = failsCheck(checked, recording);
     const notes = [
       noteOf(checked, cells),
+      fails && outcomeOf(checked) === "undecided" ? "fails with --strict" : "",
       isOlder ? "older baseline: fingerprints cannot be compared" : "",
       recording !== "done" && isRedefined(checked) ? "older baseline: definitions changed" : "",
       isTooNoisy(checked) ? "too noisy for its threshold" : "",
     ];
-    return { checked, state: stateOf(checked, recording), cells, note: notes.filter(Boolean).join("; ") };
+    return { checked, state: stateOf(checked, recording), fails, cells, note: notes.filter(Boolean).join("; ") };
   });
 }
 
@@ -125,6 +130,11 @@ export function deliveryCaveat({ comparison }: CheckedScenario): string | null {
 export function formatStates(rows: readonly OverviewRow[]): string {
   const states = rows.map(({ state }) => state);
   return [...new Set(states)].map((state) => `${states.filter((other) => other === state).length} ${state}`).join(", ");
+}
+
+/** The failures that a page or a comment unfolds at its top. A change to the protocol may fail every scenario. */
+export function leadingFailures(rows: readonly OverviewRow[]): OverviewRow[] {
+  return rows.filter(({ fails }) => fails).slice(0, 3);
 }
 
 /** Bytes of one run of each scenario that has them on both sides. */

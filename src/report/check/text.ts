@@ -24,6 +24,9 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
     ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
       `${countOf(all.length, "scenario")}: ${formatStates(rows)}${hint}`,
+      ...(rows.some(({ state, fails }) => state === "undecided" && !fails)
+        ? ["--strict makes undecided scenarios fail"]
+        : []),
       ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
     ],
   ];

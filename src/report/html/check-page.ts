@@ -1,10 +1,11 @@
-import type { CheckedScenario, Recording } from "../check/checked.ts";
-import { detailsOf, suspectSeed } from "../check/details.ts";
+import { type CheckedScenario, failingMetrics, type Recording } from "../check/checked.ts";
+import { type Details, detailsOf, suspectSeed } from "../check/details.ts";
 import { headline, overallOf } from "../check/headline.ts";
 import {
   deliveryCaveat,
   formatBandwidth,
   formatStates,
+  leadingFailures,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
@@ -25,14 +26,15 @@ type CommandOf = (checked: CheckedScenario, seed: number) => string;
 
 /**
  * The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and
- * its details folded away.
+ * its details, which are unfolded for the worst failures.
  */
 export function checkPage(
   all: readonly CheckedScenario[],
   { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },
 ): Page {
   const rows = overviewOf(all, recording);
-  const title = `${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
+  const failures = leadingFailures(rows);
+  const title = `${failures.length === 0 ? "" : "Check failed. "}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
   const bandwidth = formatBandwidth(all);
   return {
     title,
@@ -40,17 +42,22 @@ export function checkPage(
     data: new Map(),
     body: html`
 <header class="intro"><h1>${title}</h1>
+${failures.length === 0 ? null : html`<div class="verdict is-worse">${failures.map(failureLine)}</div>`}
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
 <p class="note">Upper bar: the baseline; lower bar: now. Bytes are payload bytes of the whole run, or of a scenario's <code>measure</code> window; dissemination is the time in which the median update reaches 99 % of the nodes.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, recording, commandOf))}</div>`,
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, failures.includes(row), recording, commandOf))}</div>`,
   };
 }
 
-function entry(row: OverviewRow, id: string, recording: Recording, commandOf: CommandOf): Markup {
-  const { checked, state, cells, note } = row;
-  return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}">
-<summary><span class="scenario"><span class="state is-${state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
+function failureLine({ checked }: OverviewRow): Markup {
+  return html`<p class="worse"><strong>${checked.name}</strong>: ${withUnitsTied(headline(checked))}</p>`;
+}
+
+function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording, commandOf: CommandOf): Markup {
+  const { checked, state, fails, cells, note } = row;
+  return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
+<summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
 ${checked.subject === undefined ? null : html`<p class="note">${checked.subject}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
@@ -86,14 +93,22 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
     ...expectations.filter(({ met }) => met).map(({ label, words }) => finding("met", "met", `${label}: ${words}`)),
     ...[...notes, ...advice].map(item),
   ];
-  const columns = gateColumns.map((name, column) => ({ name, isNumber: gateAlignment[column] === "r" }));
+  const failing = failingMetrics(checked, recording).map(({ metric }) => metric.name);
   return html`<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
 ${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
-${gateRows.length === 0 ? changeTables(id, changes) : dataTable({ titleId: id, columns, rows: gateRows })}
+${gateRows.length === 0 ? changeTables(id, changes) : gateTable(id, gateRows, failing)}
 ${sources.length === 0 ? null : html`<h2>Where it comes from</h2><ul>${sources.map(item)}</ul>`}
 ${events.length === 0 ? null : html`<pre tabindex="0">${events.join("\n")}</pre>`}
 <h2>Look into the run</h2>
 ${commandBlock(commandOf(checked, seed))}`;
+}
+
+/** The `failing` metrics come first, in red. */
+function gateTable(titleId: string, all: Details["gateRows"], failing: readonly string[]): Markup {
+  const columns = gateColumns.map((name, column) => ({ name, isNumber: gateAlignment[column] === "r" }));
+  const failed = all.filter(([name = ""]) => failing.includes(name));
+  const marked = failed.map((cells) => cells.map((cell) => html`<strong class="worse">${cell}</strong>`));
+  return dataTable({ titleId, columns, rows: [...marked, ...all.filter((row) => !failed.includes(row))] });
 }
 
 function item(text: string): Markup {

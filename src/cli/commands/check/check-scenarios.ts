@@ -1,6 +1,12 @@
 import { resolve } from "node:path";
 import { notNull } from "../../../kernel/assert.ts";
-import { type CheckedScenario, isTooNoisy, outcomeOf, type Recording } from "../../../report/check/checked.ts";
+import {
+  type CheckedScenario,
+  failsCheck,
+  isTooNoisy,
+  outcomeOf,
+  type Recording,
+} from "../../../report/check/checked.ts";
 import { checkedText } from "../../../report/check/text.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
@@ -40,9 +46,8 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   await reporters.report(done, recording);
   const written = page ?? request.reporters.find(({ name }) => name === "html")?.file;
   if (request.open && written) await openFile(resolve(io.cwd, written), io);
-  const isFine = update ? obstacle === null : done.every((one) => ["ok", "undecided"].includes(outcomeOf(one)));
   if (code !== exitCode.ok) return code;
-  return isFine ? exitCode.ok : exitCode.violated;
+  return done.some((one) => failsCheck(one, recording)) ? exitCode.violated : exitCode.ok;
 }
 
 /** Warns of baselines whose scenario was deleted or renamed. */
@@ -62,7 +67,7 @@ function obstacleTo(done: readonly CheckedScenario[]): string | null {
   return outcomes.includes("violated") ? "a scenario violates its own expectations (expect)" : null;
 }
 
-/** Neither of these changes the exit code, so they must not pass in silence where the table is not shown. */
+/** By default neither changes the exit code, so they must not pass in silence where the table is not shown. */
 function warnOfNoise(done: readonly CheckedScenario[], recording: Recording, io: Io): void {
   for (const checked of done) {
     if (recording === "done" && isTooNoisy(checked))

@@ -17,6 +17,7 @@ export const check: Command = {
   },
   options: {
     update: { type: "boolean", describe: "Record the baselines instead; shows what changes" },
+    strict: { type: "boolean", describe: "Also fail if a scenario is undecided: too noisy for its threshold" },
     baselines: { type: "string", describe: 'Folder of the baselines (default "reports/baselines")' },
     "no-baselines": { type: "boolean", describe: "Check the expectations (expect) only" },
     reporter: {
@@ -74,6 +75,7 @@ function readRequest(given: Arguments): CheckRequest {
     overrides,
     baselines: without ? null : (baselines ?? "reports/baselines"),
     update,
+    strict: given.flag("strict"),
     reporters,
     ...readPageChoice(given, "check", isPrinted && "name a file, as in --reporter html=check.html"),
     quiet: given.flag("quiet"),

@@ -30,6 +30,8 @@ export interface CheckRequest extends PageChoice {
   readonly baselines: string | null;
   /** Record instead of compare. */
   readonly update: boolean;
+  /** Fail on an undecided scenario. */
+  readonly strict: boolean;
   /** In addition to the table, or instead of it. */
   readonly reporters: readonly Reporter[];
   readonly quiet: boolean;

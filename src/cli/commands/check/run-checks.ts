@@ -130,6 +130,7 @@ async function judged(
     ...{ name, file, seeds, current, comparison, divergence },
     subject: formatSubjectAndKeys([scenario]),
     failed: report.failed ?? [],
+    isStrict: request.strict,
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),
     commands: {
