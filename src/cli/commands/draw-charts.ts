@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Picture } from "../../report/charts/picture.ts";
+import { withSettings } from "../../report/charts/settings.ts";
 import type { ChartSettings } from "../../scenario/charts.ts";
 
 /** The files to write for each picture: none, or PNG and any others. */
@@ -41,7 +42,8 @@ export async function drawCharts(
     return { ...picture, png, svg, pdf };
   };
   try {
-    const drawn = await Promise.all((await makePictures()).map((picture) => draw(styled(picture, chartSettings))));
+    const pictures = withSettings(await makePictures(), chartSettings, (warning) => warnOnce(warning, warn));
+    const drawn = await Promise.all(pictures.map(draw));
     for (const { file, png, svg, pdf } of drawn) {
       files.set(`${file}.png`, png);
       if (svg !== null) files.set(`${file}.svg`, svg);
@@ -53,10 +55,6 @@ export async function drawCharts(
     warnOnce(error.message, warn);
     return [];
   }
-}
-
-function styled(picture: Picture, { title, ...size }: ChartSettings): Picture {
-  return { ...picture, size, heading: title ?? picture.heading, notes: title === "" ? [] : picture.notes };
 }
 
 const warned = new Set<string>();

@@ -113,11 +113,19 @@ export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, label
   });
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
+  const boxes = placeLabels(sized, area);
+  const placed = sized.flatMap((label, index) => (boxes[index] ? { label, box: boxes[index] } : []));
+  ctx.strokeStyle = colours.ink;
+  ctx.lineWidth = 0.8;
+  for (const { label, box } of placed.filter(({ box }) => box.hasLeader)) {
+    ctx.beginPath();
+    ctx.moveTo(label.x, label.y);
+    ctx.lineTo(...nearestIn(box, label));
+    ctx.stroke();
+  }
   ctx.strokeStyle = "rgba(255, 255, 255, 0.85)";
   ctx.lineWidth = 4;
-  for (const [index, box] of placeLabels(sized, area).entries()) {
-    const label = sized[index];
-    if (box === null || label === undefined) continue;
+  for (const { label, box } of placed) {
     ctx.font = label.font;
     ctx.fillStyle = label.isMain ? colours.ink : colours.faint;
     ctx.strokeText(label.text, box.left, (box.top + box.bottom) / 2);
@@ -135,19 +143,40 @@ export interface SizedLabel {
 }
 
 /**
- * A box for each label in the area, beside its point and on no point and no other label; null where there is no room.
+ * A box for each label in the area, on no point and no other label; null where there is no room. It is beside its own
+ * point and clearly farther from all others, or else set apart with a leader line.
  */
-export function placeLabels(labels: readonly SizedLabel[], area: Box): (Box | null)[] {
+export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & { hasLeader: boolean }) | null)[] {
   const taken = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
-  return labels.map(({ x, y, radius, width, height }) => {
-    const boxes = directions.map(([right, down]) => {
-      const gap = radius + (right !== 0 && down !== 0 ? 2 : 5);
-      return around(x + right * (gap + width / 2), y + down * (gap + height / 2), width / 2, height / 2);
-    });
-    const free = boxes.find((box) => isWithin(box, area) && !taken.some((other) => overlap(box, other)));
-    if (free !== undefined) taken.push(free);
-    return free ?? null;
+  return labels.map((label) => {
+    const { x, y, radius, width, height } = label;
+    const boxes = leaderLengths.flatMap((length) =>
+      directions.map(([right, down]) => {
+        const gap = radius + length + (right !== 0 && down !== 0 ? 2 : 5);
+        const box = around(x + right * (gap + width / 2), y + down * (gap + height / 2), width / 2, height / 2);
+        return { ...box, hasLeader: length > 0 };
+      }),
+    );
+    const free = boxes.filter((box) => isWithin(box, area) && !taken.some((other) => overlap(box, other)));
+    const best =
+      free.find((box) => labels.every((other) => other === label || gapBetween(box, other) > clearance)) ??
+      free.find(({ hasLeader }) => hasLeader);
+    if (best !== undefined) taken.push(best);
+    return best ?? null;
   });
+}
+
+const leaderLengths = [0, 12, 26, 44];
+/** A label that is nearer to another point could be taken for that point's. */
+const clearance = 12;
+
+function nearestIn({ left, right, top, bottom }: Box, { x, y }: SizedLabel): [x: number, y: number] {
+  return [Math.max(left, Math.min(right, x)), Math.max(top, Math.min(bottom, y))];
+}
+
+function gapBetween(box: Box, point: SizedLabel): number {
+  const [x, y] = nearestIn(box, point);
+  return Math.sqrt((x - point.x) * (x - point.x) + (y - point.y) * (y - point.y)) - point.radius;
 }
 
 /** Prefers the right side to the left one. */

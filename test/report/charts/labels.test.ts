@@ -25,3 +25,11 @@ it("a label is left out where there is no room", () => {
   const label = { x: 500, y: 250, radius: 8, width: 80, height: 15 };
   expect(placeLabels([label], { left: 490, right: 510, top: 240, bottom: 260 })).toEqual([null]);
 });
+
+it("a label keeps away from other points, or else has a leader line", () => {
+  const area = { left: 0, right: 400, top: 0, bottom: 400 };
+  const at = (x: number, y: number) => ({ x, y, radius: 4, width: 80, height: 15 });
+  const [beside] = placeLabels([at(200, 200), at(294, 186)], area);
+  expect(beside).toMatchObject({ hasLeader: false, top: 206 });
+  expect(placeLabels([at(200, 200), at(203, 201)], area)).toMatchObject([{ hasLeader: true }, { hasLeader: true }]);
+});
