@@ -29,6 +29,41 @@ export function formatSeedsToShow(seeds: number | null): string {
   return seeds === null ? `may need over ${formatCount(maxSeeds)} seeds` : `try about ${formatCount(seeds)} seeds`;
 }
 
+/**
+ * The ratio of the means if every value of `higher` plainly exceeds every value of `lower`, else null. The gap must be
+ * at least 10 %, and either 50 % or wider than each side's own range. Few seeds may show that and still fail the t test.
+ */
+export function plainFactor(higher: readonly number[], lower: readonly number[]): number | null {
+  if (higher.length < 2 || higher.length !== lower.length || lower.some((value) => value <= 0)) return null;
+  const min = (values: readonly number[]) => values.reduce((a, b) => Math.min(a, b));
+  const max = (values: readonly number[]) => values.reduce((a, b) => Math.max(a, b));
+  const range = Math.max(max(higher) / min(higher), max(lower) / min(lower), 1.1);
+  return min(higher) / max(lower) >= Math.min(range, 1.5) ? mean(higher) / mean(lower) : null;
+}
+
+/** `hits` out of `count`. */
+export interface Proportion {
+  readonly hits: number;
+  readonly count: number;
+}
+
+/** The chance that `b` gets at least its share of all hits if both have the same rate (Fisher's exact test). */
+export function fisherTail(a: Proportion, b: Proportion): number {
+  const hits = a.hits + b.hits;
+  // Hypergeometric terms relative to the observed one, since factorials overflow.
+  const step = (k: number) => ((hits - k) * (b.count - k)) / ((k + 1) * (a.count - hits + k + 1));
+  let [tail, rest] = [1, 0];
+  for (let k = b.hits, term = 1; k < Math.min(hits, b.count); k++) {
+    term *= step(k);
+    tail += term;
+  }
+  for (let k = b.hits, term = 1; k > Math.max(0, hits - a.count); k--) {
+    term /= step(k - 1);
+    rest += term;
+  }
+  return 1 / (1 + rest / tail);
+}
+
 /** The mean in units of the standard deviation. */
 function effectSize(differences: readonly number[]): number {
   const centre = mean(differences);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
-import { isSignificant, seedsToShow, studentTails } from "../../src/measure/significance.ts";
+import { fisherTail, isSignificant, plainFactor, seedsToShow, studentTails } from "../../src/measure/significance.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
@@ -27,6 +27,49 @@ test("the advised number of seeds shows a difference of that size", () => {
     true,
     null,
   ]);
+});
+
+test("Fisher's test gives the chances of the lady tasting tea, and copes with large counts", () => {
+  const tail = (hits, count) => fisherTail({ hits: count - hits, count }, { hits, count });
+  expect([4, 3, 0].map((hits) => Math.round(70 * tail(hits, 4)))).toEqual([1, 17, 70]);
+  expect([tail(9000, 10_000), tail(1000, 10_000)]).toEqual([0, 1]);
+});
+
+test("a difference is plain only if it is large, and wider than the scatter", () => {
+  const factors = [[20, 46], [13, 20], [9, 90], [99]].map((higher) => plainFactor(higher, [10, 12]));
+  expect(factors).toEqual([3, null, null, null]);
+});
+
+test("too few seeds for a ranking still show a plain difference, and it comes first", () => {
+  const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });
+  const sides = Object.entries({ ring: [14, 15, 17.2], random: [1.9, 2, 2.1], star: [2.2, 1.9, 2.1] }).map(
+    ([name, times]) => {
+      const runs = report.runs.map((run, seed) => ({
+        ...run,
+        metrics: { ...run.metrics, "dissemination.t99.p50": 1e8 * times[seed] },
+      }));
+      return { name, report: { ...report, runs } };
+    },
+  );
+  const words = "ring is 7.7 × slower in each of 3 seeds; ranking needs about 5";
+  expect(formatRanking(sideBySide(sides))[0]).toContain(`${words}; no clear difference between random, star`);
+  expect(sweepVerdict(sides)).toContain(words);
+});
+
+test("compare says first that total and steady bytes disagree, and only if they do", () => {
+  const side = (name, size, load) => {
+    const workload = [
+      { key: "routes:{node}", from: "all", at: "1 s", size },
+      { key: "load:{node}", from: "all", at: "1 s", size: load, every: "1 s" },
+    ];
+    return { name, report: reportOf({ seeds: 3, duration: "20 s", cluster: { nodes: 3, overlay: "star" }, workload }) };
+  };
+  const before = side("before", "100 KB", "100 B");
+  const verdict = (size) => formatRanking(sideBySide([before, side("after", size, "1 KB")]));
+  expect(verdict("70 KB")[0]).toMatch(
+    /^total and steady bytes disagree: after has [\d.]+ × .* of before, but -[\d.]+ % in total$/,
+  );
+  expect(verdict("200 KB").join()).not.toContain("disagree");
 });
 
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.

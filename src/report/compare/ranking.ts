@@ -11,7 +11,9 @@ import { formatRelative } from "./change-words.ts";
 import type { Change, Comparison } from "./comparison.ts";
 import { deliveryGapOf, gapLabel } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
+import { formatPlainDifference, formatRankingNeeds } from "./plain-difference.ts";
 import type { SideBySide, SideFigures } from "./sides.ts";
+import { steadyDisagreement } from "./steady-disagreement.ts";
 
 /** Bytes are ranked on the wire, since protocols differ in what they add to their payload. */
 const contests = [
@@ -21,6 +23,8 @@ const contests = [
   { metric: "bytes.wire", topic: "wire bytes", best: "fewest" },
 ] as const;
 
+type Contest = Readonly<Record<"metric" | "topic" | "best", string>>;
+
 interface Entry {
   readonly side: SideFigures;
   readonly figure: MeanValue;
@@ -29,8 +33,8 @@ interface Entry {
 interface Standing {
   /** The lowest exact mean among the sides that did not deliver less. */
   readonly leader: Entry;
-  /** The sides that the seeds do not show to be worse, each with the number of seeds that might. */
-  readonly rivals: readonly (Entry & { readonly seeds: number | null })[];
+  /** The sides that the seeds do not show to be worse, each with the number of seeds that might, and any plain gap. */
+  readonly rivals: readonly (Entry & { readonly seeds: number | null; readonly plain: string | null })[];
   readonly behind: readonly Entry[];
   /** Whether a side has a lower value, and clearly delivered less. */
   readonly isUndercut: boolean;
@@ -42,28 +46,62 @@ export function winnersOf(table: SideBySide, metric: string): SideFigures[] {
   return standing?.rivals.length === 0 ? [standing.leader.side] : [];
 }
 
-/** A line for each metric of the verdict; then which winners had less to deliver. One seed gives no ranking. */
+/**
+ * Which winner had less to deliver; then a line for each metric of the verdict, the largest difference first. One seed
+ * gives no ranking.
+ */
 export function formatRanking(table: SideBySide): string[] {
-  const lines = contestsIn(table).flatMap(({ metric, topic, best }) => {
-    const [first, ...others] = entriesIn(table, metric);
-    if (first === undefined || others.length === 0) return [];
-    if (others.every(({ figure }) => figure.value === first.figure.value && figure.words === first.figure.words))
-      return `${topic}: ${first.figure.words} on every side`;
-    const standing = table.seeds.length === 1 ? null : standingIn(table, metric);
-    if (standing === null) return `${topic}: ${formatAgainst(first, others)}`;
-    const { leader, rivals, behind, isUndercut } = standing;
-    if (rivals.length === 0)
-      return `${best} ${topic}${isUndercut ? " without delivering less" : ""}: ${formatAgainst(leader, behind)}`;
-    const seeds = rivals.some((rival) => rival.seeds === null)
-      ? null
-      : Math.max(...rivals.map((rival) => rival.seeds ?? 0));
-    const among = behind.length === 0 ? "" : ` between ${formatSome([leader, ...rivals].map(({ side }) => side.name))}`;
-    const rest = behind.length === 0 ? "" : `; behind: ${formatSome(behind.map((entry) => formatGap(leader, entry)))}`;
-    return `${topic}: no clear difference${among} (${formatSeedsToShow(seeds)})${rest}`;
-  });
+  const lines = [steadyDisagreement(table), ...contestsIn(table).map((contest) => findingOn(table, contest))]
+    .filter((finding) => finding !== null)
+    .sort((a, b) => b.factor - a.factor)
+    .map(({ words }) => words);
   const single =
     table.seeds.length === 1 ? ["one seed cannot tell a difference from chance; --seeds 10 ranks the sides"] : [];
-  return [...lines, ...single, ...lighterLoads(table)];
+  return [...lighterLoads(table), ...lines, ...single];
+}
+
+/** `factor` is the largest ratio that the words claim. */
+function findingOn(table: SideBySide, { metric, topic, best }: Contest): { words: string; factor: number } | null {
+  const [first, ...others] = entriesIn(table, metric);
+  if (first === undefined || others.length === 0) return null;
+  if (others.every(({ figure }) => figure.value === first.figure.value && figure.words === first.figure.words))
+    return { words: `${topic}: ${first.figure.words} on every side`, factor: 1 };
+  const standing = table.seeds.length === 1 ? null : standingIn(table, metric);
+  if (standing === null)
+    return { words: `${topic}: ${formatAgainst(first, others)}`, factor: factorAmong([first, ...others]) };
+  const { leader, rivals, behind, isUndercut } = standing;
+  const factor = factorAmong([leader, ...behind, ...rivals.filter(({ plain }) => plain !== null)]);
+  if (rivals.length > 0) return { words: `${topic}: ${formatUnranked(standing)}`, factor };
+  return {
+    words: `${best} ${topic}${isUndercut ? " without delivering less" : ""}: ${formatAgainst(leader, behind)}`,
+    factor,
+  };
+}
+
+function formatUnranked({ leader, rivals, behind }: Standing): string {
+  const seedsFor = (some: typeof rivals) =>
+    some.some(({ seeds }) => seeds === null) ? null : Math.max(...some.map(({ seeds }) => seeds ?? 0));
+  const apart = rivals.filter(({ plain }) => plain !== null).reverse();
+  const close = rivals.filter(({ plain }) => plain === null);
+  const parts: string[] = [];
+  if (apart.length > 0) {
+    const gaps = formatSome(apart.map(({ side, plain }) => `${side.name} is ${plain}`));
+    parts.push(`against ${leader.side.name}, ${gaps}`, formatRankingNeeds(seedsFor(apart)));
+  }
+  if (close.length > 0) {
+    const names = formatSome([leader, ...close].map(({ side }) => side.name));
+    const among = behind.length + apart.length === 0 ? "" : ` between ${names}`;
+    parts.push(`no clear difference${among} (${formatSeedsToShow(seedsFor(close))})`);
+  }
+  if (behind.length > 0) parts.push(`behind: ${formatSome(behind.map((entry) => formatGap(leader, entry)))}`);
+  return parts.join("; ");
+}
+
+/** The largest mean over the smallest; no difference is larger than "never". */
+function factorAmong(entries: readonly Entry[]): number {
+  if (entries.some(({ figure }) => figure.isNever)) return Number.MAX_VALUE;
+  const values = entries.flatMap(({ figure }) => figure.value || []);
+  return values.length === 0 ? 1 : Math.max(...values) / Math.min(...values);
 }
 
 /** The comparison without any `better` or `worse` that the seeds do not show. `sides`: how many are compared. */
@@ -83,7 +121,7 @@ export function withoutNoise(comparison: Comparison, sides: number): Comparison 
 }
 
 /** Several kinds of key are also ranked one by one, so that a frequent one cannot hide a slow one. */
-function contestsIn({ sides }: SideBySide): Record<"metric" | "topic" | "best", string>[] {
+function contestsIn({ sides }: SideBySide): Contest[] {
   const kinds = kindsOf(sides.flatMap(({ runs }) => runs));
   const ofKinds = kinds.slice(0, kinds.length > 1 ? maxKinds : 0).map(({ pattern }) => ({
     metric: kindMetric(pattern),
@@ -120,9 +158,14 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
   // A side without values, or one that is clearly cheaper but lost something in a few seeds, is neither the winner nor
   // a draw.
   if (rivals.some(({ gaps }) => gaps.length === 0 || isSignificant(gaps, { metric, tests }))) return null;
+  const valuesOf = ({ side }: Entry) => side.runs.flatMap(({ metrics }) => metrics[metric] ?? []);
   return {
     leader,
-    rivals: rivals.map((rival) => ({ ...rival, seeds: seedsToShow(rival.gaps, { metric, tests }) })),
+    rivals: rivals.map((rival) => ({
+      ...rival,
+      seeds: seedsToShow(rival.gaps, { metric, tests }),
+      plain: formatPlainDifference(metric, valuesOf(rival), valuesOf(leader)),
+    })),
     behind: others.filter(({ isBehind }) => isBehind),
     isUndercut: others.some(({ isBehind, hasLost }) => hasLost && !isBehind),
   };
@@ -168,7 +211,7 @@ function lighterLoads(table: SideBySide): string[] {
   const gaps = table.sides.flatMap(({ name, runs }) => {
     const gap = side && deliveryGapOf(side.runs, runs);
 
-    return gap ? `but ${side.name} ${gapLabel(gap)} than ${name}: ${gap.words}` : [];
+    return gap ? `${side.name} ${gapLabel(gap)} than ${name}: ${gap.words}` : [];
   });
   return gaps.slice(0, 1);
 }

@@ -1,9 +1,10 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatSeedsToShow } from "../../../measure/significance.ts";
+import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
-import { evidenceOn } from "./differences.ts";
+import { evidenceOn, plainDifference } from "./differences.ts";
 import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, type SweepResult } from "./sweep.ts";
 import { describeMean, formatPoint, formatSomeLevels } from "./words.ts";
@@ -127,10 +128,13 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
       const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
       if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
       const others = countOf(ties.length, "other point");
+      const isAhead = objective !== null && ties.every((tie) => plainDifference(objective, points[tie], point));
       const doubt =
         sweep.seeds.length === 1
           ? `one seed cannot rank it against ${others}`
-          : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
+          : isAhead
+            ? `lower than ${others} in each of ${point.seeds.length} seeds; ${formatRankingNeeds(seedsToDecide)}`
+            : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
       return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
     });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;

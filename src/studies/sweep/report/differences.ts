@@ -3,6 +3,7 @@ import { meanBy } from "../../../kernel/sum.ts";
 import { isSignificant, seedsToShow } from "../../../measure/significance.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
+import { formatPlainDifference } from "../../../report/compare/plain-difference.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
 import {
@@ -89,6 +90,17 @@ export function evidenceOn(
   });
   const isShown = isSignificant(differences, { metric: name, tests });
   return { isShown, seeds: isShown ? null : seedsToShow(differences, { metric: name, tests }) };
+}
+
+/** `7.7 × slower in each of 3 seeds`; null unless `high` is plainly above `low`. */
+export function plainDifference(
+  name: MetricName,
+  high: PointStatistics | undefined,
+  low: PointStatistics | undefined,
+): string | null {
+  const valuesAt = (point: typeof high) =>
+    metricAt(point, name).values.flatMap(({ value, censored }) => (censored ? [] : value));
+  return formatPlainDifference(name, valuesAt(high), valuesAt(low));
 }
 
 function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {

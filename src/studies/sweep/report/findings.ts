@@ -5,10 +5,11 @@ import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
 import { deliveryGapOf, formatDeliveryGap, formatLoss } from "../../../report/compare/delivery-gap.ts";
+import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
 import { andMore, countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { evidenceOn, isClear, type LevelDifference } from "./differences.ts";
+import { evidenceOn, isClear, type LevelDifference, plainDifference } from "./differences.ts";
 import { levelAt, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import type { FrontGroup } from "./pareto.ts";
@@ -136,13 +137,27 @@ function effectsOf(
   const unclear: string[] = [];
   const evidence = ({ metric, point, reference }: LevelDifference) =>
     evidenceOn(metric, points[point], points[reference], Math.max(1, differences.length / 4));
+  const unranked = (found: LevelDifference) => {
+    const { metric, point, reference, relative } = found;
+    const ratio = 1 + (relative ?? 0);
+    const [high, low] = ratio > 1 ? [point, reference] : [reference, point];
+    const gap = plainDifference(metric, points[high], points[low]);
+    if (gap === null) return [];
+    const where = formatPoint(sweep, assertDefined(sweep.points[point]), axis);
+    const subject = `${metric}${where === "" ? "" : ` at ${where}`}: against ${variable} ${label(low)}, ${label(high)}`;
+    const words = `${subject} is ${gap}${caveat(found)}; ${formatRankingNeeds(evidence(found).seeds)}`;
+    return { words, factor: Math.max(ratio, 1 / ratio) };
+  };
   for (const name of sweep.metrics) {
     const all = differences.filter((found) => found.axis === axis && found.metric === name && found.interval !== null);
     const largest = largestOf(all.filter((found) => evidence(found).isShown));
+    const [plain] = largest === null ? all.flatMap(unranked).sort((a, b) => b.factor - a.factor) : [];
     if (largest !== null) {
       const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
       const where = formatPoint(sweep, assertDefined(sweep.points[largest.point]), axis);
       clear.push(`${change} by ${formatEffect(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
+    } else if (plain !== undefined) {
+      clear.push(plain.words);
     } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) {
       const [seeds = null] = all.flatMap((found) => evidence(found).seeds ?? []).sort((a, b) => a - b);
       unclear.push(`${name} (${formatSeedsToShow(seeds)})`);
