@@ -76,6 +76,7 @@ export function measure(driver: Driver): {
   const dissemination = new DisseminationProbe({
     ...conditions,
     part: window,
+    onPublish: impact.published,
     onSpread(time, spread) {
       faults.spread(time, spread);
       impact.spread(spread);

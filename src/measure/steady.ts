@@ -83,6 +83,7 @@ export class SteadyRates {
     const regular = Math.max(
       rest,
       started + this.#timing.warmUp,
+      fault === null ? 0 : (settled ?? fault) + (this.#timing.coolDown ?? 0),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
       ...this.#rhythm.disturbances.map(({ at, over }) => (at < until ? over : 0)),
     );

@@ -14,6 +14,8 @@ export interface Timing {
   readonly detection: Duration;
   /** How long after the nodes' start the protocol's traffic becomes regular. */
   readonly warmUp: Duration;
+  /** How long repairs add traffic once the cluster has settled after a fault. */
+  readonly coolDown?: Duration;
   readonly periodic: readonly PeriodicTraffic[];
   /** Whether an update is never sent again once it has spread, so that traffic does not grow with what nodes hold. */
   readonly sendsOnce?: boolean;

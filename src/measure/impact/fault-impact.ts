@@ -20,7 +20,7 @@ export interface FaultImpact {
   readonly includesLater: boolean;
   /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */
   readonly spread: BeforeAndAfter & {
-    /** Null: there is nothing to compare. */
+    /** Null: there is nothing to compare, or too few versions to tell a slowdown from chance. */
     readonly recovered: boolean | null;
   };
 }

@@ -4,6 +4,7 @@ import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import { NumberLog } from "../number-log.ts";
 import { type RunPhases, type Span, settledAt } from "../phases.ts";
+import { fisherTail, type Proportion } from "../significance.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import { rankOf } from "../statistics.ts";
 import { type SteadyState, steadyRate } from "../steady.ts";
@@ -19,6 +20,8 @@ type SteadyIn = (within: Span) => SteadyState;
 export interface ImpactProbes {
   /** None for a scenario without faults, which pays nothing. */
   readonly probes: readonly Probe[];
+  /** To be called for each version of a measured key. */
+  published(time: Time, origin: number): void;
   /** To be called when a version that was published in the measured window has reached every node. */
   spread(spread: CompletedSpread): void;
   /** In the order in which the faults began. */
@@ -27,9 +30,10 @@ export interface ImpactProbes {
 
 /** Measures what each fault does to the cluster. */
 export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch, isStepped = false): ImpactProbes {
-  if (scenario.faults.length === 0 && !isStepped) return { probes: [], spread() {}, impacts: () => [] };
+  if (scenario.faults.length === 0 && !isStepped) return { probes: [], published() {}, spread() {}, impacts: () => [] };
   const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
+  const { published, ...liveNodes } = publications(scenario, window, spreads);
   const faults: ActiveFault[] = [];
   const active = new Map<FaultEffect, ActiveFault>();
   const faultProbe: Probe = {
@@ -47,7 +51,8 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
     },
   };
   return {
-    probes: [overlay.probe, faultProbe, publications(scenario, window, spreads)],
+    probes: [overlay.probe, faultProbe, liveNodes],
+    published,
     spread: (spread) => spreads.completed(spread),
     impacts(phases, steadyIn) {
       const around = steadyStates(faults, phases, steadyIn);
@@ -91,7 +96,11 @@ function steadyStates(faults: readonly ActiveFault[], phases: RunPhases, steadyI
 }
 
 /** Logs the versions that have somebody to reach. */
-function publications({ cluster: { nodes } }: Scenario, window: Span, log: SpreadLog): Probe {
+function publications(
+  { cluster: { nodes } }: Scenario,
+  window: Span,
+  log: SpreadLog,
+): Probe & Pick<ImpactProbes, "published"> {
   const live = new Map<number | undefined, number>();
   const count = (node: number, change: number) => {
     const cluster = nodes[node - 1]?.cluster;
@@ -100,12 +109,15 @@ function publications({ cluster: { nodes } }: Scenario, window: Span, log: Sprea
   return {
     nodeUp: (_, node) => count(node, 1),
     nodeDown: (_, node) => count(node, -1),
-    stored(time, node, info) {
-      if (info.peerId !== 0 || info.nodeId !== node || time < window.from || time >= window.to) return;
+    published(time, node) {
+      if (time < window.from || time >= window.to) return;
       if ((live.get(nodes[node - 1]?.cluster) ?? 0) > 1) log.published(time);
     },
   };
 }
+
+/** Well below 5 %, since versions that travel together are not independent samples. */
+const falseAlarms = 0.01;
 
 /** When each version was published, and how long those took that reached every node. */
 class SpreadLog {
@@ -128,13 +140,21 @@ class SpreadLog {
   compare(before: Span | null, after: Span | null): FaultImpact["spread"] {
     const earlier = before === null ? [] : this.#times(before).filter(({ end }) => end <= before.to);
     const usual = upperQuartile(earlier, earlier.length);
-    if (usual === null || after === null) return { before: usual, after: null, recovered: null };
-    const judged = { from: after.from, to: after.to - usual * timeTolerance };
-    let published = 0;
-    for (let at = 0; at < this.#published.length; at++) if (isIn(judged, this.#published.at(at))) published++;
-    const time = upperQuartile(this.#times(judged), published);
-    const recovered = published === 0 ? null : time !== null && time <= usual * timeTolerance;
-    return { before: usual, after: time, recovered };
+    if (before === null || usual === null || after === null) return { before: usual, after: null, recovered: null };
+    const limit = usual * timeTolerance;
+    const late = this.#lateIn(after, limit);
+    const time = upperQuartile(this.#times({ from: after.from, to: after.to - limit }), late.count);
+    if (time !== null && time <= limit) return { before: usual, after: time, recovered: true };
+    const isClear = fisherTail(this.#lateIn(before, limit), late) < falseAlarms;
+    return { before: usual, after: time, recovered: isClear ? false : null };
+  }
+
+  /** Of the versions that had `limit` to spread within the span, those that did not. */
+  #lateIn({ from, to }: Span, limit: Duration): Proportion {
+    const judged = { from, to: to - limit };
+    let count = 0;
+    for (let at = 0; at < this.#published.length; at++) if (isIn(judged, this.#published.at(at))) count++;
+    return { count, hits: Math.max(0, count - this.#times(judged).filter(({ took }) => took <= limit).length) };
   }
 
   #times(span: Span): { readonly took: Duration; readonly end: Time }[] {

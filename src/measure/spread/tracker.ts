@@ -24,6 +24,7 @@ import {
 
 export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime"> {
   readonly part: Part;
+  readonly onPublish?: (time: Time, origin: number) => void;
   /** Called when a version, of the window or not, has reached every node before the end of the run. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
   /**
@@ -62,6 +63,7 @@ export class SpreadTracker {
   }
 
   publish(time: Time, origin: number, key: TrackedKey, write: Omit<TracedWrite, "key">): SpreadVersion {
+    this.#options.onPublish?.(time, origin);
     const { latest, newest } = key;
     const sequence = sequenceOf(key, origin) ?? this.#newSequence(key, origin);
     const isNewest = newest === null || write.time > newest.valueTime;

@@ -68,6 +68,12 @@ const corrections: readonly Correction[] = [
     changes: "events",
     affects: ({ protocol }) => isProgram(protocol),
   },
+  {
+    since: "0.4.0",
+    reason: "after a fault, steady rates leave out the library's repairs",
+    changes: /^(?:steady\.|recovery\.bytes)/,
+    affects: (scenario) => scenario.faults.length > 0 && applicationOf(scenario) !== undefined,
+  },
 ];
 
 function hasLossyOrThinLinks({ network, groupHosts = [] }: Scenario): boolean {

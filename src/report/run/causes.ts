@@ -54,14 +54,30 @@ export function whyUnsettled({ runs, scenario }: Report): string | null {
   const after = restless[0].faults.length > 0 ? " after the last fault" : "";
   if (restless[0].protocol?.views === null) return null;
   if (!isCockroachRun(restless[0])) {
-    const quiet = `no ${formatDuration(scenario.measure.settle)} (\`measure.settle\`) passed without a change of some node's view`;
-    return `Views never settled${after}${ofSeeds(restless.length, runs.length)}: ${restless[0].isSplit ? "the cluster ended split" : quiet}.`;
+    return `Views never settled${after}${ofSeeds(restless.length, runs.length)}: ${unrestOfViews(restless[0], scenario)}.`;
   }
   return `Connections never settled${after}${ofSeeds(restless.length, runs.length)}: ${unrestOf(restless[0], scenario)}.`;
 }
 
+function unrestOfViews(run: Measurements, scenario: ReportedScenario): string {
+  if (run.isSplit) return "the cluster ended split";
+  const settle = `${formatDuration(scenario.measure.settle)} (\`measure.settle\`)`;
+  if (hasChurnToEnd(run, scenario)) return "the churn went on until the end";
+  if (undisturbedTime(run) > scenario.measure.settle) return `no ${settle} passed without a change of some node's view`;
+  return `the run is too short, with ${formatDuration(undisturbedTime(run))} left to show ${settle} without a change; ${longerRun(run, scenario)}`;
+}
+
+function hasChurnToEnd({ endTime }: Measurements, { faults }: ReportedScenario): boolean {
+  return faults.some((fault) => fault.kind === "churn" && fault.until >= endTime);
+}
+
+/** How long the run went on after full membership and the last fault. */
+function undisturbedTime({ faults, membership, endTime }: Measurements): number {
+  return endTime - faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);
+}
+
 function unrestOf(run: Measurements, scenario: ReportedScenario): string {
-  const { connections, faults, endTime, membership } = run;
+  const { connections, faults } = run;
   const { settle } = scenario.measure;
   if (run.isSplit && faults.length > 0) return "the cluster ended split";
   const saturated = overload(run, scenario);
@@ -72,12 +88,10 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
     : "too few of its publishers are left (`rangeReplicas` in `workload`)";
   if (expired !== null && scenario.cluster.overlay === undefined)
     return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; ${remedy}`;
-  if (scenario.faults.some((fault) => fault.kind === "churn" && fault.until >= endTime))
-    return "the churn went on until the end";
+  if (hasChurnToEnd(run, scenario)) return "the churn went on until the end";
   if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
     return "no node publishes the sentinel, so all go on looking for peers; `cluster.autoSentinel: true` publishes it";
-  const disturbed = faults.reduce((last, { from, to }) => Math.max(last, to ?? from), membership.time ?? 0);
-  if (endTime - disturbed <= settle + (faults.length > 0 ? 2 * scenario.network.keepalive.silence : 0))
+  if (undisturbedTime(run) <= settle + (faults.length > 0 ? 2 * scenario.network.keepalive.silence : 0))
     return `the run ended before they had been quiet for ${formatDuration(settle)}; ${longerRun(run, scenario)}`;
   if (scenario.network.loss >= 0.05)
     return `${formatPercent(scenario.network.loss)} of all packets are lost (\`network.loss\`)`;

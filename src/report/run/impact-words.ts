@@ -80,14 +80,18 @@ interface Outcome {
 
 function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null {
   if (isSplit) return { words: "latency did not recover", isWorse: true };
-  const spreads = last.map(({ impact }) => impact.spread).filter(({ recovered }) => recovered !== null);
-  if (spreads.length === 0) return null;
-  const slower = spreads.filter(({ recovered }) => !recovered);
-  if (slower.length === 0) return { words: "latency recovered", isWorse: false };
-  const { before, after } = worstBy(slower, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
-  const how =
-    after === null ? "updates are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
-  return { words: `latency did not recover (${how})`, isWorse: true };
+  const spreads = last.map(({ impact }) => impact.spread);
+  const slower = spreads.filter(({ recovered }) => recovered === false);
+  const unclear = spreads.filter(({ recovered, after }) => recovered === null && after !== null);
+  const worstOf = (some: typeof spreads) => {
+    const { before, after } = worstBy(some, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
+    const how =
+      after === null ? "updates are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
+    return `${last.length === 1 ? "" : `in ${some.length} of ${last.length} seeds `}(${how})`;
+  };
+  if (slower.length > 0) return { words: `latency did not recover ${worstOf(slower)}`, isWorse: true };
+  if (unclear.length > 0) return { words: `too few updates to judge latency ${worstOf(unclear)}`, isWorse: false };
+  return spreads.some(({ recovered }) => recovered) ? { words: "latency recovered", isWorse: false } : null;
 }
 
 function bytesOutcome(impact: FaultImpact): Outcome | null {

@@ -30,6 +30,8 @@ export function cockroachTiming(scenario: Scenario): Timing {
     join: redials * own.bootstrapInterval + (typeof cluster.start.ids === "number" ? cluster.start.ids : 0),
     detection: Math.max(2 * network.keepalive.silence, ...backgrounds.map(({ leaseDuration }) => leaseDuration)),
     warmUp: 0,
+    // A lost connection leads to a roll call, and that to audits.
+    coolDown: failureTimeout,
     periodic: [
       ...all.map(({ clientsInterval }) => ({
         name: "the clients keys",
