@@ -31,14 +31,14 @@ export function formatSeedsToShow(seeds: number | null): string {
 
 /**
  * The ratio of the means if every value of `higher` plainly exceeds every value of `lower`, else null. The gap must be
- * at least 10 %, and either 50 % or wider than each side's own range. Few seeds may show that and still fail the t test.
+ * 50 % or, from three values on, 10 % and wider than each side's own range. That may hold where the t test fails.
  */
 export function plainFactor(higher: readonly number[], lower: readonly number[]): number | null {
   if (higher.length < 2 || higher.length !== lower.length || lower.some((value) => value <= 0)) return null;
   const min = (values: readonly number[]) => values.reduce((a, b) => Math.min(a, b));
   const max = (values: readonly number[]) => values.reduce((a, b) => Math.max(a, b));
   const range = Math.max(max(higher) / min(higher), max(lower) / min(lower), 1.1);
-  return min(higher) / max(lower) >= Math.min(range, 1.5) ? mean(higher) / mean(lower) : null;
+  return min(higher) / max(lower) >= (higher.length > 2 ? Math.min(range, 1.5) : 1.5) ? mean(higher) / mean(lower) : null;
 }
 
 /** `hits` out of `count`. */

@@ -64,12 +64,12 @@ test("compare says first that total and steady bytes disagree, and only if they 
     ];
     return { name, report: reportOf({ seeds: 3, duration: "20 s", cluster: { nodes: 3, overlay: "star" }, workload }) };
   };
-  const before = side("before", "100 KB", "100 B");
-  const verdict = (size) => formatRanking(sideBySide([before, side("after", size, "1 KB")]));
-  expect(verdict("70 KB")[0]).toMatch(
+  const before = side("before", "100 kB", "100 B");
+  const verdict = (size) => formatRanking(sideBySide([before, side("after", size, "1 kB")]));
+  expect(verdict("70 kB")[0]).toMatch(
     /^total and steady bytes disagree: after has [\d.]+ × .* of before, but -[\d.]+ % in total$/,
   );
-  expect(verdict("200 KB").join()).not.toContain("disagree");
+  expect(verdict("200 kB").join()).not.toContain("disagree");
 });
 
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.

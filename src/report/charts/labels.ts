@@ -147,28 +147,38 @@ export interface SizedLabel {
  * point and clearly farther from all others, or else set apart with a leader line.
  */
 export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & { hasLeader: boolean }) | null)[] {
-  const taken = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
+  const points = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
+  const taken = [...points];
   return labels.map((label) => {
-    const { x, y, radius, width, height } = label;
-    const boxes = leaderLengths.flatMap((length) =>
-      directions.map(([right, down]) => {
-        const gap = radius + length + (right !== 0 && down !== 0 ? 2 : 5);
-        const box = around(x + right * (gap + width / 2), y + down * (gap + height / 2), width / 2, height / 2);
-        return { ...box, hasLeader: length > 0 };
-      }),
-    );
-    const free = boxes.filter((box) => isWithin(box, area) && !taken.some((other) => overlap(box, other)));
-    const best =
-      free.find((box) => labels.every((other) => other === label || gapBetween(box, other) > clearance)) ??
-      free.find(({ hasLeader }) => hasLeader);
-    if (best !== undefined) taken.push(best);
-    return best ?? null;
+    const isFree = (box: Box) => isWithin(box, area) && !taken.some((other) => overlap(box, other));
+    const isApart = (box: Box) => labels.every((other) => other === label || gapBetween(box, other) > clearance);
+    // A line cannot avoid the points that touch its own.
+    const obstacles = taken.filter((other, index) => index >= points.length || gapBetween(other, label) > 0);
+    const isReachable = (box: Box) => !leaderTo(box, label).some((dot) => obstacles.some((one) => overlap(dot, one)));
+    const beside = boxesAround(label, 0).find((box) => isFree(box) && isApart(box));
+    const box = beside ?? leaderLengths.flatMap((length) => boxesAround(label, length)).find((box) => isFree(box) && isApart(box) && isReachable(box));
+    if (box === undefined) return null;
+    taken.push(box, ...(beside ? [] : leaderTo(box, label)));
+    return { ...box, hasLeader: beside === undefined };
   });
 }
 
-const leaderLengths = [0, 12, 26, 44];
+function boxesAround({ x, y, radius, width, height }: SizedLabel, distance: number): Box[] {
+  return directions.map(([right, down]) => {
+    const gap = radius + distance + (right !== 0 && down !== 0 ? 2 : 5);
+    return around(x + right * (gap + width / 2), y + down * (gap + height / 2), width / 2, height / 2);
+  });
+}
+
+/** Dots along the line from a point to its label. */
+function leaderTo(box: Box, point: SizedLabel): Box[] {
+  const [x, y] = nearestIn(box, point);
+  return [0.2, 0.4, 0.6, 0.8].map((part) => around(point.x + part * (x - point.x), point.y + part * (y - point.y), 1, 1));
+}
+
+const leaderLengths = [12, 26, 44, 60];
 /** A label that is nearer to another point could be taken for that point's. */
-const clearance = 12;
+const clearance = 8;
 
 function nearestIn({ left, right, top, bottom }: Box, { x, y }: SizedLabel): [x: number, y: number] {
   return [Math.max(left, Math.min(right, x)), Math.max(top, Math.min(bottom, y))];
@@ -179,8 +189,8 @@ function gapBetween(box: Box, point: SizedLabel): number {
   return Math.sqrt((x - point.x) * (x - point.x) + (y - point.y) * (y - point.y)) - point.radius;
 }
 
-/** Prefers the right side to the left one. */
-const directions = [1, 0, -1].flatMap((right) => [-1, 0, 1].map((down) => [right, down] as const));
+/** Prefers the right side to the left one, and the height of the point to any other. */
+const directions = [1, 0, -1].flatMap((right) => [0, -1, 1].map((down) => [right, down] as const));
 
 function around(x: number, y: number, halfWidth: number, halfHeight: number): Box {
   return { left: x - halfWidth, right: x + halfWidth, top: y - halfHeight, bottom: y + halfHeight };

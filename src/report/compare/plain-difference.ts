@@ -1,5 +1,4 @@
 import { plainFactor } from "../../measure/significance.ts";
-import { formatMetric } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 
 /** `7.7 × slower in each of 3 seeds`; null unless `values` are plainly above `base`. */
@@ -11,7 +10,7 @@ export function formatPlainDifference(
   const factor = plainFactor(values, base);
   if (factor === null) return null;
   const word = metricNamed(metric).unit === "ns" ? "slower" : "higher";
-  return `${formatMetric(Math.round(10 * factor) / 10, "ratio")} ${word} in each of ${values.length} seeds`;
+  return `${factor.toFixed(1)} × ${word} in each of ${values.length} seeds`;
 }
 
 export function formatRankingNeeds(seeds: number | null): string {

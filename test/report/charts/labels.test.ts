@@ -29,7 +29,7 @@ it("a label is left out where there is no room", () => {
 it("a label keeps away from other points, or else has a leader line", () => {
   const area = { left: 0, right: 400, top: 0, bottom: 400 };
   const at = (x: number, y: number) => ({ x, y, radius: 4, width: 80, height: 15 });
-  const [beside] = placeLabels([at(200, 200), at(294, 186)], area);
+  const [beside] = placeLabels([at(200, 200), at(297, 193)], area);
   expect(beside).toMatchObject({ hasLeader: false, top: 206 });
   expect(placeLabels([at(200, 200), at(203, 201)], area)).toMatchObject([{ hasLeader: true }, { hasLeader: true }]);
 });
