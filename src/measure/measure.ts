@@ -139,7 +139,10 @@ export function measure(driver: Driver): {
       const phases = runPhases(driver, { endTime, quiet: record.quiet, known, isSplit, faults: happened });
       const firstFault = happened[0]?.from;
       const isSaturated = saturated.some(({ atEnd }) => atEnd);
-      const rates = new SteadyRates(driver, { phases, uptime, isSaturated, between: bytes.between });
+      const connections = connectivity.measurement();
+      const { edges, degrees } = connections.overlay;
+      const hasSpareLinks = edges.length >= Math.max(1, degrees.filter(Boolean).length);
+      const rates = new SteadyRates(driver, { phases, uptime, isSaturated, hasSpareLinks, between: bytes.between });
       const steadyIn = (within: Span) => rates.in(within);
       const steady = steadyIn(window);
       const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
@@ -175,7 +178,7 @@ export function measure(driver: Driver): {
         callbacks: windowed.counts.callbacks(),
         callbackQueues: windowed.callbackQueues.measurement(),
         hops: isProgram(scenario.protocol) ? [] : dissemination.hops(),
-        connections: { ...connectivity.measurement(), ...windowed.connectivity.counts() },
+        connections: { ...connections, ...windowed.connectivity.counts() },
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
         faults: happened.map((fault, index) => ({ ...fault, impact: assertDefined(impacts[index]) })),

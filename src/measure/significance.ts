@@ -38,7 +38,9 @@ export function plainFactor(higher: readonly number[], lower: readonly number[])
   const min = (values: readonly number[]) => values.reduce((a, b) => Math.min(a, b));
   const max = (values: readonly number[]) => values.reduce((a, b) => Math.max(a, b));
   const range = Math.max(max(higher) / min(higher), max(lower) / min(lower), 1.1);
-  return min(higher) / max(lower) >= (higher.length > 2 ? Math.min(range, 1.5) : 1.5) ? mean(higher) / mean(lower) : null;
+  return min(higher) / max(lower) >= (higher.length > 2 ? Math.min(range, 1.5) : 1.5)
+    ? mean(higher) / mean(lower)
+    : null;
 }
 
 /** `hits` out of `count`. */

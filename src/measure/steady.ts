@@ -23,6 +23,8 @@ export interface TrafficRecord {
   readonly phases: RunPhases;
   readonly uptime: Pick<Uptime, "meanIn" | "mostUpSince">;
   readonly isSaturated: boolean;
+  /** Whether the overlay ends with more links than a tree. */
+  readonly hasSpareLinks: boolean;
   between(from: Time, to: Time): Traffic;
 }
 
@@ -83,11 +85,24 @@ export class SteadyRates {
     const regular = Math.max(
       rest,
       started + this.#timing.warmUp,
-      fault === null ? 0 : (settled ?? fault) + (this.#timing.coolDown ?? 0),
+      fault === null ? 0 : this.#repairedAt(settled ?? fault, until),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
       ...this.#rhythm.disturbances.map(({ at, over }) => (at < until ? over : 0)),
     );
     return { rest, regular, isSettled: settled !== null };
+  }
+
+  /** When the repairs are over in a cluster that came to `rest` after a fault. */
+  #repairedAt(rest: Time, until: Time): Time {
+    const { phases, hasSpareLinks } = this.#run;
+    const { coolDown = 0, pruning } = this.#timing;
+    if (pruning === undefined || until < phases.endTime) return rest + coolDown;
+    // A quiet span ends with a change of the overlay, or with the run.
+    const changed = lastBefore(
+      phases.quiet.map(({ to }) => to),
+      Math.min(until, rest + pruning + coolDown),
+    );
+    return Math.max(rest, hasSpareLinks ? rest + pruning : (changed ?? 0)) + coolDown;
   }
 
   /** The rate over whole periods of the traffic that is fast enough for the time there is. */

@@ -16,6 +16,8 @@ export interface Timing {
   readonly warmUp: Duration;
   /** How long repairs add traffic once the cluster has settled after a fault. */
   readonly coolDown?: Duration;
+  /** How long the spare links that a repair leaves may last. Absent: they are not pruned. */
+  readonly pruning?: Duration;
   readonly periodic: readonly PeriodicTraffic[];
   /** Whether an update is never sent again once it has spread, so that traffic does not grow with what nodes hold. */
   readonly sendsOnce?: boolean;

@@ -75,7 +75,7 @@ test.each([
     workload: [{ module: "./app.mjs" }],
     faults: [{ at: "5.3 s", ...fault }],
   };
-  const [long, ...short] = [300, 25, 30, 35, 40, 50].map(
+  const [long, ...short] = [300, 30, 40, 50, 75, 100].map(
     (seconds) => reportOf({ ...fields, duration: `${seconds} s` }, files).measurements.bytes,
   );
   const errors = short.flatMap(({ steady, unsteady }) =>

@@ -156,7 +156,11 @@ export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & {
     const obstacles = taken.filter((other, index) => index >= points.length || gapBetween(other, label) > 0);
     const isReachable = (box: Box) => !leaderTo(box, label).some((dot) => obstacles.some((one) => overlap(dot, one)));
     const beside = boxesAround(label, 0).find((box) => isFree(box) && isApart(box));
-    const box = beside ?? leaderLengths.flatMap((length) => boxesAround(label, length)).find((box) => isFree(box) && isApart(box) && isReachable(box));
+    const box =
+      beside ??
+      leaderLengths
+        .flatMap((length) => boxesAround(label, length))
+        .find((box) => isFree(box) && isApart(box) && isReachable(box));
     if (box === undefined) return null;
     taken.push(box, ...(beside ? [] : leaderTo(box, label)));
     return { ...box, hasLeader: beside === undefined };
@@ -173,7 +177,9 @@ function boxesAround({ x, y, radius, width, height }: SizedLabel, distance: numb
 /** Dots along the line from a point to its label. */
 function leaderTo(box: Box, point: SizedLabel): Box[] {
   const [x, y] = nearestIn(box, point);
-  return [0.2, 0.4, 0.6, 0.8].map((part) => around(point.x + part * (x - point.x), point.y + part * (y - point.y), 1, 1));
+  return [0.2, 0.4, 0.6, 0.8].map((part) =>
+    around(point.x + part * (x - point.x), point.y + part * (y - point.y), 1, 1),
+  );
 }
 
 const leaderLengths = [12, 26, 44, 60];

@@ -1,5 +1,6 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
+import { libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
@@ -72,7 +73,7 @@ const corrections: readonly Correction[] = [
     since: "0.4.0",
     reason: "after a fault, steady rates leave out the library's repairs",
     changes: /^(?:steady\.|recovery\.bytes)/,
-    affects: (scenario) => scenario.faults.length > 0 && applicationOf(scenario) !== undefined,
+    affects: (scenario) => scenario.faults.length > 0 && libraryNodesOf(scenario) !== undefined,
   },
 ];
 

@@ -1,9 +1,11 @@
 import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { second } from "../../kernel/time.ts";
+import { pruneEvery } from "../../node/app/membership/sentinel.ts";
+import { timingOf } from "../../node/app/platform.ts";
 import { doublings, type PeriodicTraffic, type Timing } from "../../protocols/timing.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
-import { libraryNodesOf } from "./library-nodes.ts";
+import { isLibraryCluster, libraryNodesOf } from "./library-nodes.ts";
 import { policiesOf } from "./policy.ts";
 import { autoSentinelTimers } from "./sentinel.ts";
 import { type BackgroundSettings, cockroachSettings } from "./settings.ts";
@@ -32,6 +34,10 @@ export function cockroachTiming(scenario: Scenario): Timing {
     warmUp: 0,
     // A lost connection leads to a roll call, and that to audits.
     coolDown: failureTimeout,
+    ...(isLibraryCluster(scenario) &&
+      !cluster.overlay &&
+      !policies.has("regional") &&
+      !policies.has("custom") && { pruning: (pruneEvery * timingOf(failureTimeout).sentinelTtl) / 2 }),
     periodic: [
       ...all.map(({ clientsInterval }) => ({
         name: "the clients keys",

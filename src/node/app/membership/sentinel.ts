@@ -10,7 +10,7 @@ import type { NodeParts } from "../parts.ts";
 import type { RollCall } from "./roll-call.ts";
 
 /** A holder prunes with one of so many sentinels in a row: by default once a minute. */
-const pruneEvery = 40;
+export const pruneEvery = 40;
 
 /**
  * Keeps one sentinel in the cluster without a database. A node that lacks the sentinel takes itself for cut off and

@@ -91,7 +91,11 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
         curves: [
           ...limitCurves(limits.x, { x, y }, "x"),
           ...limitCurves(limits.y, { x, y }, "y"),
-          { ...rest, label: groups.length === 0 || others.length === 0 ? "" : "others", intervals: isCrowded ? [] : rest.intervals },
+          {
+            ...rest,
+            label: groups.length === 0 || others.length === 0 ? "" : "others",
+            intervals: isCrowded ? [] : rest.intervals,
+          },
           ...fronts,
         ],
         labels: [...main, ...(isCrowded ? [] : spots.filter((spot) => !main.includes(spot)))].map((spot) => {
