@@ -66,20 +66,20 @@ const details: readonly Detail[] = [
   { otherMetrics: 0, origin: false, keyMetrics: false, note: "all metrics" },
 ];
 
-/** Rows above the folded parts. */
+/** Rows above the folded parts. An unfolded failure takes the space of two. */
 const maxRows = 10;
 
 /** Each block is whole in itself, so that the comment can end after any. */
 function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Detail): string[] {
   const detailed = rows.filter(({ checked }) => hasDetails(checked));
-  const shown = detailed.slice(0, maxRows);
+  const failures = leadingFailures(rows);
+  const shown = detailed.slice(0, maxRows - 2 * failures.length);
   const others = rows.filter((row) => !shown.includes(row));
   const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";
   const sections = detailed.map((row) => section(row, recording, detail)).join("\n\n");
   const subjects = subjectLines(rows.map(({ checked }) => checked));
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
-  const failures = leadingFailures(rows);
   const title = failures.length === 0 ? "gossipsim check" : "❌ gossipsim check failed";
   return [
     `${markdownMarker}\n### ${title}: ${formatStates(rows)}${withheld}`,
@@ -97,8 +97,8 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
 
 function failureBlocks(checked: CheckedScenario, recording: Recording): string[] {
   const { problems, advice } = detailsOf(checked, recording);
-  const found = problems[0] === undefined ? "" : ` (${problems[0].text})`;
-  const head = `❌ **${plain(checked.name)}**: ${plain(headline(checked) + found)}`;
+  const found = problems[0] === undefined ? "" : `\n- ${plain(`${problems[0].subject}: ${problems[0].text}`)}`;
+  const head = `❌ **${plain(checked.name)}**: ${plain(headline(checked))}${found}`;
   const rows = failingMetrics(checked, recording).map(gateRow);
   return rows.length === 0 ? [head] : [head, gateTable(rows), ...(advice.length === 0 ? [] : [codeBlock(advice)])];
 }
