@@ -14,7 +14,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: seed 1; .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
+      /^tiny → three: seed 1; .*\n {2}tiny had less .*\n {2}wire bytes: .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
     );
     expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
@@ -168,7 +168,7 @@ network: { sites: { latency: 5 ms } }
     expect(out).toMatch(
       /^tiny, three, four: seed 1; .*\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/,
     );
-    expect(out).toMatch(/wire bytes: tiny, .*\n {2}one seed cannot .*\n {2}but tiny had less to deliver than three: /);
+    expect(out).toMatch(/tiny had less to deliver than three: [\s\S]*wire bytes: tiny, .*\n {2}one seed cannot /);
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
