@@ -153,8 +153,10 @@ describe("graph files", () => {
       "a.yaml": `${scenarioOf(3, "{ file: g.csv }")}sweep: { network.sites.latency: [1 ms, 2 ms] }`,
       "b.yaml": `${scenarioOf(3, "ring")}sweep: { cluster.nodes: [3, 4, 5] }`,
     });
-    const output = async (...args: string[]) =>
-      (await gossipsim(folder, [...args, "--no-charts", "--no-html", "--jobs", "1"])).out.replace(/\s+/g, " ");
+    const output = async (...args: string[]) => {
+      const { out, err } = await gossipsim(folder, [...args, "--no-charts", "--no-html", "--jobs", "1"]);
+      return (err + out).replace(/\s+/g, " ");
+    };
     expect(await output("compare", "a.yaml", "--set", "cluster.overlay=line")).toContain("pandas' column numbers");
     expect(await output("sweep", "a.yaml")).toContain("pandas' column numbers");
     expect(await output("sweep", "b.yaml")).toContain("the 100 ms within which nodes start");
