@@ -149,7 +149,7 @@ export interface SizedLabel {
 export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & { hasLeader: boolean }) | null)[] {
   const points = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
   const taken = [...points];
-  return labels.map((label) => {
+  const place = (label: SizedLabel, lengths: readonly number[]) => {
     const isFree = (box: Box) => isWithin(box, area) && !taken.some((other) => overlap(box, other));
     const isApart = (box: Box) => labels.every((other) => other === label || gapBetween(box, other) > clearance);
     // A line cannot avoid the points that touch its own.
@@ -158,13 +158,16 @@ export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & {
     const beside = boxesAround(label, 0).find((box) => isFree(box) && isApart(box));
     const box =
       beside ??
-      leaderLengths
+      lengths
         .flatMap((length) => boxesAround(label, length))
         .find((box) => isFree(box) && isApart(box) && isReachable(box));
     if (box === undefined) return null;
     taken.push(box, ...(beside ? [] : leaderTo(box, label)));
     return { ...box, hasLeader: beside === undefined };
-  });
+  };
+  // Leader lines cut through the room beside other points, so all but that of the first label wait.
+  const boxes = labels.map((label, index) => place(label, index === 0 ? leaderLengths : []));
+  return labels.map((label, index) => boxes[index] ?? place(label, leaderLengths));
 }
 
 function boxesAround({ x, y, radius, width, height }: SizedLabel, distance: number): Box[] {
