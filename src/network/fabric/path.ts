@@ -115,7 +115,7 @@ export class Path {
   }
 
   get hasThinLink(): boolean {
-    return this.#stages.some(({ queue }) => queue.isThin);
+    return this.#stages.some((_, hop) => this.queueAt(hop)?.isThin);
   }
 
   /** Whether the path loses packets now or may do so later. */

@@ -9,7 +9,7 @@ const initialWindow = 10 * fullSegment;
 
 export interface CongestedLink {
   roundTrip(): Duration;
-  /** Whether a thin link is, or may come to be, on the way. Elsewhere no queue lasts long enough to end slow start. */
+  /** Whether a thin link is on the way now. Elsewhere no queue lasts long enough to end slow start. */
   readonly isThin: boolean;
 }
 
@@ -18,16 +18,15 @@ export interface CongestedLink {
  * loss or a rise in delay.
  *
  * As in Linux, a window grows only while it is used, and shrinks towards the initial one after a pause of
- * more than a retransmission timeout (tcp_is_cwnd_limited, tcp_cwnd_restart).
- *
- * An offset counts all bytes that were sent before, retransmissions included.
+ * more than a retransmission timeout (tcp_is_cwnd_limited, tcp_cwnd_restart). An offset counts
+ * all bytes that were sent before, retransmissions included.
  */
 export class CongestionWindow {
   readonly #link: CongestedLink;
   #size = initialWindow;
   /** Slow start ends here. */
   #threshold = Number.POSITIVE_INFINITY;
-  readonly #hyStart: HyStart | null;
+  #hyStart: HyStart | null = null;
   #cubic: Cubic | null = null;
   /** Bytes that have left, and those of them that the sender knows to have arrived or to be lost. */
   #sent = 0;
@@ -43,7 +42,12 @@ export class CongestionWindow {
 
   constructor(link: CongestedLink) {
     this.#link = link;
-    this.#hyStart = link.isThin ? new HyStart() : null;
+    this.watchDelayIfThin();
+  }
+
+  /** A fault may have made the path thin since the connection was opened. */
+  watchDelayIfThin(): void {
+    if (this.#hyStart === null && this.#link.isThin) this.#hyStart = new HyStart();
   }
 
   get sent(): number {

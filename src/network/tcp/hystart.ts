@@ -5,7 +5,7 @@ import { fullSegment } from "./overhead.ts";
 const minWindow = 16 * fullSegment;
 /** Linux decides after eight acknowledgements (HYSTART_MIN_SAMPLES), and the window grows meanwhile. */
 const growthWhileSampling = 8 * fullSegment;
-/** The bounds on the rise of the round trip that counts as queueing (RFC 9406 4.3). */
+/** The bounds on the rise of the round trip that counts as queueing (HYSTART_DELAY_MIN and HYSTART_DELAY_MAX). */
 const minRise: Duration = 4 * millisecond;
 const maxRise: Duration = 16 * millisecond;
 

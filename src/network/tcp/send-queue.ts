@@ -71,6 +71,7 @@ export class SendQueue implements Alarmed {
       this.#link.launch(packet);
       return;
     }
+    this.#window.watchDelayIfThin();
     // What waits here counts towards the write quota of its stream.
     if (packet instanceof MessagePacket) packet.sender.stall(packet.compressedBytes);
     this.#waiting.push(packet);
