@@ -35,8 +35,8 @@
 - file: src/network/fabric/fabric.ts
   line: const pair = from.id * maxHosts + to.id;
   why: Any number will do that is different for each pair.
-- file: src/network/tcp/congestion.ts
-  code: bytes === 0
+- file: src/network/tcp/send-queue.ts
+  code: share === 0
   to: "false"
   why: An acknowledgement of nothing changes nothing.
 - file: src/network/tcp/connection.ts
@@ -46,7 +46,7 @@
 - file: src/network/fabric/path.ts
   line: return this.#loss > 0 || this.mayHave("loss");
   why: Where nothing is lost, it takes only longer to be ready for losses.
-- file: src/network/tcp/half-connection.ts
+- file: src/network/tcp/transit.ts
   code: random.uniform() >= share
   to: random.uniform() > share
   why: A random number is hardly ever the bound itself.
@@ -58,26 +58,20 @@
   code: this.#waiting--
   to: this.#waiting++
   why: Packets that need not wait would then take an event of their own, at the same moment.
-- file: src/network/tcp/recovery.ts
-  code: time < gap.due
-  to: time <= gap.due
-  why: At the same time it is sent again once, for whichever reason.
 - file: src/network/tcp/stream.ts
   line: if (this.#unsent > 0) this.#forgetDeparted();
   why: Where nothing waits to leave, nothing is forgotten.
-- file: src/network/tcp/congestion.ts
-  line: "#isFastRecovery = false;"
-  why: Before the first loss there is nothing to recover from, whatever it says.
-- file: src/network/tcp/congestion.ts
-  code: packet.bytes <= this.#room()
-  to: packet.bytes < this.#room()
+- file: src/network/tcp/send-queue.ts
+  code: bytes <= this.#capacity()
+  to: bytes < this.#capacity()
   why: A packet that just fits leaves by the longer way, at the same moment.
 - file: src/network/tcp/congestion.ts
   code: "this.#inFlight() <= this.#peak"
   to: "this.#inFlight() < this.#peak"
   why: A peak that is reached again counts for less than a round trip longer.
 - file: src/network/tcp/congestion.ts
-  line: "if (this.#size <= initialWindow) return;"
+  code: this.#size <= initialWindow
+  to: this.#size < initialWindow
   why: The window is hardly ever the initial one after it has changed, and before that a pause changes nothing.
 - file: src/network/tcp/congestion.ts
   line: "if (pause <= 0) return;"
@@ -109,24 +103,18 @@
   code: this.#random === null
   to: "false"
   why: The short way where the latency never varies; the other one leads to the same.
-- file: src/network/tcp/half-connection.ts
+- file: src/network/tcp/transit.ts
   code: routeChanges === this.#routeChanges
   to: "false"
   why: The path is kept to save time; without a change, the same is found again.
-- file: src/network/tcp/half-connection.ts
+- file: src/network/tcp/transit.ts
   code: packet.hop < path.length
   to: packet.hop <= path.length
   why: After the last queue, both ways post the packet at its arrival.
-- file: src/network/tcp/half-connection.ts
-  line: "if (this.#network.overhead.acknowledgement === 0) return;"
-  why: It saves time where acknowledgements are not counted.
 - file: src/network/tcp/recovery.ts
   code: this.#random.uniform() < loss
   to: this.#random.uniform() <= loss
   why: A random number is hardly ever the bound itself.
-- file: src/network/tcp/recovery.ts
-  line: "gap.timer?.cancel();"
-  why: Only the compiler needs the check, since a gap that waits has a timer.
 - file: src/node/compression/framed-length.ts
   code: library === null
   to: "false"

@@ -15,11 +15,10 @@ export interface CongestedLink {
 
 /**
  * How many bytes of one direction of a connection may be in flight: slow start (RFC 5681 3.1), and CUBIC after a
- * loss or a rise in delay.
+ * loss or a rise in delay. As in Linux, a window grows only while it is used, and shrinks towards the initial one after
+ * a pause of more than a retransmission timeout (tcp_is_cwnd_limited, tcp_cwnd_restart).
  *
- * As in Linux, a window grows only while it is used, and shrinks towards the initial one after a pause of
- * more than a retransmission timeout (tcp_is_cwnd_limited, tcp_cwnd_restart). An offset counts
- * all bytes that were sent before, retransmissions included.
+ * An offset counts all bytes that were sent before, retransmissions included.
  */
 export class CongestionWindow {
   readonly #link: CongestedLink;

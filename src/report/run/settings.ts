@@ -131,7 +131,7 @@ function formatLinks(links: readonly Link[]): string {
   return `along the shortest path over ${countOf(links.length, "link")} (each direction counted) ${of}`;
 }
 
-function lossAndLimits({ loss, limits, sites }: ReportedScenario["network"]): string[] {
+function lossAndLimits({ loss, limits, sites, buffer }: ReportedScenario["network"]): string[] {
   const sameJitter = (link: LinkLimit, other: LinkLimit) =>
     JSON.stringify(link.jitter) === JSON.stringify(other.jitter);
   const isBack = (link: LinkLimit, other: LinkLimit) =>
@@ -153,7 +153,10 @@ function lossAndLimits({ loss, limits, sites }: ReportedScenario["network"]): st
       const where = hasBack(link) ? `between ${sites[from]} and ${sites[to]}` : `from ${sites[from]} to ${sites[to]}`;
       return `${where} ${what}`;
     });
-  return [...(loss === 0 ? [] : [`${formatPercent(loss)} of segments lost`]), ...links];
+  const buffers = buffer
+    ? [`buffers of ${"bytes" in buffer ? formatBytes(buffer.bytes) : formatDuration(buffer.time)}`]
+    : [];
+  return [...(loss === 0 ? [] : [`${formatPercent(loss)} of segments lost`]), ...links, ...buffers];
 }
 
 function formatJitter(jitter: JitterSettings): string {
