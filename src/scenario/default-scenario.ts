@@ -11,6 +11,8 @@ network:
   sites: { latency: 5 ms }
 workload:
   - { key: "update:{node}", size: 100 B, from: all, at: 1 s, every: 10 s, phase: random }
+  # CockroachDB's heartbeat, which is not measured.
+  - { key: sentinel, size: 16 B, from: 1, every: 5 s, ttl: 10 s }
 `;
 
 export const defaultsNotice =

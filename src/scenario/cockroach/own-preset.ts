@@ -1,3 +1,4 @@
+import { sentinelKey } from "../../gossip/keys.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { isReservedKey } from "../../node/app/keys.ts";
 import { limits } from "../../node/app/limits.ts";
@@ -24,7 +25,10 @@ export const ownPresetRules: ScenarioRules = {
       ...choice,
       complete(scenario) {
         const { workload, faults } = scenario;
-        const reserved = [...new Set(workload.flatMap(infosOf).map(({ key }) => key))].filter(isReservedKey);
+        // The library publishes a sentinel of its own, so none goes missing.
+        const reserved = [...new Set(workload.flatMap(infosOf).map(({ key }) => key))].filter(
+          (key) => isReservedKey(key) && key !== sentinelKey,
+        );
         const ignored = [
           ...(workload.some((item) => "use" in item) ? ["`use` in `workload`"] : []),
           ...(cluster.groups?.some(({ use }) => use !== undefined) ? ["a group's `use`"] : []),
