@@ -22,6 +22,8 @@ export interface DeliveryAccount extends Account {
   readonly lastDue: Time | null;
   /** When the account was closed: after the end of the run, if deliveries were open then. Absent before 0.4.0. */
   readonly closedAt?: Time;
+  /** The part of `done` that was made after the end of the run, whose bytes are not counted. */
+  readonly afterEnd?: number;
   /** Why some are still under way, although the run went on for them. */
   readonly obstacle?: string;
   /** The missed ones by what the run shows of their cause, the most frequent first. */

@@ -106,6 +106,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
+    "dissemination.beforeEnd": shareBeforeEnd(m),
     "workload.updates": m.workload?.updates ?? null,
     "workload.kinds": m.workload?.kinds ?? null,
     ...ageValues(m.age),
@@ -131,6 +132,12 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),
     ...boundValues(m.bound),
   };
+}
+
+/** A run with `stop` ends in the middle of whatever is going on, and has no such share. */
+function shareBeforeEnd({ dissemination, workload }: Pick<Measurements, "dissemination" | "workload">): number | null {
+  const { done = 0, afterEnd = 0 } = dissemination.account ?? {};
+  return workload?.updates == null ? null : ratioOf(done - afterEnd, done);
 }
 
 type Values = Record<string, number | null>;

@@ -67,8 +67,14 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
   await sim.fault(fault);
   await sim.advance("5655 ms");
   const written = simulate(defineScenario({ ...busy, faults: [{ ...fault, at: "2345 ms" }] }), { app() {} });
-  const { fingerprint, metrics } = await sim.stop();
-  expect([fingerprint, metrics]).toEqual([written.fingerprint, written.metrics]);
+  const { fingerprint, metrics, measurements } = await sim.stop();
+  // Only a scenario's run goes on to decide its open deliveries.
+  const { owed, done } = measurements.dissemination.account;
+  const drained = written.measurements.dissemination.account;
+  expect([owed, done]).toEqual([drained.owed, drained.done - drained.afterEnd]);
+  const isComparable = ([name]) => drained.closedAt === measurements.endTime || !/^(dissemination|bound)\./.test(name);
+  const comparable = (values) => Object.entries(values).filter(isComparable);
+  expect([fingerprint, comparable(metrics)]).toEqual([written.fingerprint, comparable(written.metrics)]);
 });
 
 test("rate limits that pile up on busy connections slow them down and keep their order", async () => {

@@ -31,7 +31,7 @@ const app = (options: object, more = {}) =>
 describe("a run goes on", () => {
   test("until its last update has arrived, and hardly longer", () => {
     const report = line([item({ at: "4.95 s", every: "70 ms" })]);
-    expect(accountOf(report)).toMatchObject({ owed: 2, done: 2 });
+    expect(accountOf(report)).toMatchObject({ owed: 2, done: 2, afterEnd: 2 });
     expect(report.metrics["dissemination.t100.max"] / 1e6).toBeCloseTo(200, 0);
     expect(accountOf(report).closedAt).toBeLessThan(5.17e9);
     expect([report.measurements.endTime, report.metrics["bytes.messages"]]).toEqual([5e9, 1]);

@@ -22,7 +22,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
   test.each([
     ["overload", 1, /cause .*the uplink of node 1 \(`network.host.up`\) was saturated/, "network.host.up=10Mbit/s"],
     ["wrong-cause", 1, /cause .*`network.host.up`\) was saturated/, "network.host.up=1Gbit/s"],
-    ["udp-over-capacity", 0, /1\.7\d MiB on the wire\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
+    ["udp-over-capacity", 0, /1\.7\d MiB on the wire.*\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
     ["overlay-ignored", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["line", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["first-broadcast", 1, /✗ .*published before the other nodes started/, "workload.0.at=5s"],
@@ -30,7 +30,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["big-value", 0, /remark .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
-    ["slow-rounds", 1, /4 under way; deadline[\s\S]*✗ .*still under way.*`duration: 61 s`/, "duration=61s"],
+    ["slow-rounds", 0, /5 of 5 done; deadline[\s\S]*80 % of the deliveries came after `duration`/, "duration=61s"],
     ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/, "faults.0.at=60s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
@@ -126,7 +126,7 @@ test("a module without timers gets no rounds to make up for what it lost", async
 
 test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
-  expect(text).toMatch(/interval=2s delivered less: .* still under way/);
+  expect(text).toMatch(/interval=2s delivered less: .* came after the end/);
   expect(text).not.toMatch(/fewest.*: interval=2s/);
 });
 

@@ -25,11 +25,12 @@ export interface OwedDelivery {
 
 /** Puts each delivery into exactly one state. Only versions of the measured window are counted. */
 export class Deliveries {
+  endTime: Time = Number.POSITIVE_INFINITY;
   readonly #deadlines: AccountDeadlines;
   readonly #audience: Audience;
   readonly #bound: PathBound;
   readonly #wallTime: WallTime;
-  readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0 };
+  readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0, afterEnd: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
 
@@ -63,7 +64,7 @@ export class Deliveries {
     const isLate = time - version.publishedAt > this.#deadlines.delivery && time > this.#dueAt(node, version);
     if (isLate) this.#counts.late++;
     if (isLate && this.#deadlines.isStrict) this.#miss("late", node, version);
-    else this.#done(version, isExact);
+    else this.#done(version, isExact, time > this.endTime);
   }
 
   /** A newer version has reached the node, but too late to stand in for this one. */
@@ -79,7 +80,7 @@ export class Deliveries {
     if (!holds && version.expiry <= closing.time) return;
     this.owe(version, 1);
     version.lateNodes++;
-    if (holds) this.#done(version, true);
+    if (holds) this.#done(version, true, false);
     else this.close(node, version, closing);
   }
 
@@ -131,9 +132,10 @@ export class Deliveries {
     return isShortLived || version.expiredAt?.has(node) ? "expired" : "overdue";
   }
 
-  #done({ group }: SpreadVersion, isExact: boolean): void {
+  #done({ group }: SpreadVersion, isExact: boolean, isAfterEnd: boolean): void {
     if (group === null) return;
     this.#counts.done++;
+    if (isAfterEnd) this.#counts.afterEnd++;
     group.deliveries.done++;
     if (!isExact) group.deliveries.overtaken++;
   }

@@ -60,6 +60,7 @@ export class SpreadTracker {
   /** Later versions are followed only because they may replace earlier ones. */
   ended(time: Time): void {
     this.#endTime = time;
+    this.deliveries.endTime = time;
   }
 
   publish(time: Time, origin: number, key: TrackedKey, write: Omit<TracedWrite, "key">): SpreadVersion {

@@ -25,6 +25,9 @@ interface Duty extends Pick<Lapse, "metric" | "duty"> {
 /** Timers that are shifted a little gain or lose an update at the end of the run, and one seed shows no noise. */
 const usualSlack = 0.05;
 
+/** A run that ends in the middle of a steady workload leaves a smaller share of its deliveries for afterwards. */
+export const manyAfterEnd = 0.2;
+
 /** For each duty, so that all together add little to the false alarms of a check. */
 const falseAlarms = 0.0005;
 
@@ -70,6 +73,13 @@ const duties: readonly Duty[] = [
     slack: usualSlack,
     format: () => "a dead node is no longer dropped by all members",
   },
+  {
+    metric: "dissemination.beforeEnd",
+    duty: "delivered",
+    slack: manyAfterEnd,
+    format: (is) =>
+      `${formatPercent(1 - is)} of its deliveries came after the end, and their bytes are not counted; try a longer duration`,
+  },
 ];
 
 export const dutyMetrics: readonly string[] = duties.map(({ metric }) => metric);
@@ -87,7 +97,7 @@ function isClearlyLess(is: readonly number[], was: readonly number[], slack: num
   const seeds = Math.min(is.length, was.length);
   if (seeds === 0) return false;
   const drop = mean(was) - mean(is);
-  if (drop <= (seeds === 1 ? usualSlack : slack) * Math.abs(mean(was))) return false;
+  if (drop <= (seeds === 1 ? Math.max(slack, usualSlack) : slack) * Math.abs(mean(was))) return false;
   const error = seeds === 1 ? 0 : Math.sqrt(sampleVariance(is) / is.length + sampleVariance(was) / was.length);
   return error === 0 || studentTails(drop / error, 2 * seeds - 2) / 2 < falseAlarms;
 }

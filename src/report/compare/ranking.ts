@@ -151,7 +151,9 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
       const gaps = differencesIn(metric, entry.side, leader.side);
       const isWorse = (name: string, differences: number[]) =>
         mean(differences) > 0 && isSignificant(differences, { metric: name, tests });
-      const hasLost = deliveryMetrics.some((name) => isWorse(name, differencesIn(name, leader.side, entry.side)));
+      const hasLost =
+        entry.side.loss?.duty !== undefined ||
+        deliveryMetrics.some((name) => isWorse(name, differencesIn(name, leader.side, entry.side)));
       return { ...entry, isBehind: isWorse(metric, gaps), hasLost, gaps };
     });
   const rivals = others.filter(({ isBehind, hasLost }) => !isBehind && !hasLost);

@@ -4,6 +4,7 @@ import { type Account, formatUndecided } from "../../measure/account.ts";
 import type { Queueing } from "../../measure/queueing.ts";
 import type { Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
+import { manyAfterEnd } from "../compare/duties.ts";
 import { countOf } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -20,6 +21,14 @@ export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null 
   ];
   const text = formatAccounts(accounts, excuses.join(", or "));
   return text === null || late === 0 ? text : `${text}, ${formatCount(late)} arrived after it`;
+}
+
+/** Warns where the bytes leave out much of what the times include; otherwise null. */
+export function formatAfterEnd({ runs, scenario }: Pick<Report, "runs" | "scenario">): string | null {
+  const total = (name: "afterEnd" | "done") =>
+    sumBy(runs, (run) => run.measurements.dissemination.account?.[name] ?? 0);
+  if (scenario.stop !== null || total("afterEnd") <= manyAfterEnd * total("done")) return null;
+  return `${formatPercent(total("afterEnd") / total("done"))} of the deliveries came after \`duration\`, so their bytes are not counted`;
 }
 
 /** The deliveries that runs left open because they could not go on; null for none. */

@@ -179,6 +179,7 @@ const list = [
     ],
   ),
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
+  metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
   metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
   ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
 ];

@@ -120,12 +120,11 @@ describe("tune", () => {
   });
 
   test("does not save bytes by leaving versions under way when the run ends", async () => {
-    // Node 3 lacks the version for less than a second, so it is not yet lost.
     const late = "workload=[{ key: k, size: 8 B, from: 1, at: 2.5 s }]";
     const kept = await tuned(starFolder("tune: { protocol.options.reach: [1, 2] }"), ...least, "--set", late);
     expect(kept).toMatchObject({
       outcome: "unchanged",
-      candidates: [{}, { safeguards: ["versions under way at the end"] }],
+      candidates: [{}, { safeguards: ["dissemination.delivered"] }],
     });
     const block = "tune: { protocol.options.delay: [700 ms] }";
     const none = await tuned(starFolder(block), ...least, "--set", late, "--set", "protocol.options.delay=600 ms");
@@ -133,7 +132,9 @@ describe("tune", () => {
     // A limit on time allows some, with a warning.
     const steady = "workload=[{ key: k, size: 8 B, from: 1, at: 200 ms, every: 200 ms }]";
     const limited = starFolder(`${block}\nexpect: { dissemination.t100: { max: 1 s } }`);
-    expect((await tuned(limited, ...least, "--set", steady)).recommended[0].loss).toMatch(/^2\d.* were under way/);
+    expect((await tuned(limited, ...least, "--set", steady)).recommended[0].warnings[0]).toMatch(
+      / 2\d\S* % of its deliveries came after the end/,
+    );
   });
 
   test("sets each field once, and skips a cluster that cannot fit into memory", async () => {

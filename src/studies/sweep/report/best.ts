@@ -1,5 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatSeedsToShow } from "../../../measure/significance.ts";
+import { deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
+import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -82,9 +84,10 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
 function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
   const tests = (points.length * (points.length - 1)) / 2;
   const hasLost = (point: PointStatistics) =>
-    point.loss !== null &&
-    point.metrics.has("dissemination.delivered") &&
-    evidenceOn("dissemination.delivered", point, best, tests).isShown;
+    deliveryGapOf(point.delivery, best.delivery)?.duty !== undefined ||
+    (point.loss !== null &&
+      point.metrics.has("dissemination.delivered") &&
+      evidenceOn("dissemination.delivered", point, best, tests).isShown);
   const ties = points
     .filter((point) => point !== best && meetsExpect(point))
     .flatMap((point) => {
@@ -139,10 +142,26 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
     });
   const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
   const more = andMore(groups, maxGroups, " in sweep.json");
-  return [{ words: count, settings: null }, ...lines, ...more.map((words) => ({ words, settings: null }))];
+  const caveats = groups.slice(0, maxGroups).flatMap((group) => lighterLoad({ sweep, points }, group));
+  return [
+    ...[count, ...caveats].map((words) => ({ words, settings: null })),
+    ...lines,
+    ...more.map((words) => ({ words, settings: null })),
+  ];
 }
 
 const maxGroups = 6;
+
+/** Where a sweep varies only the task, its best point may be the one with the least to do. */
+function lighterLoad({ sweep, points }: Pick<SweepStatistics, "sweep" | "points">, group: BestOfGroup): string[] {
+  const best = assertDefined(points[group.point]);
+  for (const { levels, delivery } of points) {
+    if (group.levels.some((level, axis) => level !== null && level !== levels[axis])) continue;
+    const lapse = lapsesOf(best.delivery, delivery).find(({ duty }) => duty === "published");
+    if (lapse !== undefined) return [`${formatPoint(sweep, best.levels)} had less to deliver: ${lapse.words}`];
+  }
+  return [];
+}
 
 /** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty for a point that meets `expect`. */
 export function formatViolations({ verdicts }: PointStatistics): string {

@@ -45,6 +45,8 @@ function safeguardsOf({ expect }: Scenario): Safeguard[] {
     count("membership.falseDeaths"),
     count("detection.undetected"),
     silence,
+    // Bytes after the end of the run are not counted, so mere slowness would look like a saving.
+    ...(limits(times) ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
   ];
   return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
 }
