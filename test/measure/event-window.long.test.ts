@@ -135,7 +135,7 @@ describe("a replayed window of a run", () => {
               3   0.000243625 s  4          wire                  60 B: handshake
              45   0.016200914 s  1          wire                  52 B: headers
           4,003   3.016240914 s  1          wire                  80 B: heartbeat
-            274   2.200064000 s  1          wire                 222 B: retransmitted
+            274   2.214689000 s  1          wire                 222 B: retransmitted
              40   0.000080000 s  1          wire                  22 B: tls
              51   0.016300914 s  1          wire                 124 B: message 58, framing 14, headers 52
       "
