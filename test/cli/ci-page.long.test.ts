@@ -54,9 +54,18 @@ test("its commands for getting started, reading and accepting changes work", { t
   });
 });
 
+test("its worked example fails for the reasons that it gives", () => {
+  const folder = project();
+  writeFileSync(join(folder, "service.yaml"), blocks("The threshold", "yaml")[0]!);
+  expect(blocks("The threshold", "sh").map((commands) => bash(folder, commands))).toMatchObject([
+    { code: 1, out: expect.stringContaining("worse by more than 5 %: steady.wirePerSecond") },
+    { code: 1, out: expect.stringContaining("published less") },
+  ]);
+});
+
 test("its expectations and tolerances are valid in a scenario", async () => {
-  const written = ["The threshold", "Exact baselines", "Expectations"].flatMap((heading) => blocks(heading, "yaml"));
-  expect(written).toHaveLength(3);
+  const written = ["Exact baselines", "Expectations"].flatMap((heading) => blocks(heading, "yaml"));
+  expect(written).toHaveLength(2);
   for (const fields of written) {
     const folder = folderWith({
       "tiny.yaml": `${tiny.replace("3 s", "60 s")}workload: [{ key: "load:{node}", from: all, size: 9 B }]\n${fields}`,
