@@ -160,7 +160,7 @@ export function measure(driver: Driver): {
           beforeFaults: firstFault === undefined ? null : settledAt(phases, firstFault),
         },
         ...circumstances,
-        workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null }) },
+        workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null, sources: null }) },
         dissemination: dissemination.measurement(),
         age: windowed.age.measurement(),
         bytes: {

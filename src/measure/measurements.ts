@@ -31,11 +31,8 @@ export interface Measurements {
   readonly queueing?: Queueing;
   /** Set if a node sent to one that is not its neighbour in the fixed overlay. */
   readonly leftOverlay?: true;
-  /**
-   * How much the user published of the measured keys. With `stop`, the number of updates only tells when the run ended,
-   * and is null. Absent from reports before 0.4.0.
-   */
-  readonly workload?: { readonly updates: number | null; readonly kinds: number };
+  /** Absent from reports before 0.4.0. */
+  readonly workload?: WorkloadMeasurement;
   readonly dissemination: DisseminationMeasurement;
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of
@@ -199,6 +196,16 @@ export interface MembershipMeasurement {
   readonly series: readonly { readonly time: Time; readonly share: number }[];
   /** Nodes that were down at the end. */
   readonly down: number;
+}
+
+/** What the user published of the measured keys. With `stop`, two counts only tell when the run ended, and are null. */
+export interface WorkloadMeasurement {
+  readonly updates: number | null;
+  readonly kinds: number;
+  /** Pairs of a kind of key and a node that published it. */
+  readonly sources: number | null;
+  /** The share of their deliveries that only a newer value made. */
+  readonly overtaken: number | null;
 }
 
 export interface DisseminationMeasurement {

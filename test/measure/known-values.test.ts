@@ -193,6 +193,8 @@ const worlds: [string, object, Known][] = [
       "dissemination.incomplete": 1,
       "dissemination.deliveries": 2,
       "workload.updates": 3,
+      "workload.sources": 2,
+      "workload.overtaken": 1 / 2,
       "dissemination.beforeEnd": 1,
       "workload.kinds": 2,
       "dissemination.delivered": 2 / 3,

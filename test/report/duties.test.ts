@@ -21,6 +21,10 @@ test.each([
   ["workload.updates", times(5, 100), times(5, 96), undefined],
   ["workload.updates", [80, 100, 120], [70, 90, 110], undefined],
   ["workload.updates", [100], [200], undefined],
+  ["workload.updates", times(5, 100), [90, 10, 80, 30, 85], "published"],
+  ["workload.sources", times(5, 11), times(5, 7), "published"],
+  ["workload.overtaken", times(3, 0), times(3, 0.24), "delivered"],
+  ["workload.overtaken", times(3, 0), times(3, 0.08), undefined],
   ["workload.kinds", times(2, 30), times(2, 29), "published"],
   ["dissemination.delivered", times(5, 1), times(5, 0.995), "delivered"],
   ["dissemination.delivered", times(5, 1), [1, 1, 1, 1, 0.98], undefined],
@@ -53,6 +57,11 @@ test("neither a wide threshold, nor other metrics, nor a tolerance excuses a lap
   expect(lenient.map((rules) => check(before, after, rules).verdict)).toEqual(["changed", "changed"]);
 });
 
+test("a large drop in updates that the seeds cannot prove is undecided, and no improvement", () => {
+  const after = runsOf("workload.updates", [100, 10, 100, 30, 100], { "bytes.wire": 4 });
+  expect(check(runsOf("workload.updates", times(5, 100)), after).gate.result).toBe("undecided");
+});
+
 describe("a further metric", () => {
   const name = "bytes.crossSite";
   test.each([
@@ -62,6 +71,7 @@ describe("a further metric", () => {
     ["ok", times(5, 100), [90, 300, 100, 95, 140]],
     ["better", times(3, 100), times(3, 90)],
     ["undecided", [100], [500]],
+    ["worse", times(5, 100), [100, null, null, null, null]],
   ])("is %s from %j to %j", (result, before, after) => {
     expect(check(runsOf(name, before), runsOf(name, after)).gate.result).toBe(result);
   });

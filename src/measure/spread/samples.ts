@@ -1,11 +1,12 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { sumBy } from "../../kernel/sum.ts";
+import { sum, sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DeliveryAccount } from "../account.ts";
 import { Histogram } from "../histogram.ts";
 import { groupOf } from "../key-group.ts";
-import type { BoundMeasurement, DisseminationMeasurement } from "../measurements.ts";
+import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
 import { Sample } from "../sample.ts";
+import { ratioOf } from "../statistics.ts";
 import {
   firstBlocked,
   type GroupSamples,
@@ -86,9 +87,16 @@ export class SpreadSamples {
   }
 
   /** How much the user published of the measured keys. */
-  workload(): { readonly updates: number; readonly kinds: number } {
-    const kinds = [...this.#groups.values()].filter(({ byUser }) => byUser > 0);
-    return { updates: sumBy(kinds, ({ byUser }) => byUser), kinds: kinds.length };
+  workload(): WorkloadMeasurement {
+    const kinds = [...this.#groups.values()].filter(({ byUser }) => byUser.size > 0);
+    const counts = kinds.flatMap(({ byUser }) => [...byUser.values()]);
+    const total = (name: "overtaken" | "done") => sumBy(kinds, ({ deliveries }) => deliveries[name]);
+    return {
+      updates: sum(counts),
+      kinds: kinds.length,
+      sources: counts.length,
+      overtaken: ratioOf(total("overtaken"), total("done")),
+    };
   }
 
   /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
@@ -115,7 +123,7 @@ export class SpreadSamples {
     const group = this.#groups.get(id) ?? {
       ...names,
       published: 0,
-      byUser: 0,
+      byUser: new Map(),
       deliveries: { done: 0, missed: 0, overtaken: 0 },
       t50: new Sample(),
       t99: new Sample(),

@@ -101,7 +101,7 @@ export class SpreadTracker {
     this.deliveries.owe(version, version.audience - Number(this.#options.part.hasNode(origin)));
     if (version.group !== null) {
       version.group.published++;
-      if (key.isUsers) version.group.byUser++;
+      if (key.isUsers) key.group.byUser.set(origin, (key.group.byUser.get(origin) ?? 0) + 1);
     }
     if (isNewest) key.newest = version;
     else if (newest.sequence !== sequence && newest.valueTime === write.time) newest.isOutranked = true;

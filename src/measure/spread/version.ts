@@ -11,8 +11,8 @@ export interface GroupSamples {
   readonly key: string;
   readonly pattern?: string;
   published: number;
-  /** The part of `published` that had keys of the user's. */
-  byUser: number;
+  /** By node: how many of `published` it wrote under keys of the user's. */
+  readonly byUser: Map<number, number>;
   readonly deliveries: { done: number; missed: number; overtaken: number };
   readonly t50: Sample;
   readonly t99: Sample;

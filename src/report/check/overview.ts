@@ -114,6 +114,8 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
   // A cluster that was as broken when it was recorded is still broken.
   const lost = caveat === "delivered less" ? null : formatLoss(checked.current?.runs ?? []);
   const notes = [...violation, caveat, lost].filter((note) => note !== null);
+  // An old loss must not pass for the reason why the check failed.
+  if (caveat === null && lost !== null && comparison?.gate?.result === "worse") notes.unshift(formatChange(comparison));
   if (notes.length > 0 || comparison === null || comparison.verdict !== "changed") return notes.join("; ");
   const isHidden = overallOf(comparison).endsWith("worse") && cells.every(({ direction }) => direction !== "worse");
   return isHidden || cells.every(({ change }) => change === "") ? formatChange(comparison) : "";

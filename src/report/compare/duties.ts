@@ -1,7 +1,7 @@
 // The one rule for whether runs did their job as well as others: they publish, deliver, know and detect no less.
 
 import { mean, sampleVariance } from "../../kernel/sum.ts";
-import { formatPercent } from "../../kernel/units.ts";
+import { formatCount, formatPercent } from "../../kernel/units.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { studentTails } from "../../measure/significance.ts";
 import { formatMean } from "../format.ts";
@@ -28,6 +28,9 @@ const usualSlack = 0.05;
 /** A run that ends in the middle of a steady workload leaves a smaller share of its deliveries for afterwards. */
 export const manyAfterEnd = 0.2;
 
+/** From this share on, the delivery ratio says little about single updates. */
+export const manyOvertaken = 0.1;
+
 /** For each duty, so that all together add little to the false alarms of a check. */
 const falseAlarms = 0.0005;
 
@@ -48,13 +51,29 @@ const duties: readonly Duty[] = [
     metric: "workload.updates",
     duty: "published",
     slack: usualSlack,
-    format: (is, was) => `${formatMean(is)} updates were published instead of ${formatMean(was)}`,
+    format: (is, was) =>
+      `${formatCount(Math.round(is))} updates were published instead of ${formatCount(Math.round(was))}`,
   },
   {
     metric: "workload.kinds",
     duty: "published",
     slack: 0,
     format: (is, was) => `the kinds of key published fell from ${formatMean(was)} to ${formatMean(is)}`,
+  },
+  {
+    metric: "workload.sources",
+    duty: "published",
+    slack: 0,
+    format: (is, was) =>
+      `the publishers, summed over the kinds of key, fell from ${formatMean(was)} to ${formatMean(is)}`,
+  },
+  {
+    metric: "workload.overtaken",
+    duty: "delivered",
+    scoreOf: ({ metrics: { "workload.overtaken": share = null } }) => (share === null ? null : 1 - share),
+    slack: manyOvertaken,
+    format: (is, was) =>
+      `nodes skipped ${formatPercent(1 - is)} of the updates and only got a newer value (against ${formatPercent(1 - was)})`,
   },
   {
     metric: "detection.undetected",
@@ -86,18 +105,32 @@ export const dutyMetrics: readonly string[] = duties.map(({ metric }) => metric)
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */
 export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
+  return findLapses(runs, others, isClearlyLess);
+}
+
+/** Large drops in what was published, which must not pass for "ok" even where the seeds cannot prove them. */
+export function suspectedLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
+  const found = findLapses(runs, others, (is, was) => mean(is) < (1 - 2 * usualSlack) * mean(was));
+  return found.filter(({ duty }) => duty === "published");
+}
+
+function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], isLess: typeof isClearlyLess): Lapse[] {
   return duties.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
     const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
-    return isClearlyLess(is, was, slack) ? { metric, duty, words: format(mean(is), mean(was)) } : [];
+    return is.length > 0 && was.length > 0 && isLess(is, was, slack)
+      ? { metric, duty, words: format(mean(is), mean(was)) }
+      : [];
   });
 }
 
 /** A one-sided t test for two samples. */
 function isClearlyLess(is: readonly number[], was: readonly number[], slack: number): boolean {
   const seeds = Math.min(is.length, was.length);
-  if (seeds === 0) return false;
   const drop = mean(was) - mean(is);
   if (drop <= (seeds === 1 ? Math.max(slack, usualSlack) : slack) * Math.abs(mean(was))) return false;
+  // A bug that strikes at random widens the variance, and would hide that every seed fell far behind.
+  const least = was.reduce((a, b) => Math.min(a, b));
+  if (seeds >= 5 && is.every((score) => score < least - Math.max(slack, usualSlack) * Math.abs(least))) return true;
   const error = seeds === 1 ? 0 : Math.sqrt(sampleVariance(is) / is.length + sampleVariance(was) / was.length);
   return error === 0 || studentTails(drop / error, 2 * seeds - 2) / 2 < falseAlarms;
 }

@@ -3,7 +3,7 @@ import { formatPercent } from "../../kernel/units.ts";
 import type { DisseminationMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { rankOf, type Summary } from "../../measure/statistics.ts";
-import { formatShare } from "../compare/duties.ts";
+import { formatShare, manyOvertaken } from "../compare/duties.ts";
 import { countOf, formatStatistic, shareOf } from "../format.ts";
 import { formatPatterns } from "../subject.ts";
 import type { Report } from "./report.ts";
@@ -20,9 +20,6 @@ interface KeyKind {
 
 /** Kinds with a row of their own. */
 export const maxKinds = 8;
-
-/** From this share on, the delivery ratio says little about single updates. */
-const manyOvertaken = 0.1;
 
 /** Those with the most missed deliveries first, then the slowest. Empty where all keys are measured. */
 export function kindsOf(runs: Runs): KeyKind[] {

@@ -181,6 +181,8 @@ const list = [
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
   metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
   metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
+  metric("workload.sources", "count", "publishers, summed over the kinds of key", { worse: "lower" }),
+  metric("workload.overtaken", "share", "deliveries that only a newer value made"),
   ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
 ];
 

@@ -37,7 +37,8 @@ describe("a serialized scenario", () => {
       tolerances: [],
       remarks: [],
     };
-    expect(back).toStrictEqual({ ...scenario, ...undecisive });
+    const { writtenFields: _, remarkCodes: __, gate: ___, ...sent } = scenario;
+    expect(back).toStrictEqual({ ...sent, ...undecisive });
     expect(runKeys(back)(7)).toBe(runKeys(scenario)(7));
     expect(encodeScenario(back).hash).toBe(encodeScenario(scenario).hash);
   });

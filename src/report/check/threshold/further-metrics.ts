@@ -1,7 +1,7 @@
 // What a gate covers by default beyond the headline metrics. The seeds were not chosen to resolve these, so they fail
 // only when clearly worse, and their noise leaves no check undecided.
 
-import { mean } from "../../../kernel/sum.ts";
+import { mean, sum } from "../../../kernel/sum.ts";
 import { isSignificant } from "../../../measure/significance.ts";
 import { kindIn } from "../../run/key-kinds.ts";
 import type { RecordedRun } from "../../run/record.ts";
@@ -22,7 +22,10 @@ const fixedNames = [
 const maxKinds = 32;
 
 /** A rise by this factor in every seed is worth a warning, even where the seeds are too few to prove it. */
-const plainRise = 1.5;
+const plainRise = 1.25;
+
+/** So many seeds, and most of all, hardly stop finishing by chance where every recorded one did. */
+const minStuck = 4;
 
 /** The further metrics of which some run has a value. */
 export function furtherMetricsIn(runs: readonly RecordedRun[]): string[] {
@@ -62,6 +65,8 @@ function resultOf(
 ): MetricResult {
   const stuck = pairs.map(([a, b]) => Number(isUnfinished(b, metric)) - Number(isUnfinished(a, metric)));
   if (mean(stuck) > 0 && isSignificant(stuck, { metric, tests })) return "worse";
+  const wasFinished = pairs.every(([recorded]) => !isUnfinished(recorded, metric));
+  if (wasFinished && mean(stuck) > 0.5) return sum(stuck) >= minStuck ? "worse" : "undecided";
   const values = pairs
     .filter((pair) => !pair.some((run) => isUnfinished(run, metric)))
     .map(([a, b]) => ({ was: finiteValue(a, metric) ?? 0, is: finiteValue(b, metric) ?? 0 }));

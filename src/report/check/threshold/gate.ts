@@ -3,7 +3,7 @@ import { type Gate, headlineMetrics } from "../../../scenario/expect/threshold.t
 import { type Attribution, attribute } from "../../compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../compare/comparison.ts";
 import { gapOf, isDeliveryMetric } from "../../compare/delivery-gap.ts";
-import { dutyMetrics, type Lapse, lapsesOf } from "../../compare/duties.ts";
+import { dutyMetrics, type Lapse, lapsesOf, suspectedLapses } from "../../compare/duties.ts";
 import type { Recorded, RecordedRun } from "../../run/record.ts";
 import type { Baseline } from "../baseline.ts";
 import { furtherMetricsIn, judgeFurther } from "./further-metrics.ts";
@@ -99,7 +99,9 @@ export function compareWithThreshold(
 function judgeAll(gate: Gate, lapses: readonly Lapse[], before: Recorded, after: Recorded): JudgedMetric[] {
   const judge = (name: string) => judgeMetric(name, gate.threshold, before.runs, after.runs);
   const lapsed = lapses.map(({ metric }) => metric);
+  const suspected = suspectedLapses(after.runs, before.runs).filter(({ metric }) => !gate.metrics.includes(metric));
   const others = [
+    ...suspected.map(({ metric }): JudgedMetric => ({ ...judge(metric), result: "undecided", outliers: [] })),
     ...gate.metrics.map(judge),
     ...lostMembership(gate, before, after),
     ...(gate.isDefault ? judgeFurther(gate.threshold, before.runs, after.runs) : []),
