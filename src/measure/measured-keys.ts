@@ -19,6 +19,8 @@ export interface KeyClasses {
   prefixOf(key: string): string;
 }
 
+type Listing = Extract<Scenario["workload"][number], { infos: unknown }>;
+
 /** A key as the scenario writes it. */
 interface KeyKind {
   readonly pattern: string;
@@ -45,7 +47,11 @@ export function keyClassesOf(scenario: Scenario): KeyClasses {
     isUsers,
     isMeasured: chosen === undefined ? isUsers : (key) => patternOf(key, chosen) !== undefined,
     selection: scenario.measure.keys?.includes("*") ? "all" : isNamed ? "some" : "users if any",
-    kindOf: (key) => (listed.has(key) ? key : (patternOf(key, kinds) ?? patternByPrefix(key))),
+    kindOf(key) {
+      const kind = listed.has(key) ? key : (patternOf(key, kinds) ?? patternByPrefix(key));
+      // `measure.keys` may choose only a part of a kind.
+      return chosen === undefined || patternOf(kind, chosen) !== undefined ? kind : (patternOf(key, chosen) ?? kind);
+    },
     prefixOf: (key) => groupOf(patternOf(key, numbered) ?? key),
   };
 }
@@ -61,6 +67,18 @@ export function namedPatterns(scenario: Scenario): readonly string[] {
   const { listed, replayed } = namedKeys(scenario);
   const ofReplay = [...replayed].map((key) => (key.includes("{") ? patternOfTemplate(key) : patternByPrefix(key)));
   return scenario.measure.keys ?? [...new Set([...[...listed].map(patternOfTemplate), ...ofReplay])];
+}
+
+/** The patterns of the keys that the workload lists, and that are not among the `published` kinds. */
+export function unpublishedPatterns(
+  { workload }: { readonly workload: readonly (Listing | object)[] },
+  published: readonly string[],
+): string[] {
+  const listed = workload.flatMap((item) => ("infos" in item ? item.infos.map(({ key }) => key) : []));
+  return listed
+    .filter((key) => !isProtocolsOwn(key))
+    .map(patternOfTemplate)
+    .filter((pattern) => !published.includes(pattern));
 }
 
 function namedKeys({ workload }: Scenario): Record<"listed" | "replayed", ReadonlySet<string>> {

@@ -162,6 +162,15 @@ describe("a value is not delivered", () => {
     expect(metrics["dissemination.delivered"]).toBe(1 / 3);
   });
 
+  test("by an earlier write that a wrong clock lets win, and the summary says so", () => {
+    const report = line([item({ at: "3 s" }), item({ from: 3, at: "3.05 s", size: "9 B" })], {
+      protocol: { preset: "cockroach-25.4" },
+      faults: [{ clock: { node: 3, offset: "-1 s" }, at: "0 s" }],
+    });
+    expect(accountOf(report)).toMatchObject({ done: 2, outranked: 2 });
+    expect(row(report, "conflicts")).toContain("a clock that was ahead");
+  });
+
   test("by other writers of a protocol that sends nothing", () => {
     const more = { protocol: { module: "./flood.mjs", options: { fanout: 0 } }, cluster: { nodes: 3 } };
     expect(line([item({ from: "all", every: "1 s" })], more).metrics["dissemination.delivered"]).toBe(0);

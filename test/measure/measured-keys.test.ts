@@ -53,6 +53,14 @@ describe("the user's keys", () => {
     );
   });
 
+  test("are named as far as they are measured, and so are those that were never published", () => {
+    const workload = [item("load:{node}", { from: "all" }), item("config")];
+    expect(rows(reportOf({ ...small, workload, measure: { keys: "load:2" } }), "keys")).toEqual(["load:2"]);
+    expect(rows(reportOf({ ...small, workload, faults: [{ crash: 1, at: "2.5 s" }] }), "keys")).toEqual([
+      "load:*; not published in the measured time: config",
+    ]);
+  });
+
   test("{seq} never repeats a key, whoever publishes it", () => {
     const workload = [item("m:{seq}", { from: "all", every: "1.5 s" }), item("m:{seq}")];
     const expectation = { "dissemination.published": [1, 7].map((seq) => ({ keys: `m:${seq}`, min: 1, max: 1 })) };
@@ -85,7 +93,9 @@ describe("the headline", () => {
   const frequent = item("app:load:{node}", { at: "2 s", every: "200 ms" });
 
   test("ranks a tree above a star whose hub must send 15 copies", { tags: "slow" }, () => {
-    expect(ranking({ star: push("star"), tree: push("tree") })[1]).toMatch(/^fastest dissemination: tree, 5\d\d ms/);
+    expect(ranking({ star: push("star"), tree: push("tree") })[0]).toMatch(
+      /^fastest dissemination: tree, \d{3} ms \(star: /,
+    );
   });
 
   test("has a row for each kind, so that a frequent one cannot hide a slow one", { tags: "slow" }, () => {

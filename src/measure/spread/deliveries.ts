@@ -67,10 +67,10 @@ export class Deliveries {
     else this.#done(version, isExact, time > this.endTime);
   }
 
-  /** A newer version has reached the node, but too late to stand in for this one. */
-  expire(time: Time, node: number, version: SpreadVersion): void {
-    version.expiredAt ??= new Set();
-    version.expiredAt.add(node);
+  /** The node has got a version that replaces this one, but cannot stand in for it. */
+  passOver(time: Time, node: number, version: SpreadVersion): void {
+    version.passedOverAt ??= new Set();
+    version.passedOverAt.add(node);
     this.close(node, version, { time, reason: "end", isCutOff: () => false, isSaturated: false });
   }
 
@@ -129,7 +129,7 @@ export class Deliveries {
     if (this.#audience.isLateFor(node, version)) return "startedLater";
     if (version.exact <= 1 && version.originDownAt <= due) return "originDown";
     const isShortLived = version.expiry < this.#wallTime(node, publishedAt + this.#deadlines.delivery);
-    return isShortLived || version.expiredAt?.has(node) ? "expired" : "overdue";
+    return isShortLived || version.passedOverAt?.has(node) ? "expired" : "overdue";
   }
 
   #done({ group }: SpreadVersion, isExact: boolean, isAfterEnd: boolean): void {

@@ -89,7 +89,7 @@ export class SpreadTracker {
       audience: this.#audience.sizeFor(origin),
       reached: 0,
       exact: 0,
-      expiredAt: null,
+      passedOverAt: null,
       times: [],
       wasAwaited: false,
       reachedLateNode: false,
@@ -136,7 +136,7 @@ export class SpreadTracker {
     for (const sequence of this.#open) {
       for (const version of sequence.open) {
         if (version.origin === node) version.originDownAt = Math.min(version.originDownAt, time);
-        if (!this.#audience.awaits(node, version) || version.expiredAt?.has(node)) continue;
+        if (!this.#audience.awaits(node, version) || version.passedOverAt?.has(node)) continue;
         version.audience--;
         if (hasVersion(node, version)) version.reached--;
         else this.#giveUp(node, version, closing);
@@ -235,9 +235,12 @@ export class SpreadTracker {
       const version = assertDefined(open[position]);
       if (version.index > index) break;
       if (!this.#audience.awaits(node, version)) continue;
-      if (version === arrived || !this.deliveries.isExpired(time, node, version))
-        this.#reach(time, node, version, arrived);
-      else this.deliveries.expire(time, node, version);
+      // A wrong clock can let an earlier write win, which delivers nothing new.
+      const standsIn =
+        version === arrived ||
+        (arrived.publishedAt >= version.publishedAt && !this.deliveries.isExpired(time, node, version));
+      if (standsIn) this.#reach(time, node, version, arrived);
+      else this.deliveries.passOver(time, node, version);
       isAnySettled ||= isSettled(version);
     }
     if (isAnySettled) this.#retire(time, sequence);

@@ -50,8 +50,8 @@ export interface SpreadVersion {
   audience: number;
   reached: number;
   exact: number;
-  /** The nodes of its audience that got a newer one only after it had expired. */
-  expiredAt: Set<number> | null;
+  /** The nodes of its audience that will never take it: its replacement came after its expiry, or was written earlier. */
+  passedOverAt: Set<number> | null;
   /** How long it took to each of `thresholds` that it has crossed. */
   readonly times: Duration[];
   /**
@@ -140,8 +140,8 @@ export function crosses(reached: number, audience: number, threshold: number): b
 }
 
 /** Whether no node of its audience waits for it any more. */
-export function isSettled({ reached, expiredAt, audience }: SpreadVersion): boolean {
-  return reached + (expiredAt?.size ?? 0) >= audience;
+export function isSettled({ reached, passedOverAt, audience }: SpreadVersion): boolean {
+  return reached + (passedOverAt?.size ?? 0) >= audience;
 }
 
 export function isComplete({ times }: SpreadVersion): boolean {

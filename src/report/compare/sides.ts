@@ -1,5 +1,6 @@
 import { overlayFileRemarks } from "../../scenario/compat/released-remarks.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { shortList } from "../format.ts";
 import { formatKeys, withKindMetrics } from "../run/key-kinds.ts";
 import { metricNamed } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
@@ -110,12 +111,16 @@ export function formatCaveats({ sides, columns }: SideBySide): string[] {
     .toSorted((a, b) => needs(b) - needs(a))
     .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
     .filter(({ label }) => hasRates || label === "saturated")
-    .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index);
+    .flatMap((warning, _, all) => {
+      const [first, ...others] = all.filter(({ label }) => label === warning.label);
+      const names = [...new Set(others.map(({ name }) => name))].filter((name) => name !== warning.name);
+      return warning === first ? { ...warning, also: names.length === 0 ? "" : ` (also ${shortList(names, 2)})` } : [];
+    });
   const keys = sides.map(({ runs }) => formatKeys(runs) ?? "all");
   return [
     ...(new Set(keys).size > 1 ? [`the sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`)`] : []),
     ...new Set(sides.flatMap(({ report }) => [...overlayFileRemarks(report.scenario), ...runRemarks(report)])),
-    ...ofRates.map(({ name, label, text }) => `${name} is ${label}: ${text}`),
+    ...ofRates.map(({ name, label, text, also }) => `${name} is ${label}: ${text}${also}`),
   ];
 }
 

@@ -118,7 +118,8 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
   const found = directCauseOf(run, scenario) ?? evidentObstacle(run, scenario);
   if (found !== null) return found;
   const lacked = `node ${miss.node} never got ${formatUpdate(miss)}`;
-  if (miss.reason === "startedLater") return `${lacked}: it started later, and no peer sent it`;
+  if (miss.reason === "startedLater")
+    return `node ${miss.node} started or restarted after ${formatUpdate(miss)}, and no peer sent it then`;
   const fault = faultDuring(miss, run);
   if (fault !== undefined) return `${lacked}, which was due during the ${fault.words}`;
   if (miss.reason === "cutOff") return `${lacked}: a fault had cut it off`;

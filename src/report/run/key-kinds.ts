@@ -1,5 +1,6 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { formatPercent } from "../../kernel/units.ts";
+import { unpublishedPatterns } from "../../measure/measured-keys.ts";
 import type { DisseminationMeasurement, Measurements } from "../../measure/measurements.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { rankOf, type Summary } from "../../measure/statistics.ts";
@@ -42,6 +43,16 @@ export function formatKeys(runs: Runs): string | null {
 /** Says which keys dissemination is about. */
 export function keyRows({ runs, scenario }: Report): Row[] {
   const keys = formatKeys(runs);
+  const isChosen = scenario.measure.keys !== undefined || runs[0]?.measurements.dissemination.keys === undefined;
+  const absent = formatPatterns(
+    isChosen
+      ? []
+      : unpublishedPatterns(
+          scenario,
+          kindsOf(runs).map(({ pattern }) => pattern),
+        ),
+  );
+  if (absent !== null) return [["keys", `${keys ?? "none"}; not published in the measured time: ${absent}`]];
   if (keys !== null) return [["keys", keys]];
   const isSilent =
     scenario.measure.keys === undefined &&

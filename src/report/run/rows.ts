@@ -8,7 +8,7 @@ import { overtakenRows } from "./key-kinds.ts";
 import { formatClock, formatLateRuns } from "./real-time.ts";
 import { runRemarks } from "./remarks.ts";
 import { countSeeds, type Report } from "./report.ts";
-import { formatAfterEnd, formatDeliveries, formatDetections, undecidedIn } from "./unfinished.ts";
+import { formatAfterEnd, formatConflicts, formatDeliveries, formatDetections, undecidedIn } from "./unfinished.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -57,6 +57,7 @@ export function accountRows(report: Report): Row[] {
     ["deliveries", formatDeliveries(report)],
     ["undecided", undecidedIn(report.runs)],
     ["after the end", formatAfterEnd(report)],
+    ["conflicts", formatConflicts(report)],
     ...overtakenRows(report),
     ["detections", formatDetections(report)],
   ] as const;

@@ -23,6 +23,16 @@ export function formatDeliveries({ runs }: Pick<Report, "runs">): string | null 
   return text === null || late === 0 ? text : `${text}, ${formatCount(late)} arrived after it`;
 }
 
+/** Warns of the user's writes that lost to a value that was no later; null for none. */
+export function formatConflicts({ runs }: Pick<Report, "runs">): string | null {
+  const count = sumBy(
+    runs,
+    ({ measurements: { dissemination } }) => (dissemination.keys && dissemination.account?.outranked) ?? 0,
+  );
+  if (count === 0) return null;
+  return "some nodes never took a write, because another node had written that key at the same instant (`phase`) or with a clock that was ahead; nodes may disagree on its value";
+}
+
 /** Warns where the bytes leave out much of what the times include; otherwise null. */
 export function formatAfterEnd({ runs, scenario }: Pick<Report, "runs" | "scenario">): string | null {
   const total = (name: "afterEnd" | "done") =>

@@ -37,7 +37,9 @@ const publishing = {
     .describe("Once for each of these nodes, evenly spread over `every`; `{of}` in the key stands for the node."),
   at: duration()
     .prefault(defaults.publishAt)
-    .describe("Time of the first publication; for late nodes, counted from their start."),
+    .describe(
+      "Time of the first publication; for a node that has not started or has no id by then, counted from when it has.",
+    ),
   every: drawn(positiveDuration, "10 s")
     .exactOptional()
     .describe("Interval, or a distribution as for `size` (default: published once)."),
