@@ -21,13 +21,8 @@ export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "tim
   const { deadline } = scenario.measure;
   if (deadline !== undefined) return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
   const derived = derivedDeadlines(scenario, timing);
-  return { ...derived, delivery: derived.delivery + repairTime(scenario, timing) };
-}
-
-/** A heartbeat that gossip missed is not lost until the next one, or the protocol's repair, has had its turn. */
-function repairTime({ workload }: Scenario, { repair = 0 }: Timing): Duration {
-  const heartbeat = volumesOf(workload).reduce((longest, { every }) => Math.max(longest, every ?? 0), 0);
-  return roundedUp(Math.min(heartbeat, repair));
+  // What gossip missed is not lost until the protocol's repair has had its turn.
+  return { ...derived, delivery: derived.delivery + roundedUp(timing.repair ?? 0) };
 }
 
 /** What a healthy cluster needs at most without repairs, whatever `measure.deadline` asks of it. */

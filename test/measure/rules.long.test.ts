@@ -231,7 +231,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   });
 });
 
-test("a dskit heartbeat that gossip missed is awaited until the next one arrives", () => {
+test("a dskit heartbeat that gossip missed is awaited until it is repaired", () => {
   const account = (seed: number, measure: object) =>
     reportOf({
       seed,
