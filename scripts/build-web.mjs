@@ -25,6 +25,7 @@ export async function buildPage(entry = "main.ts", packages = []) {
       root,
       logLevel: "warn",
       build: {
+        rolldownOptions: { checks: { bundlerTimings: false } },
         write: false,
         target: "es2022",
         cssCodeSplit: false,
