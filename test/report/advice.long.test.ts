@@ -96,7 +96,7 @@ test.each([
     { network: { sites } },
   ],
   ["the link from a to b", { workload: flood, network: twoSites("200 kbit/s") }, { network: twoSites("1 Gbit/s") }],
-  ["`host.processing`", { workload: flood, host: { processing: { message: "80 ms" } } }, { host: {} }],
+  ["`host.processing`", { workload: flood, host: { processing: { message: "400 ms" } } }, { host: {} }],
   [
     "(`ttl`)",
     { workload: [use, { ...update, from: 4, ttl: "1 ms" }] },

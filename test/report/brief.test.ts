@@ -119,6 +119,8 @@ test.each([
 });
 
 test("nodes without a sentinel never settle", { tags: "slow" }, () => {
-  const report = reportOf(`${quiet}\ncluster: { nodes: 4 }\nworkload: [{ key: a, from: 1, size: 10 B }]`);
+  const report = reportOf(
+    `${quiet}\ncluster: { nodes: 4, autoSentinel: false }\nworkload: [{ key: a, from: 1, size: 10 B }]`,
+  );
   expect(undecidedText(report, "settled.time", 1000)).toContain("no node publishes the sentinel");
 });

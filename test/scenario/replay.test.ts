@@ -99,7 +99,7 @@ describe("a mistake in it", () => {
     ],
     [
       `${header}1 s,1,my-system-db,1 B,\n`,
-      '2:7: a key that contains "system-db" and is another one stops every node (K6)',
+      '2:7: a key that contains "system-db" as a part makes every CockroachDB node exit (K6)',
     ],
     [`${header}1 s,1,k{nod},1 B,\n`, '2:7: unknown placeholder "{nod}"; did you mean "{node}"?'],
     [`${header}1 s,1,k{of},1 B,\n`, '2:7: unknown placeholder "{of}"; known: {node}, {site}, {group}, {seq}'],

@@ -122,7 +122,7 @@ test.each([
   ],
   [
     '{ key: "my-system-db", from: 1, size: 1 B }',
-    '11:12: workload.0.key: a key that contains "system-db" and is another one stops every node (K6)',
+    '11:12: workload.0.key: a key that contains "system-db" as a part makes every CockroachDB node exit (K6)',
   ],
   [
     '{ key: "k{nod}", from: 1, size: 1 B }',

@@ -16,7 +16,7 @@ function measured(overrides: readonly string[]) {
 }
 
 test("two infos reach all of 2,000 nodes that know three others each, and none learns the membership", () => {
-  const { dissemination, connections, membership, bytes } = measured(["cluster.nodes=2000"]);
+  const { dissemination, connections, membership, bytes } = measured(["cluster.nodes=2000", 'measure.keys="*"']);
   expect([dissemination.published, dissemination.complete]).toEqual([2, 2]);
   const { diameter, degrees } = connections.overlay;
   expect(diameter).not.toBeNull();

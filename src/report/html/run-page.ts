@@ -202,7 +202,7 @@ const figures: readonly {
   {
     title: "99 % of nodes reached",
     metric: "dissemination.t99.p50",
-    bound: { metric: "bound.time", words: "shortest possible" },
+    bound: { metric: "bound.time", words: "median update; shortest possible" },
   },
   { title: "Membership complete", metric: "membership.time" },
   { title: "Connections settled", metric: "settled.time" },

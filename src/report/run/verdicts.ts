@@ -230,6 +230,8 @@ const neverText: readonly (readonly [string, string])[] = [
 ];
 
 const nothingText: readonly (readonly [string, string])[] = [
+  ["workload.overtaken", "none of your keys was delivered"],
+  ["workload.", "not counted in a scenario with `stop`"],
   ["dissemination.", "no info was published"],
   ["bound.overhead", "no info was delivered"],
   ["bound.", "no info was published"],

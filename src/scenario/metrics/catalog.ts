@@ -155,6 +155,11 @@ const list = [
   ...distribution("detection.liveness", "ns", "liveness record of a dead node out of date"),
   ...distribution("detection.returned", "ns", "returned node known to all"),
   ...always([metric("detection.undetected", "count", "outages and returns that were not noticed by all")]),
+  metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
+  metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
+  metric("workload.sources", "count", "publishers, summed over the kinds of key", { worse: "lower" }),
+  metric("workload.overtaken", "share", "deliveries that only a newer value made"),
+  ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
   metric("recovery.membership", "ns", "membership complete after a fault, longest"),
   metric("recovery.connections", "ns", "settled after a fault, longest"),
   metric("recovery.dissemination", "ns", "infos as fast as before a fault, longest"),
@@ -179,11 +184,6 @@ const list = [
     ],
   ),
   metric("bound.overhead", "ratio", "bytes over the fewest possible", { qualifiers: ["window"] }),
-  metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
-  metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
-  metric("workload.sources", "count", "publishers, summed over the kinds of key", { worse: "lower" }),
-  metric("workload.overtaken", "share", "deliveries that only a newer value made"),
-  ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
 ];
 
 /** The metrics of protocols whose nodes report their views of each other. Counts are of events at each observer. */

@@ -22,7 +22,7 @@ export function keyProblems(key: string, known: readonly string[]): string[] {
     problems.push(`keys that begin with ${show(prefix)} are published by the nodes themselves`);
   }
   if (key !== systemConfigKey && key.includes(systemConfigKey)) {
-    problems.push(`a key that contains ${show(systemConfigKey)} and is another one stops every node (K6)`);
+    problems.push(`a key that contains ${show(systemConfigKey)} as a part makes every CockroachDB node exit (K6)`);
   }
   return [...problems, ...unknownPlaceholders(key, known)];
 }

@@ -314,7 +314,7 @@ test.skipIf(!existsSync(firefoxPath) && process.env.CI !== "true")(
   async () => {
     const { page: file } = await reportOf(smallScenario, "small");
     const expression = `document.querySelectorAll(".panel canvas").length > 5
-      && document.querySelector(".inspector dd").textContent === "6 of 6"
+      && document.querySelector(".inspector").textContent.includes("of 6 nodes so far, 6 in total")
       && document.querySelector("#viewer > .warning") === null`;
     const shown = await isTrueInFirefox(firefoxPath, { profile: folderWith(), address: `file://${file}`, expression });
     expect(shown).toBe(true);
