@@ -91,7 +91,8 @@ export function bytesProbe(options: {
   return {
     borrowsMessages: true,
     networkCreated(limits) {
-      limitsBetween = limits;
+      // A finite buffer lies outside the host and may drop what it gets, so those bytes are sent, and do not wait.
+      if (scenario.network.buffer === undefined) limitsBetween = limits;
     },
     messageSent(time, node, message, to) {
       const { kind, lengths, length, infoCount } = message;

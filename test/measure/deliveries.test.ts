@@ -185,6 +185,15 @@ describe("a value is not delivered", () => {
   });
 });
 
+test("datagrams that a buffer drops count as sent, however long the run", () => {
+  const burst = [item({ key: "m:{seq}", size: "972 B", burst: { count: 100, spacing: "0 s" } })];
+  const network = { sites: { latency: "1 ms" }, host: { up: "100 kbit/s" }, buffer: "10 kB" };
+  for (const duration of ["3 s", "20 s"]) {
+    const { metrics } = line(burst, { duration, network, cluster: { nodes: 2, overlay: "line" } });
+    expect([metrics["bytes.wire"], metrics["dissemination.delivered"]]).toEqual([100_000, 0.1]);
+  }
+});
+
 test("a concurrent write stands in for an update once it has replaced it somewhere", () => {
   // Node 2 gets the first value at 1.1 s and the second at 1.15 s; node 3 never takes the first.
   const report = line([item(), item({ from: 3, at: "1.05 s" })]);
