@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: cold-start-100
 settings: "1f58e406"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -13,32 +13,33 @@ metrics:
   membership.lost: [0]
   settled.time: [null]
   dissemination.published: [866]
-  dissemination.complete: [846]
+  dissemination.complete: [866]
   dissemination.incomplete: [0]
-  dissemination.overtaken: [322]
+  dissemination.deliveries: [81502]
+  dissemination.overtaken: [337]
   dissemination.delivered: [1]
-  dissemination.t50.mean: [210995302.65850815]
-  dissemination.t50.p50: [25161906]
+  dissemination.t50.mean: [209132825.52193996]
+  dissemination.t50.p50: [25098811]
   dissemination.t50.p90: [966061670]
   dissemination.t50.p99: [1007972081]
   dissemination.t50.max: [1007972081]
-  dissemination.t90.mean: [680421069.3505882]
-  dissemination.t90.p50: [934843997]
+  dissemination.t90.mean: [668036523.0150115]
+  dissemination.t90.p50: [933673352]
   dissemination.t90.p90: [1017456471]
   dissemination.t90.p99: [1038596212]
   dissemination.t90.max: [1038596212]
-  dissemination.t99.mean: [700356379.6341176]
-  dissemination.t99.p50: [963953639]
+  dissemination.t99.mean: [687612043.9769053]
+  dissemination.t99.p50: [962782994]
   dissemination.t99.p90: [1032127448]
   dissemination.t99.p99: [1049205392]
   dissemination.t99.max: [1049205392]
-  dissemination.t99.9.mean: [704912823.3096926]
-  dissemination.t99.9.p50: [967155718]
+  dissemination.t99.9.mean: [688879339.7771362]
+  dissemination.t99.9.p50: [964793185]
   dissemination.t99.9.p90: [1032127448]
   dissemination.t99.9.p99: [1049205392]
   dissemination.t99.9.max: [1049205392]
-  dissemination.t100.mean: [704912823.3096926]
-  dissemination.t100.p50: [967155718]
+  dissemination.t100.mean: [688879339.7771362]
+  dissemination.t100.p50: [964793185]
   dissemination.t100.p90: [1032127448]
   dissemination.t100.p99: [1049205392]
   dissemination.t100.max: [1049205392]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [null]
+  workload.updates: [null]
+  workload.sources: [null]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -179,8 +185,8 @@ metrics:
   overlay.diameter: [7]
   overlay.degree.max: [6]
   bound.time: [628000]
-  bound.stretch.mean: [1122.4726485823128]
-  bound.stretch.p50: [1540.0568757961782]
+  bound.stretch.mean: [1096.9416238489428]
+  bound.stretch.p50: [1536.2948805732485]
   bound.stretch.p90: [1643.5150445859872]
   bound.stretch.p99: [1670.7092229299362]
   bound.stretch.max: [1670.7092229299362]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "139e1d13"
+digest: "b8d82fd7"

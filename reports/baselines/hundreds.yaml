@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: hundreds
 settings: "60061c07"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [11230]
   dissemination.complete: [11230]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [3339301]
   dissemination.overtaken: [8548]
   dissemination.delivered: [1]
   dissemination.t50.mean: [94666231.75253785]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [null]
+  workload.updates: [null]
+  workload.sources: [null]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "b6d1bc2f"
+digest: "aced4366"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: quickstart
 settings: "b8411428"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [177]
   dissemination.complete: [177]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [1543]
   dissemination.overtaken: [18]
   dissemination.delivered: [1]
   dissemination.t50.mean: [77537403.74011299]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [null]
+  workload.updates: [null]
+  workload.sources: [null]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "2307cd0e"
+digest: "3167752a"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: regional-policy
 settings: "33d2c96e"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [246]
   dissemination.complete: [246]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [7134]
   dissemination.overtaken: [16]
   dissemination.delivered: [1]
   dissemination.t50.mean: [48772491.7398374]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [1]
+  workload.updates: [0]
+  workload.sources: [0]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -197,5 +203,5 @@ metrics:
   infos.bytes.store: [908827]
   infos.sent.store: [1189]
 runs:
-  - { seed: 1, fingerprint: "8e6fd717a44311f2", events: 105182, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwfwtGAUfqQolJqzhHAya4Idw4LhRgkZUs2aoK_IPd9rUVqZj1M7gcD-5CHCCPu3DR6UODTr-GiUusarR6pM7lMlmr3yjhFHbg5tyxKIYj8nDeFg572qCbHIXNz3Eogkm7y28xsOPiiZZHoMiI_D1HSIqEwQ0DY6gMtcUrq7rZzYzRSeNsbuNYpRbe83ltfpO52f1_NILtRjId2qiSfNRWfLfSzGWxWTP0e7ZMqGT7YHtkVOazLS_RDJdRmUFmQkie40oLpJWLbslMimNttRuF00sXc9" }
-digest: "04224ed4"
+  - { seed: 1, fingerprint: "b937b7487471476a", events: 105187, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwfwtGAUfqQolJqzhHAya4Idw4LhRgkZUs2aoK_IPd9rUVqZj1M7gcD-5CHCCPu3DR6UODTr-GiUusarR6pM7lMlmr3yjhFHbg5tyxKIYj8nDeFg572qCbHIXNz3Eogkm7y28xsOPiiZZHoMiI_D1HSIqEwQ0DY6gMtcUrq7rZzYzRSeNsbuNYpRbe83ltfpO52f1_NILtRjId2qiSfNRWfLfSzGWxWTP0e7ZMqGT7YHtkVOazLS_RDJdRmUFmQkie40oLpJWL4QyOdMkbd-PiYX2Id7" }
+digest: "4d0c9d9c"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: research-network
 settings: "39052e94"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [938]
   dissemination.complete: [938]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [52956]
   dissemination.overtaken: [164]
   dissemination.delivered: [1]
   dissemination.t50.mean: [43520549.81130064]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [null]
+  workload.updates: [null]
+  workload.sources: [null]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "016ed4d566e83020", events: 171022, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDReoxbwsMy2A66ehY5dNSkxdjKi809eAJvk1qOaL1RmvEtXOBeGcROkvd2KpPIlw-wy5KcIB7N_egYHjLL-fBroJCSCSFmeSrkgacGpCGDGAkRs9m5XwSrXGttd2HHEajf59ay2SDWJm1-qpY_KDFhuDoZNfg9TG_pV46zWE3AXo29U7iVP0FMa_mGvE0lSh4TWuipjoUfz4p5umPargcfPyLg_Ik-mPo3q49YdJgshV-qHms0_w7nJ9Ibhz1Q04PHUfuHFSy7vL3y34Nvl5SPqT3EdRgu7o_nYthCBDx9_fAte5y47Q4_3YzomC1wEXCbJQVCZxIhnBDsfki0sLVNc2gWVTt" }
-digest: "01e99a9d"
+digest: "7e6f2191"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: stamps-delta
 settings: "733bce59"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [1848]
   dissemination.complete: [1848]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [108321]
   dissemination.overtaken: [194]
   dissemination.delivered: [1]
   dissemination.t50.mean: [58774846.00541125]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [1]
+  workload.updates: [0]
+  workload.sources: [0]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "81cddeb87c2574aa", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dnZ9g8tFWK88_SJNUX4qu1A7smP3MrIk-nx4pHgYjFv0_1MEtYscDs2_JAFY3U6PyfprpNkbGZoHVSM46d" }
-digest: "fab099dc"
+digest: "6cc86162"

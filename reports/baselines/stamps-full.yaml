@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: stamps-full
 settings: "d261dacc"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [1848]
   dissemination.complete: [1848]
   dissemination.incomplete: [0]
+  dissemination.deliveries: [108321]
   dissemination.overtaken: [198]
   dissemination.delivered: [1]
   dissemination.t50.mean: [55576782.653138526]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  dissemination.beforeEnd: [1]
+  workload.updates: [0]
+  workload.sources: [0]
+  workload.overtaken: [null]
+  workload.kinds: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +214,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "ae769ca0b7fa0151", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_RdfcLrWVJc17bkySzyEXVowouXuC5Tfo6zr6DecVPIxNCWvEy9mPl1Urxgph_1H7Q_Hmb_9vpwTdUNjW6QahJU7ZZ4UQX_78-dsx9oCTNMgyp" }
-digest: "b5c0b5d3"
+digest: "3b21c36b"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: study-batch-delay
 settings: "e4d63561"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "d79b6885", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "16bedc1a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [282, 282, 287, 280, 276, 280, 279, 274, 276, 278, 275, 278, 278, 282, 276, 274, 280, 279, 284, 283]
   dissemination.complete: [280, 280, 284, 278, 275, 277, 276, 272, 274, 276, 273, 275, 276, 279, 273, 272, 278, 276, 282, 281]
   dissemination.incomplete: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  dissemination.deliveries: [2151, 2157, 2195, 2154, 2127, 2125, 2143, 2077, 2109, 2127, 2104, 2119, 2101, 2158, 2102, 2052, 2139, 2140, 2181, 2183]
   dissemination.overtaken: [26, 27, 29, 26, 28, 24, 26, 23, 23, 25, 23, 23, 23, 25, 23, 18, 25, 24, 29, 27]
   dissemination.delivered: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   dissemination.t50.mean: [79460981.40794224, 161635444.41877255, 160336426.09285715, 170200897.16, 167768112.4779412, 173121947.91208792, 164462133.68014705, 42330253.28996283, 88395366.45018451, 128410460.91941392, 80568551.22222222, 123010469.33210333, 41944614.941391945, 167079048.47272727, 126327622.48327138, 2352104.5285171103, 118010855.21090908, 166927131.8125, 163581056.12544802, 169025976.06834534]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  workload.updates: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  workload.sources: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  workload.overtaken: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.kinds: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -227,4 +233,4 @@ runs:
   - { seed: 18, fingerprint: "150fa09803535dd2", events: 11436, marks: "uVc_bdaaxzHFZptII9kuVYQR34FWTsLmOyxUATrE9AhCLQHPTTUz70ra1-aFkp9kBu-FJIM7GEPd8nVXbAq0wf0ssx5U9hSxL0oNEyxamloqwQyBm7YJesRmRJGnW_Ze9EJ9z-K8GkNzMWEPbzWgr16yqU0DMdUt2Gwq2tG_fsmUNuBdUH_JrDGkhKIVr7kvPyT1T9jykWH_AUAVQKz2JHxBrvyLPzP8z-9kjdxZQE3GqphAq6FZAl_UWUuFT0F28FapLOBuhavCS6v0R5wAKHceJDpatGiaXadieRQmeM_Ose1BorSbn-8kBf_KtK0vHKnSIvvg-5phUcSVZy5fXG_IEYLZxRlcujT5Xh4sfMEthLM_-UJGE-Lmjx43uqx9bWstk6Ane7q3YC6" }
   - { seed: 19, fingerprint: "4a9f98816b1a4fa4", events: 11677, marks: "YzllL4srW1EaY7IyhLx4SRdu2a9MH0uteCnz0kXYDjuB2tg7td0BVw9F0ln7bUmW0zK9hWuM7kfJD_XD0fNYOvy4cGSrEs-M8Q-RgU6B4eYEA7B9AD6tJAtHE5wSjD7EogEfKbsDk8agF1A4GfNMDjvftB1h3Blz_D-fur7MOFNthvGjUxuB7OKSDZILn4FymjxTR4JYX4pIyo4SjXshbDjuMASyoPQ2m5B4pzEhQwXEBXtilhJvle71WWE-K7InHj9-DqaDng4FoZ3JsJqL6UMPd6wJIZ3KmY9k9w7ycE3hEVxvaLSk8Ly1k3Dbxmb_pLA4Y9BQpn4spxd6e6-BOLakrB33mh_hdS1kToNGNI3x3rgyR8RWiJfu4VrFIrzaNTTLEKJafG2ac5wBi5" }
   - { seed: 20, fingerprint: "0491a7eb8dcf7d65", events: 9814, marks: "4t8RV0lYr5rzxfNKuNzvHZQInx_8W8zW1ay-UB4XNXVQW_jKsHPZ3Jp6ioOXhqAvG31ofZJ5HUeiMGOWCn5AT0uWmFx0C97zQfTwxpRnLlM8_9jTBKXVHHzDdYOhWXM9J4gnm9N6sPns0u2xZgmY8WJ1AgHphQchrJfqULKfGhUj6ZeCXn02wJlBMs_0Jf26Qdid7_BXP39HM3-adytc-K9MHGrURFFMAsRNk0LlpTzraOzvPqrfinreKQ1S9qHxYiSZiSsrvGg3XLK_xlf4pNrllXAY2NbLX8vVxOh60zdJb3tqOpjgLUxFW5Pqj4r-4eZyxyUMpxu8p1NSJQ7yzlYh_iC5j2zSyRrzHyXr67vPWtE_eq4oTVmuI_15vyzClZ0q0Xrfa" }
-digest: "b55d2beb"
+digest: "ac4dd2c3"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: study-clients-keys
 settings: "ce076487"
 inputs:
-  gossipsim: "0.3.0"
+  gossipsim: "0.4.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3]
 metrics:
@@ -15,6 +15,7 @@ metrics:
   dissemination.published: [436, 488, 456]
   dissemination.complete: [434, 486, 454]
   dissemination.incomplete: [0, 0, 0]
+  dissemination.deliveries: [10343, 11946, 11057]
   dissemination.overtaken: [143, 188, 149]
   dissemination.delivered: [1, 1, 1]
   dissemination.t50.mean: [162913612.52668214, 294235192.14492756, 363565272.0953437]
@@ -171,6 +172,11 @@ metrics:
   detection.returned.p99: [null, null, null]
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
+  dissemination.beforeEnd: [1, 1, 1]
+  workload.updates: [0, 0, 0]
+  workload.sources: [0, 0, 0]
+  workload.overtaken: [null, null, null]
+  workload.kinds: [0, 0, 0]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
   recovery.dissemination: [null, null, null]
@@ -210,4 +216,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "bd285937"
+digest: "d9ef36ee"
