@@ -56,12 +56,6 @@ export function keyClassesOf(scenario: Scenario): KeyClasses {
   };
 }
 
-/** Whether dissemination covers a key, provided that an application publishes any. */
-export function measuredKeys(scenario: Scenario): (key: string) => boolean {
-  const { selection, isMeasured } = keyClassesOf(scenario);
-  return selection === "users if any" && applicationOf(scenario) === undefined ? () => true : isMeasured;
-}
-
 /** The patterns of the measured keys that are known before a run: all but those that code publishes. */
 export function namedPatterns(scenario: Scenario): readonly string[] {
   const { listed, replayed } = namedKeys(scenario);
