@@ -120,7 +120,9 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
   if (path.length > maxSteps) throw new ScenarioError(place, `expected a path of at most ${maxSteps} steps`);
   if (path[0] === "extends") throw new ScenarioError(place, "a file can extend another, an assignment cannot");
   const nothing: Written = { kind: "scalar", place, value: null };
-  const value = readDocument(assignment.slice(equals + 1), () => place) ?? nothing;
+  const text = assignment.slice(equals + 1);
+  // A shell removes the quotes of the pattern "*", and an alias has nothing to refer to here.
+  const value = readDocument(text.startsWith("*") ? JSON.stringify(text) : text, () => place) ?? nothing;
   return assign(tree, path, value);
 }
 

@@ -54,9 +54,10 @@ describe("preset: gossipsim", () => {
   });
 
   test("leaves out what only CockroachDB can publish, and says so", () => {
-    const scenario = own({ workload: [{ use: "25.4" }, { key: "sentinel", from: 1, size: "16 B" }, status] });
+    const reserved = ["sentinel", "cluster-id"].map((key) => ({ key, from: 1, size: "16 B" }));
+    const scenario = own({ workload: [{ use: "25.4" }, ...reserved, status] });
     expect(scenario.workload).toEqual(own({ workload: [status] }).workload);
-    expect(scenario.remarks).toEqual([expect.stringContaining("`use`"), expect.stringContaining('"sentinel"')]);
+    expect(scenario.remarks).toEqual([expect.stringContaining("`use`"), expect.stringMatching(/: "cluster-id"$/)]);
   });
 
   test("refuses what addInfo refuses, before the run if it can", () => {

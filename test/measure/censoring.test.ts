@@ -116,15 +116,16 @@ describe("a version that a live node lacks at the end", () => {
 
 describe("no sample is", () => {
   const spread = ({ metrics }: ReturnType<typeof reportOf>) =>
-    Object.entries(metrics).filter(([name]) => /^dissemination\.(?!published)|^bound\.stretch/.test(name));
+    Object.entries(metrics).filter(([name]) => /^dissemination\.(?!published|beforeEnd)|^bound\.stretch/.test(name));
 
   test("lost to the end of a healthy run", () => {
     const report = star([x("10 s"), x("19.95 s", { key: "y" })], { expect: { "dissemination.t99": { max: "1 s" } } });
     expect(spread(report)).toEqual(spread(star([x("10 s"), x("15 s", { key: "y" })])));
+    expect(report.metrics["dissemination.beforeEnd"]).toBe(0.5);
     expect([report.censored, report.verdicts[0]!.met]).toEqual([undefined, true]);
   });
 
-  test("met by an update that misses its deadline after the end", () => {
+  test("exact for an update that misses its deadline after the end", () => {
     const slow = { degrade: { nodes: [3], latency: "x20" }, at: "19 s" };
     const report = star([x("19.5 s")], { faults: [slow], expect: { "dissemination.t99": { max: "300 ms" } } });
     expect(findings(report)).toEqual([[false, expect.stringMatching(/^> 1\.\d+ s, at most 300 ms expected/)]]);

@@ -3,6 +3,7 @@ import { keyClassesOf } from "../../src/measure/measured-keys.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { answersOf } from "../../src/report/run/answers.ts";
+import { parseScenario } from "../../src/scenario/parse.ts";
 import { modules } from "./modules.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
@@ -59,6 +60,13 @@ describe("the user's keys", () => {
     expect(rows(reportOf({ ...small, workload, faults: [{ crash: 1, at: "2.5 s" }] }), "keys")).toEqual([
       "load:*; not published in the measured time: config",
     ]);
+  });
+
+  test("--set takes a pattern without quotes", () => {
+    const text = JSON.stringify({ name: "a", ...small, network: { sites: { latency: "1 ms" } } });
+    expect(parseScenario({ file: "a.yaml", text, read: () => "", overrides: ["measure.keys=*"] }).measure.keys).toEqual(
+      ["*"],
+    );
   });
 
   test("{seq} never repeats a key, whoever publishes it", () => {
