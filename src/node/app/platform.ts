@@ -110,3 +110,6 @@ export function timingOf(failureTimeout: Duration): Timing {
     tick: part(12),
   };
 }
+
+/** A holder prunes with one of so many sentinels in a row: by default once a minute. */
+export const pruneEvery = 40;

@@ -1,7 +1,6 @@
 import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { second } from "../../kernel/time.ts";
-import { pruneEvery } from "../../node/app/membership/sentinel.ts";
-import { timingOf } from "../../node/app/platform.ts";
+import { pruneEvery, timingOf } from "../../node/app/platform.ts";
 import { doublings, type PeriodicTraffic, type Timing } from "../../protocols/timing.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";

@@ -73,10 +73,7 @@ function judge(lines, { nodes, ttl, outage }, deadline: number) {
   return { published: counted.length, done: total("done"), missed: total("missed"), times };
 }
 
-const seeds = Array.from(
-  { length: Number(process.env.JUDGED ?? (process.env.TEST_FULL === "1" ? 30 : 6)) },
-  (_, index) => index + 1,
-);
+const seeds = Array.from({ length: process.env.TEST_FULL === "1" ? 30 : 6 }, (_, index) => index + 1);
 
 describe.each(["application", "module", "program"])("the logs of the %s agree with the headline", (kind) => {
   test.each(seeds)("seed %i", async (seed) => {

@@ -125,7 +125,9 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
 
   test("shows the numbers of series.csv, report.json and the terminal during and after faults, also on a phone", async () => {
     const faults = "faults: [{ at: 6 s, powerOff: [west], restart: 12 s }, { at: 24 s, powerOff: [1, 2] }]";
-    const text = smallScenario.replace("duration: 6 s", "duration: 40 s").replace(/^faults:.*/ms, faults);
+    const text = smallScenario
+      .replace("duration: 6 s", 'duration: 40 s\nmeasure: { keys: "*" }')
+      .replace(/^faults:.*/ms, faults);
     const folder = folderWith({ "small.yaml": text });
     const { out } = await gossipsim(folder, ["run", "small.yaml", "--out", ".", "--no-charts", "--verbose"]);
     const read = (name: string) => readFileSync(join(folder, "small", name), "utf8");

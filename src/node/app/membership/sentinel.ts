@@ -7,10 +7,8 @@ import { valueData } from "../../../gossip/wire/checksum.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import type { Cancel } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
+import { pruneEvery } from "../platform.ts";
 import type { RollCall } from "./roll-call.ts";
-
-/** A holder prunes with one of so many sentinels in a row: by default once a minute. */
-export const pruneEvery = 40;
 
 /**
  * Keeps one sentinel in the cluster without a database. A node that lacks the sentinel takes itself for cut off and
