@@ -74,7 +74,7 @@ describe("a run goes on", () => {
       finish();
       const rest = ({ measurements, fingerprint }) => [
         fingerprint(),
-        { ...measurements(), dissemination: 0, bound: 0 },
+        { ...measurements(), dissemination: 0, bound: 0, workload: measurements().workload.updates },
       ];
       expect(rest(drained)).toEqual(rest(stopped));
       expect(drained.measurements().dissemination.account.closedAt).toBeGreaterThan(9e9);

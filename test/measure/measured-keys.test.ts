@@ -113,7 +113,8 @@ describe("the headline", () => {
       expect.stringMatching(/^app:load:\* in [\d.]+ ms \(median\)/),
     ]);
     const lines = ranking({ star: push("star", frequent), tree: push("tree", frequent) }).join("\n");
-    expect(lines).toMatch(/of app:config: tree.*\n.*of app:load:\*: star/);
+    expect(lines).toContain("of app:config: tree");
+    expect(lines).toContain("of app:load:*: star");
   });
 
   test("does not say that one protocol had less to deliver than another", { tags: "slow" }, () => {

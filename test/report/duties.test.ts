@@ -48,6 +48,11 @@ test("fewer updates are a loss only against a side with the same task", () => {
   ]);
 });
 
+test("skipped values are named, but keep no side out of a ranking", () => {
+  const side = (share: number) => [{ metrics: { "workload.overtaken": share }, task: "" }];
+  expect(deliveryGapOf(side(0.5), side(0))).toEqual({ isLoss: false, words: expect.stringContaining("skipped 50 %") });
+});
+
 test("neither a wide threshold, nor other metrics, nor a tolerance excuses a lapse", () => {
   const [before, after] = [100, 80].map((count) => runsOf("workload.updates", times(3, count)));
   const lenient = [

@@ -32,6 +32,8 @@ export type Delivery = readonly (RunMetrics & { readonly task?: string })[];
 export function deliveryGapOf(runs: Delivery, others: Delivery): DeliveryGap | null {
   const isSameTask = runs[0]?.task !== undefined && runs[0].task === others[0]?.task;
   const lapses = lapsesOf(runs, others).flatMap((lapse): DeliveryGap | [] => {
+    // Batching skips values on purpose, and its place on the Pareto front is what a study is after.
+    if (lapse.metric === "workload.overtaken") return { isLoss: false, words: lapse.words };
     if (isSameTask) return gapOf(lapse);
     return lapse.duty === "published" ? { isLoss: false, isLighter: true, words: lapse.words } : [];
   });

@@ -152,13 +152,13 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
 
 const maxGroups = 6;
 
-/** Where a sweep varies only the task, its best point may be the one with the least to do. */
+/** The best point may have done less without being broken, as when it was given less to do. */
 function lighterLoad({ sweep, points }: Pick<SweepStatistics, "sweep" | "points">, group: BestOfGroup): string[] {
   const best = assertDefined(points[group.point]);
   for (const { levels, delivery } of points) {
     if (group.levels.some((level, axis) => level !== null && level !== levels[axis])) continue;
-    const lapse = lapsesOf(best.delivery, delivery).find(({ duty }) => duty === "published");
-    if (lapse !== undefined) return [`${formatPoint(sweep, best.levels)} had less to deliver: ${lapse.words}`];
+    const [lapse] = best.loss === null ? lapsesOf(best.delivery, delivery) : [];
+    if (lapse !== undefined) return [`${formatPoint(sweep, best.levels)} ${lapse.duty} less: ${lapse.words}`];
   }
   return [];
 }
