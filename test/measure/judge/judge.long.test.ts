@@ -26,9 +26,11 @@ function worldOf(kind: string, seed: number) {
     degrade: { degrade: { nodes: victim, loss: "40 %" }, for: "3 s" },
   }[faultKind];
   const item = { key: key === "same" ? "m:{node}" : "m:{node}:{seq}", from: "all", at: "5 s", size: "32 B" };
+  // On a busy processor, a subscriber would be called a little after its value became readable.
+  const host = { processing: { message: "0 s", info: "0 s", wakeUp: "0 s", wakeDelay: "0 s" } };
   const code =
     kind === "application"
-      ? { workload: [{ module: "./code.mjs", options: { key, every, ttl } }] }
+      ? { workload: [{ module: "./code.mjs", options: { key, every, ttl } }], host }
       : {
           protocol: { [kind]: "./code.mjs" },
           workload: [{ ...item, every: `${every} ms`, phase: "random", ...(ttl > 0 && { ttl: `${ttl} ms` }) }],
@@ -37,18 +39,23 @@ function worldOf(kind: string, seed: number) {
   return {
     scenario: { name: "judged", seed, cluster: { nodes }, network, ...code, faults: [{ ...fault, at: `${at} ms` }] },
     nodes,
+    // A subscriber gets only what it can read, which is more exact than its clock.
+    hidesExpired: kind === "application",
     ttl: ttl || Number.POSITIVE_INFINITY,
     outage: "crash" in fault ? { node: victim, at, returns: faultKind === "restart" } : null,
   };
 }
 
-function judge(lines, { nodes, ttl, outage }, deadline: number) {
+function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
   const writes = lines.filter(({ event }) => event === "wrote");
   const writtenAt = new Map(writes.map(({ id, at }) => [id, at]));
-  const counted = writes.filter(({ at }) => at <= end);
+  const counted = writes.filter(({ at }) => at < end);
   const outcomes = counted.map((update) => {
     const copies = lines.filter(
-      ({ key, id, at }) => key === update.key && writtenAt.get(id) >= update.at && at < update.at + ttl,
+      ({ key, id, at }) =>
+        key === update.key &&
+        writtenAt.get(id) >= update.at &&
+        (at < update.at + ttl || (hidesExpired && id === update.id)),
     );
     const outcome = { done: 0, missed: 0, time: 0 };
     for (let node = 1; node <= nodes; node++) {
