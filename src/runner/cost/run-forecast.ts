@@ -2,7 +2,7 @@ import type { Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { OnProgress } from "../simulator.ts";
 import type { UnderWay } from "./time-left.ts";
-import { type Work, workMeter } from "./work.ts";
+import { type Work, withWarmUp, workMeter } from "./work.ts";
 
 /** The observed milliseconds that weigh as much as the assumption that this machine is like that of `workOf`. */
 const priorWeight = 300;
@@ -50,9 +50,4 @@ export class RunForecast {
     // A cold start gets more expensive as nodes join, so discount a fast early pace.
     return passed + (withWarmUp(done + left) - withWarmUp(done)) * (isForming ? Math.max(pace, pace ** 0.25) : pace);
   }
-}
-
-/** Adds the time that V8 takes to compile the engine, most of it at the start. */
-function withWarmUp(work: number): number {
-  return work + (900 * work) / (work + 200);
 }

@@ -16,14 +16,22 @@ export interface UnderWay {
   end(milliseconds: number | null): void;
 }
 
+interface Threads {
+  readonly width: number;
+  /** Milliseconds. */
+  readonly clock: () => number;
+  /** Adds what a thread pays only once to the time of its first runs, if `perRun` leaves that out. */
+  readonly withWarmUp?: (milliseconds: number) => number;
+}
+
 /**
  * Starts from `perRun` and corrects it: a finished run, or else one under way, predicts the others of its kind, and all
- * of them together scale the kinds that have not begun. `runs` has an entry for each run; `clock` returns milliseconds.
+ * of them together scale the kinds that have not begun. `runs` has an entry for each run.
  */
 export function expectedTimeLeft<Kind>(
   runs: readonly Kind[],
   perRun: (kind: Kind) => number,
-  { width, clock }: { readonly width: number; readonly clock: () => number },
+  { width, clock, withWarmUp = (milliseconds) => milliseconds }: Threads,
 ): TimeLeft<Kind> {
   const kinds = new Map<Kind, { prior: number; waiting: number; finished: number; milliseconds: number }>();
   for (const kind of runs) {
@@ -57,12 +65,11 @@ export function expectedTimeLeft<Kind>(
       const observed = sumBy(all, ({ milliseconds }) => milliseconds) + sumBy(forecasts, ({ expected }) => expected);
       const assumed =
         sumBy(all, ({ prior, finished }) => prior * finished) + sumBy(forecasts, ({ tally }) => tally.prior);
+      const pace = assumed > 0 ? observed / (width * withWarmUp(assumed / width)) : 1;
       const timeOf = (tally: Tally): number => {
         if (tally.finished > 0) return tally.milliseconds / tally.finished;
         const own = forecasts.filter((run) => run.tally === tally);
-        return own.length > 0
-          ? meanBy(own, ({ expected }) => expected)
-          : tally.prior * (assumed > 0 ? observed / assumed : 1);
+        return own.length > 0 ? meanBy(own, ({ expected }) => expected) : tally.prior * pace;
       };
       const lefts = [...underWay].map(({ tally, startedAt, expected }) => {
         const passed = clock() - startedAt;

@@ -42,6 +42,11 @@ export function workOf(scenario: Scenario): number {
   return done + left;
 }
 
+/** Adds the time that V8 takes to compile the engine in a thread, most of it at the start. */
+export function withWarmUp(work: number): number {
+  return work + (900 * work) / (work + 200);
+}
+
 /**
  * Follows one run by its virtual time and its share of membership. Virtual time alone would mislead: a second of a cold
  * start can take as long as a minute at rest.

@@ -38,6 +38,14 @@ describe("runs with a trial", () => {
     expect(left.now()).toBe(350 + 400 + 4000);
   });
 
+  test("are not scaled by the warm-up of the first run in each thread", () => {
+    const left = expectedTimeLeft([1, 1, 2], estimate, { width: 2, clock: () => 0, withWarmUp: (time) => time + 900 });
+    // A machine of half the speed.
+    left.begin(1).expect!(2 * (100 + 900));
+    left.begin(1).end(2 * (100 + 900));
+    expect(left.now()).toBe((2000 + 2 * 1000) / 2);
+  });
+
   test("share the threads, and take no less than the longest run", () => {
     const { clock, pass } = handClock();
     const left = expectedTimeLeft([0, 1, 2], estimate, { width: 2, clock });
