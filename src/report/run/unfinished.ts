@@ -67,17 +67,19 @@ function formatAccounts(accounts: readonly Account[], excuse: string, missed = "
   return `${[done, ...others].join(", ")}; deadline ${formatDuration(accounts[0]?.deadline ?? 0)}`;
 }
 
+type RateWarning = [label: "saturated" | "queues" | "not steady" | "recovery", text: string];
+
 /** What makes the rates of a report doubtful, with a label for each. */
 export function rateWarnings(
   { runs, scenario, interrupted }: Pick<Report, "runs" | "scenario" | "interrupted">,
   which: "all" | "at the end" = "all",
-): [label: string, text: string][] {
+): RateWarning[] {
   const all = runs.map(({ measurements }) => measurements);
   const saturated = all.find((run) => run.saturated?.length)?.saturated ?? [];
   const worst = (of: "unsteady" | "unsteadyBeforeFaults") =>
     all.flatMap(({ bytes }) => bytes[of] ?? []).sort((a, b) => (b.needs ?? 0) - (a.needs ?? 0))[0];
   const [after, before] = [worst("unsteady"), worst("unsteadyBeforeFaults")];
-  const warnings = saturated.map((one): [string, string] => ["saturated", formatSaturation(one, scenario)]);
+  const warnings = saturated.map((one): RateWarning => ["saturated", formatSaturation(one, scenario)]);
   const queueing = all.find((run) => run.queueing)?.queueing;
   if (queueing !== undefined) warnings.push(["queues", formatQueueing(queueing, scenario)]);
   if (interrupted?.isCutShort) return warnings;
