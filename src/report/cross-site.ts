@@ -1,12 +1,13 @@
 import { formatBytes, formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
+import { isBilledMetric } from "../scenario/metrics/meaning.ts";
 import { visibleLine } from "./safe-text.ts";
 
 /** What cloud providers bill: all bytes that leave a site, headers and acknowledgements included. */
 export const crossSiteMetric = "steady.crossSiteWirePerSecond";
 
 interface BilledScenario {
-  readonly assumed?: readonly string[];
+  readonly assumed?: readonly string[] | undefined;
   readonly cluster: { readonly places: readonly { readonly site: string }[] };
   readonly network: { readonly pricePerGB?: number };
 }
@@ -18,6 +19,11 @@ export function spansSites({ cluster: { places } }: BilledScenario): boolean {
 /** Follows a figure that rests on guesses. */
 export function formatAssumed({ assumed }: Pick<BilledScenario, "assumed">): string {
   return assumed === undefined ? "" : ` (assumed: ${visibleLine(assumed.join(", "))})`;
+}
+
+/** Follows the values or the name of these metrics, if one of them is billed. */
+export function formatAssumedFor(scenario: Pick<BilledScenario, "assumed">, ...metrics: readonly string[]): string {
+  return metrics.some(isBilledMetric) ? formatAssumed(scenario) : "";
 }
 
 /** `4,100 GB/month, costing 82.00 at 0.02 per GB`. */

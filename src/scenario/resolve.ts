@@ -20,6 +20,7 @@ import { namedTargets } from "./faults/named-targets.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
 import { checkWindow } from "./measure-window.ts";
 import { resolveGauges } from "./metrics/gauges.ts";
+import { isBilledMetric } from "./metrics/meaning.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
@@ -152,7 +153,7 @@ export function resolve(
   return {
     scenario: {
       ...withRemarks(scenario, [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)]),
-      expect: expect.map((one) => (assumed && one.metric.includes("crossSite") ? { ...one, assumed } : one)),
+      expect: expect.map((one) => (assumed && isBilledMetric(one.metric) ? { ...one, assumed } : one)),
       invariants,
       ...gate,
     },

@@ -22,7 +22,7 @@ export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">
   ];
 }
 
-/** For commands whose tables have no room to repeat the guesses beside each figure. */
+/** Bills repeat the guesses; this covers the other figures. */
 export function guessRemarks(scenario: Scenario | ReportedScenario): string[] {
   return scenario.assumed === undefined ? [] : [`all traffic figures rest on guesses${formatAssumed(scenario)}`];
 }

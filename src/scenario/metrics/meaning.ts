@@ -54,3 +54,8 @@ export function dueMetrics(values: object): readonly string[] {
     ...names.filter((name) => ofMemberLists.test(name) || ofGauges.test(name)),
   ];
 }
+
+/** Whether a metric counts traffic between sites, which cloud providers bill. */
+export function isBilledMetric(name: string): boolean {
+  return name.includes("crossSite");
+}

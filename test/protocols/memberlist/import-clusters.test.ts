@@ -147,6 +147,24 @@ describe("the command", { tags: "slow" }, () => {
     }
   });
 
+  test("repeats a guess wherever a study shows traffic between sites", async () => {
+    const metric = "steady.crossSiteWirePerSecond";
+    const scenario = {
+      ...{ name: "a", assumed: ["size"], duration: "30 s", cluster: { nodes: 3 } },
+      protocol: { preset: "memberlist-lan" },
+      network: { sites: { names: ["x", "y"], latency: "1 ms" } },
+      sweep: { "cluster.nodes": [3, 4], metrics: [metric, "membership.time"] },
+      tune: { minimize: metric, "protocol.probeInterval": ["1 s", "2 s"] },
+    };
+    const folder = folderWith({ "a.yaml": stringify(scenario) });
+    const outOf = async (...args) => (await gossipsim(folder, [...args, "a.yaml", "--no-charts", "-j", "1"])).out;
+    const swept = await outOf("sweep", "--no-html");
+    for (const text of [swept, readFileSync(join(folder, "reports/a-sweep/summary.md"), "utf8"), await outOf("tune")]) {
+      expect(text).toMatch(/crossSiteWirePerSecond.*\(assumed: size/);
+      expect(text).not.toMatch(/membership\.time.*assumed/);
+    }
+  });
+
   test("lays a folder's override over its base, and keeps the seed that it names", async () => {
     const service = (target) =>
       `  ${target}: { image: grafana/mimir, scale: 1, command: -target=${target} -memberlist.join=querier }\n`;

@@ -59,7 +59,7 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
     if (dryRun) return exitCode.ok;
     const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsTooLarge }, io);
-    await writeTuning(result, folder, options, io);
+    await writeTuning(result, scenario, folder, options, io);
     const isMet = result.outcome === "tuned" || result.outcome === "unchanged";
     return Math.max(code, isMet ? exitCode.ok : exitCode.violated);
   });
@@ -124,6 +124,7 @@ function withJournal<Result>(
 
 async function writeTuning(
   result: TuningResult,
+  scenario: Scenario,
   folder: string,
   { charts, json, quiet }: TuningOptions,
   io: Io,
@@ -138,7 +139,8 @@ async function writeTuning(
   await drawCharts(makePictures, files, { charts, interrupted, warn });
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);
-  else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report: ${folder}\n`));
+  else if (!quiet)
+    io.out(visibleText(`${tuningTerminal(result, io.textWidth(), scenario.assumed)}  report: ${folder}\n`));
 }
 
 /** A sweep of one point, by which the time of all candidates is estimated. */

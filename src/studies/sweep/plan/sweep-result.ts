@@ -43,6 +43,7 @@ export function sweepResult(
     name: scenario.name,
     subject: formatSubjectAndKeys(kinds),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep)))].slice(0, 2),
+    assumed: scenario.assumed,
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),
     points,

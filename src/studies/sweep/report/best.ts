@@ -3,6 +3,7 @@ import { formatSeedsToShow } from "../../../measure/significance.ts";
 import { deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
@@ -129,7 +130,10 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
       const name = formatPoint(sweep, point.levels);
       const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
       if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
-      const value = objective === null ? "" : ` (${objective} ${describeMean(metricAt(point, objective))})`;
+      const value =
+        objective === null
+          ? ""
+          : ` (${objective} ${describeMean(metricAt(point, objective))})${formatAssumedFor(sweep, objective)}`;
       if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
       const others = countOf(ties.length, "other point");
       const isAhead = objective !== null && ties.every((tie) => plainDifference(objective, points[tie], point));

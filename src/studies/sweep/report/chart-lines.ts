@@ -1,6 +1,7 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import type { ChartAxis, Curve, Interval, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { categoryLooks, colours, looksOf, maxLines } from "../../../report/charts/style.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { wordingOf } from "../../../report/format.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
@@ -79,7 +80,7 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
   return {
     file: name,
     title,
-    heading: sweepHeading(statistics, title),
+    heading: sweepHeading(statistics, title + formatAssumedFor(statistics.sweep, name)),
     notes: sweepNotes(statistics, [
       formatErrorBars(shown.flatMap(({ metrics }) => metrics.get(name) ?? [])),
       caveatsNote(shown),

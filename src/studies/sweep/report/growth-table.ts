@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric, wordingOf } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { alignedTable } from "../../../report/text-table.ts";
@@ -48,7 +49,7 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
     ]);
     return {
       metric,
-      title: `${wordingOf(metricNamed(metric))} (${metric})${by === "" ? "" : `, by ${by}`}`,
+      title: `${wordingOf(metricNamed(metric))} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
       head: [paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
       rows: own.length === 0 ? sizes : [...sizes, ...fitRows(fits, metric)],
     };

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, describeMetric, wordingOf } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
@@ -37,7 +38,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...shownMetrics(sweep).flatMap((name) => [
-      `## ${wordingOf(metricNamed(name))} (${code(name)})`,
+      `## ${wordingOf(metricNamed(name))} (${code(name)})${plain(formatAssumedFor(sweep, name))}`,
       sweepTable(analysis, name),
     ]),
     "## Reproduce",

@@ -1,3 +1,4 @@
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { countOf, wordingOf } from "../../../report/format.ts";
 import { commandBlock } from "../../../report/html/command-block.ts";
 import { convergenceBlock } from "../../../report/html/convergence-block.ts";
@@ -94,7 +95,10 @@ function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
   const more = points.length - rows.length;
   return html`<section><h2 id="points-title">Points</h2>${dataTable({
     titleId: "points-title",
-    columns: [{ name: "point" }, ...drawn.map((metric) => ({ name: wordingOf(metric), isNumber: true }))],
+    columns: [
+      { name: "point" },
+      ...drawn.map((metric) => ({ name: wordingOf(metric) + formatAssumedFor(sweep, metric.name), isNumber: true })),
+    ],
     rows,
   })}${more === 0 ? null : html`<p class="note">And ${countOf(more, "more point")} in sweep.csv.</p>`}</section>`;
 }
@@ -129,7 +133,7 @@ function sweepData(
     })),
     metrics: metrics.map(({ name, label, unit, worse }) => ({
       name,
-      label: wordingOf({ name, label }),
+      label: wordingOf({ name, label }) + formatAssumedFor(sweep, name),
       unit,
       isBetterLow: worse === "higher",
     })),

@@ -14,6 +14,8 @@ export interface SweepResult {
   readonly subject?: string;
   /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
+  /** What the scenario guesses. */
+  readonly assumed?: readonly string[] | undefined;
   readonly axes: readonly Axis[];
   /** Every point of the grid, or every sample, by its number from 0. */
   readonly points: readonly PointLevels[];

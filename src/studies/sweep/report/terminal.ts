@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
@@ -71,7 +72,7 @@ function table(analysis: SweepAnalysis, width: number): string[] {
   }
   const more = shownMetrics(sweep).length - names.length;
   return [
-    `  ${which}${formatKey(analysis)}${more > 0 ? ` (${countOf(more, "more metric")} in summary.md)` : ""}`,
+    `  ${which}${formatAssumedFor(sweep, ...names)}${formatKey(analysis)}${more > 0 ? ` (${countOf(more, "more metric")} in summary.md)` : ""}`,
     ...linesOf(),
   ];
 }

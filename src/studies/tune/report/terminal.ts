@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { absentMetric, countOf } from "../../../report/format.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import { alignedTable } from "../../../report/text-table.ts";
@@ -7,13 +8,13 @@ import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from ".
 import { formatAim, formatChanges, formatComparedMean, formatInterval, shortPath } from "./words.ts";
 
 /** Plain text of `width` columns, but for tables and the lines to copy. Ends with a newline. */
-export function tuningTerminal(result: TuningResult, width: number): string {
+export function tuningTerminal(result: TuningResult, width: number, assumed?: readonly string[]): string {
   const { name, objectives, axes, candidates, runs, seeds } = result;
   const all = axes.reduce((product, { values }) => product * values.length, 1);
   const onGrid = axes.every((axis) => axis.present !== null && axis.values.includes(axis.present));
   const tried = `${formatCount(Math.min(all, candidates.length - (onGrid ? 0 : 1)))} of ${countOf(all, "combination")}`;
   const complete = candidates.filter((one) => one.seeds === seeds.search.length).length;
-  const text = new Text(width);
+  const text = new Text(width, assumed);
   for (const [index, { warnings }] of result.recommended.entries())
     for (const warning of warnings) text.say(`WARNING${objectives.length > 1 ? ` on ${index + 1}` : ""}: ${warning}`);
   text.say(
@@ -32,9 +33,16 @@ export function tuningTerminal(result: TuningResult, width: number): string {
 class Text {
   readonly lines: string[] = [];
   readonly #width: number;
+  readonly #assumed: readonly string[] | undefined;
 
-  constructor(width: number) {
+  constructor(width: number, assumed: readonly string[] | undefined) {
     this.#width = width;
+    this.#assumed = assumed;
+  }
+
+  /** The scenario's guesses, if one of the metrics is billed. */
+  guesses(...metrics: readonly string[]): string {
+    return formatAssumedFor({ assumed: this.#assumed }, ...metrics);
   }
 
   say(sentence: string): void {
@@ -58,7 +66,9 @@ const conclusions: Record<TuningResult["outcome"], (result: TuningResult, text: 
     (result.objectives.length > 1 ? front : winner)(result, text);
   },
   unchanged({ present: usual, objectives }, text) {
-    const values = objectives.map(({ metric }, index) => `${metric} ${formatComparedMean(usual.metrics[index])}`);
+    const values = objectives.map(
+      ({ metric }, index) => `${metric} ${formatComparedMean(usual.metrics[index])}${text.guesses(metric)}`,
+    );
     text.say(`keep the present settings (${values.join(", ")}): nothing better was confirmed on ${newSeeds(usual)}`);
     standing(usual, text);
   },
@@ -123,7 +133,7 @@ function winner({ recommended, present: usual, axes }: TuningResult, text: Text)
         metric.name,
         before(metric.name),
         formatComparedMean(metric),
-        formatInterval(metric),
+        formatInterval(metric) + text.guesses(metric.name),
       ]),
     ]),
   );
@@ -146,7 +156,7 @@ function front({ recommended, present: usual, objectives }: TuningResult, text: 
   );
   text.show(
     alignedTable("lrlrll", [
-      ["", ...objectives.flatMap(({ metric }) => [metric, ""])],
+      ["", ...objectives.flatMap(({ metric }) => [metric, text.guesses(metric).trim()])],
       ...recommended.map((one, index) => row(`${index + 1}`, one)),
       row("now", usual),
     ]),
