@@ -90,11 +90,12 @@ function recovered(changes: readonly Change[]): Telling[] {
 /** Bytes, then time; what changed most of the rest where neither did. */
 function tellingChanges(comparison: Comparison): Telling[] {
   const areas = new Map(attribute(comparison).map((attribution) => [attribution.area, attribution]));
-  const bytes = areas.get("bytes");
-  const wire = areas.get("wire");
+  // A table of baselines may hold a total without the part that changed.
+  const total = (name: string) => comparison.changes.find(({ metric }) => metric.name === name);
+  const [payload, wire] = [total("bytes.total"), total("bytes.wire")];
   const telling: Telling[] = [];
-  if (bytes?.total != null) telling.push(formatSum("payload bytes", bytes.total, bytes.parts));
-  else if (wire?.total != null) telling.push(formatSum("bytes on the wire", wire.total, wire.parts));
+  if (payload !== undefined) telling.push(formatSum("payload bytes", payload, areas.get("bytes")?.parts ?? []));
+  else if (wire !== undefined) telling.push(formatSum("bytes on the wire", wire, areas.get("wire")?.parts ?? []));
   // The representative time metrics, with the largest change first.
   const times = areas.get("time")?.parts ?? [];
   const shown = new Set(mostSignificant(times));
