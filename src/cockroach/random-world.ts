@@ -2,8 +2,10 @@ import { type Release, releaseNames, releases } from "../gossip/releases/version
 import { Random } from "../kernel/random.ts";
 import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { recoveryOf, spread } from "../scenario/cockroach/recovery.ts";
+import { messageMarks } from "../scenario/message-marks.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { ScenarioError } from "../scenario/scenario-error.ts";
 import { localityOf, noMix, regionalMix } from "./random-policies.ts";
 import { WorldRng } from "./world-rng.ts";
 
@@ -180,8 +182,9 @@ function withoutIdleFaults(parts: Parts, name: string): Parts {
     scenarioOf(parts, name);
     return parts;
   } catch (error) {
-    const [, index] =
-      /: faults\.(\d+)\.\w+: (?:node \d+ is|all of these nodes are) down already/.exec(String(error)) ?? [];
+    const mistakes = error instanceof ScenarioError ? error.mistakes : [];
+    const idle = mistakes.find(({ problem }) => problem.includes(messageMarks.downAlready));
+    const [, index] = /^faults\.(\d+)/.exec(idle?.problem ?? "") ?? [];
     if (index === undefined) throw error;
     return withoutIdleFaults({ ...parts, faults: parts.faults.toSpliced(Number(index), 1) }, name);
   }

@@ -65,10 +65,17 @@ export function* resumableTrial(scenario: Scenario, options: Omit<RunOptions, "p
 
 export const tryScenario = blocking(resumableTrial);
 
+/** Part of a failure's identity, which journals store. */
+const missingSuffix = " is missing";
+
+export function isMissingEvent(failure: Failure | undefined): boolean {
+  return failure?.name.endsWith(missingSuffix) ?? false;
+}
+
 /** An event that never happens is a different failure from a late one. */
 function nameOf(metric: string, bounds: readonly BoundVerdict[]): string {
   return bounds.some(({ value, censored, met }) => value === null || (censored && !met))
-    ? `${metric} is missing`
+    ? metric + missingSuffix
     : metric;
 }
 

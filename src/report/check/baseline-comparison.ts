@@ -4,7 +4,7 @@ import { gapOf } from "../compare/delivery-gap.ts";
 import { lapsesOf } from "../compare/duties.ts";
 import type { Baseline } from "./baseline.ts";
 import { type Correction, correctionsSince } from "./corrections.ts";
-import { changedInputs } from "./inputs.ts";
+import { changedInputs, changedKeys } from "./inputs.ts";
 import { compareWithThreshold, type GateResult } from "./threshold/gate.ts";
 import { minSeeds } from "./threshold/sensitivity.ts";
 
@@ -14,6 +14,8 @@ export interface BaselineFindings {
   readonly gate?: GateResult;
   /** What is not as it was when the baseline was recorded, as in `module app.mjs`. */
   readonly changedInputs?: readonly string[];
+  /** The sections of the scenario among `changedInputs`. */
+  readonly changedSections?: readonly string[];
   /** Metrics that differ, and that the recording gossipsim defined differently. Identical events excuse them. */
   readonly redefined?: readonly string[];
   /** The corrected results of later releases that may explain a difference. */
@@ -33,7 +35,8 @@ export function compareToBaseline(
 ): BaselineComparison {
   const whole = compareBy(rules, baseline, current);
   const changedInputs = causesOf(baseline, current, whole);
-  const findings = { changedInputs, ...correctedSince(baseline, current, whole, scenario) };
+  const changedSections = changedKeys(baseline.inputs?.settings, current.inputs?.settings);
+  const findings = { changedInputs, changedSections, ...correctedSince(baseline, current, whole, scenario) };
   if (findings.redefined.length === 0 || !hasSameEvents(whole)) return { ...whole, ...findings };
   const rest = compareBy(rules, remeasured(baseline, current, findings.redefined), current);
   return { ...rest, shortfall: null, ...findings };

@@ -87,7 +87,7 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   const { comparison, sensitivity, seeds, commands } = checked;
   if (recording === "done" && sensitivity !== undefined) return sensitivityLines(sensitivity, seeds.length);
   if (recording !== "none" || comparison === null || commands === undefined) return [];
-  const { gate, redefined = [], changedInputs = [] } = comparison;
+  const { gate, redefined = [], changedSections = [] } = comparison;
   const seed = suspectSeed(comparison);
   const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
   if (outcomeOf(checked) === "violated") return advice;
@@ -101,7 +101,7 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);
   else if (gate?.result === "better") advice.push(`to keep the improvement, record it: ${commands.record}`);
   else if (redefined.length > 0) advice.push(`to record with today's definitions: ${commands.record}`);
-  if (gate === undefined && !changedInputs.some((input) => input.startsWith("settings (")) && mayBeNoise(comparison))
+  if (gate === undefined && changedSections.length === 0 && mayBeNoise(comparison))
     advice.push(
       `this may be only noise; to fail on regressions alone, use baseline: { threshold: ${exactPercent(usualThreshold)} }`,
     );

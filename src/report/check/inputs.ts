@@ -45,7 +45,7 @@ export function changedInputs(before: Inputs, after: Inputs): string[] {
   ];
 }
 
-function changedKeys(before: Digests | undefined, after: Digests | undefined): string[] {
+export function changedKeys(before: Digests | undefined, after: Digests | undefined): string[] {
   if (before === undefined || after === undefined) return [];
   return Object.keys({ ...after, ...before }).filter((key) => before[key] !== after[key]);
 }

@@ -79,10 +79,15 @@ function ranksOf(checked: CheckedScenario): number[] {
     ["ok", "undecided", "changed", "violated", "failed"].indexOf(outcomeOf(checked)),
     Number(comparison?.shortfall?.isLoss === true),
     Math.max(0, ...changes.filter(({ direction }) => direction === "worse").map(size)),
-    Number(isChanged && overallOf(comparison).endsWith("worse")),
+    Number(isChanged && isPartlyWorse(comparison)),
     Math.max(0, ...changes.map(size)),
     Number(isChanged),
   ];
+}
+
+function isPartlyWorse(comparison: Comparison): boolean {
+  const overall = overallOf(comparison);
+  return overall === "worse" || overall === "better and worse";
 }
 
 function changeOf(comparison: Comparison | null, name: string): Change | undefined {
@@ -111,13 +116,15 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
   if (outcome === "failed") return headline(checked);
   const violation = outcome === "violated" ? [formatViolation(expectations)] : [];
   const caveat = deliveryCaveat(checked);
+  const { isLighter, duty = "delivered" } = comparison?.shortfall ?? {};
+  const isLossNamed = caveat !== null && !isLighter && duty === "delivered";
   // A cluster that was as broken when it was recorded is still broken.
-  const lost = caveat === "delivered less" ? null : formatLoss(checked.current?.runs ?? []);
+  const lost = isLossNamed ? null : formatLoss(checked.current?.runs ?? []);
   const notes = [...violation, caveat, lost].filter((note) => note !== null);
   // An old loss must not pass for the reason why the check failed.
   if (caveat === null && lost !== null && comparison?.gate?.result === "worse") notes.unshift(formatChange(comparison));
   if (notes.length > 0 || comparison === null || comparison.verdict !== "changed") return notes.join("; ");
-  const isHidden = overallOf(comparison).endsWith("worse") && cells.every(({ direction }) => direction !== "worse");
+  const isHidden = isPartlyWorse(comparison) && cells.every(({ direction }) => direction !== "worse");
   return isHidden || cells.every(({ change }) => change === "") ? formatChange(comparison) : "";
 }
 

@@ -4,6 +4,7 @@ import { formatDuration } from "../../kernel/units.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import { type Context, checkBeforeEnd } from "../context.ts";
 import { checkDrawn } from "../distribution.ts";
+import { messageMarks } from "../message-marks.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { type FieldPath, show } from "../written.ts";
@@ -323,7 +324,7 @@ function checkNodesAreUp(faults: readonly Fault[], { problems }: Context): void 
     if (ends.length > 0 && ends.every(isDown) && !reported.has(index)) {
       reported.add(index);
       const who = ends.length === 1 ? `node ${assertDefined(ends[0]).id} is` : "all of these nodes are";
-      problems.add(["faults", index, kind], `${who} down already at ${formatDuration(at)}`);
+      problems.add(["faults", index, kind], `${who} ${messageMarks.downAlready} at ${formatDuration(at)}`);
     }
     if (reported.has(index)) continue;
     for (const end of ends)

@@ -1,6 +1,6 @@
 import { relative, resolve } from "node:path";
 import type { Simulator } from "../../../runner/simulator.ts";
-import type { Trial } from "../../../runner/trial.ts";
+import { isMissingEvent, type Trial } from "../../../runner/trial.ts";
 import { assign, readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isExplainable } from "../../../scenario/metrics/explainable.ts";
@@ -101,7 +101,7 @@ function rounded(value: number): number {
 
 /** Whether something did not happen at all in the worst run. */
 function isAboutNever({ goal, worst }: WorstRun): boolean {
-  return goal.kind === "metric" ? !Number.isFinite(worst.badness) : /is missing$/.test(worst.failures[0]?.name ?? "");
+  return goal.kind === "metric" ? !Number.isFinite(worst.badness) : isMissingEvent(worst.failures[0]);
 }
 
 /** Whether a trial shows the worst run's failure. "Never happened" does not count as a case of "happened late". */
