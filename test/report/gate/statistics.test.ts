@@ -1,0 +1,163 @@
+import { describe, expect, test } from "vitest";
+import { furtherMetricsIn, judgeFurther } from "../../../src/report/check/threshold/further-metrics.ts";
+import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
+import { judgeMetric } from "../../../src/report/check/threshold/judge.ts";
+import { isClearMajority, looseMarginOfMean, marginOfMean } from "../../../src/report/check/threshold/noise.ts";
+import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
+import { bytes, delivered, exact, gated, gateOn, runsOf, seeds, time } from "./support.ts";
+
+const judge = (name, before, after, threshold = 0.05) =>
+  judgeMetric(name, threshold, runsOf({ [name]: before }), runsOf({ [name]: after }));
+
+test("a margin is Student's t times the standard error", () => {
+  // The standard error of 1 and 5 is 2.
+  expect(marginOfMean([1, 5])).toBeCloseTo(2 * 127.321);
+  expect(looseMarginOfMean([1, 5])).toBeCloseTo(2 * 12.706);
+  expect(marginOfMean([1])).toBe(Infinity);
+});
+
+test("the sign test takes 18 of 20 seeds, and at least 13", () => {
+  expect([isClearMajority(18, 20), isClearMajority(13, 13)]).toEqual([true, true]);
+  expect([isClearMajority(17, 20), isClearMajority(12, 12)]).toEqual([false, false]);
+});
+
+describe("a judged metric", () => {
+  test("averages the seeds that have a value on both sides", () =>
+    expect(judge(bytes, [100, 200, null, 900, null], [101, 205, 7, null, 7, 5000])).toMatchObject({
+      ...{ before: 150, after: 153, margin: expect.closeTo(2 * 127.321) },
+      unfinished: { before: 2, after: 1 },
+    }));
+
+  test("keeps the recorded mean when no seed has a value now", () =>
+    expect(judge(bytes, [1, 3], [null, null])).toMatchObject({ before: 2, after: null, margin: null }));
+
+  test.each([
+    ["the largest regression", bytes, [100, 100, 100], [101, 109, 105], 2],
+    ["the largest drop of a ratio", delivered, [1, 1, 0.9], [0.99, 0.98, 1], 2],
+    ["an outlier before a larger regression", bytes, [100, 200], [290, 310], 2],
+    ["a seed that stopped finishing", bytes, [null, 100, 100], [null, 140, null], 3],
+    ["none without a regression", bytes, [100, 100], [100, 90], null],
+  ])("has as its worst seed %s", (_, name, before, after, seed) =>
+    expect(judge(name, before, after).worstSeed).toBe(seed),
+  );
+
+  test.each([
+    ["a rise of exactly the threshold", seeds(20, 100), seeds(20, 105), "ok"],
+    ["a drop of exactly the threshold", seeds(20, 100), seeds(20, 95), "ok"],
+    // At 95 %, differences of -d, 0 and d have a margin of 2.48 d.
+    ["noise below twice the threshold", seeds(3, 100), [96, 100, 104], "ok"],
+    ["noise above twice the threshold", seeds(3, 100), [95, 100, 105], "undecided"],
+    ["an unproven rise beyond the threshold", seeds(3, 100), [105, 106, 107], "undecided"],
+    ["an equal single seed", [100], [100], "ok"],
+    ["seeds that now finish", seeds(20, null), seeds(20, 100), "better"],
+    ["a rise beside a newly unfinished seed", seeds(20, 100, null), seeds(20, 120, null, null), "worse"],
+    ["an unchanged lower bound", [">100", 100], [">100", 100], "ok"],
+    ["one changed lower bound", seeds(20, 100, ">100"), seeds(20, 100, ">99"), "undecided"],
+  ])("judges %s", (_, before, after, result) => expect(judge(bytes, before, after).result).toBe(result));
+});
+
+describe("an outlier", () => {
+  test.each([
+    ["half the worst seed", bytes, [90, 100], 0.05, 150, 151],
+    ["the recorded range", bytes, [20, 100], 0.05, 180, 181],
+    ["a large threshold", bytes, [90, 100], 2, 300, 301],
+    ["the threshold alone, for a ratio", delivered, [0.5, 0.5], 0.25, 0.375, 0.37],
+    ["five square roots more, for a count", "connections.failed", [8, 8], 0.05, 8 + 4 + 15, 28],
+  ])("lies beyond the worst seed by %s", (_, name, before, threshold, limit, beyond) =>
+    expect(judge(name, before, [limit, beyond], threshold).outliers).toEqual([
+      { seed: 2, value: beyond, isCensored: false, worstRecorded: before[1] },
+    ]),
+  );
+
+  test("of a median time lies beyond the slowest recorded update", () => {
+    const before = runsOf({ [time]: [80, 80], "dissemination.t99.max": [90, 100] });
+    expect(judgeMetric(time, 0.05, before, runsOf({ [time]: [150, 151] })).outliers).toMatchObject([{ seed: 2 }]);
+  });
+});
+
+describe("the sensitivity of a baseline", () => {
+  const of = (values) => sensitivityOf(runsOf({ [bytes]: values }), gateOn(bytes))[0];
+  const around100 = (count, spread) => seeds(count, 100).map((mean, index) => mean + (index % 2 ? spread : -spread));
+
+  test("is the threshold plus the margin of two independent samples", () => {
+    // 1.1 × √2 × 3.174 / √19 = 1.133 % for each unit of spread.
+    const quiet = { detectable: expect.closeTo(0.05 + 0.01133, 4), seedsNeeded: 20, isTooNoisy: false };
+    expect(of(around100(20, 1))).toMatchObject(quiet);
+    // 20 × (11.33 / 5)² = 103 seeds.
+    const noisy = { detectable: expect.closeTo(2 * 0.1133, 3), seedsNeeded: 110, isTooNoisy: true };
+    expect(of(around100(20, 10))).toMatchObject(noisy);
+  });
+
+  // 2 × (1.1 × √2 × 3.174 × 10 / 5)² = 195.
+  test("extrapolates few seeds with the quantile of twenty", () => expect(of(around100(2, 10)).seedsNeeded).toBe(200));
+
+  test("is unknown with fewer than two values", () => {
+    expect(of([1, null, null])).toMatchObject({ detectable: null, isTooNoisy: true, unfinished: 2 });
+    expect(of([null])).toMatchObject({ detectable: null, isTooNoisy: false });
+    expect(of([0, 0])).toMatchObject({ detectable: 0.05, unfinished: 0 });
+  });
+
+  test("asks for the seeds of the noisiest metric, which wrap around", () => {
+    const runs = runsOf({ [bytes]: around100(20, 1), [time]: around100(20, 10) });
+    const next = nextSeeds(runs, gateOn(bytes, time), 2 ** 32 - 21);
+    expect([next.length, ...next.slice(0, 2)]).toEqual([90, 2 ** 32 - 1, 0]);
+  });
+});
+
+describe("a further metric", () => {
+  const name = "detection.dead.max";
+  const judged = (before, after) => judgeFurther(0.05, runsOf(before), runsOf(after));
+
+  test.each([
+    ["a rise of exactly the threshold", seeds(20, 100), seeds(20, 105), "ok"],
+    ["a clear rise", seeds(10, 100), seeds(10, 106), "worse"],
+    ["a drop of exactly the threshold", seeds(20, 100), seeds(20, 95), "ok"],
+    ["a clear drop", seeds(20, 100), seeds(20, 94), "better"],
+    ["an unclear drop", [100, 100], [100, 10], "ok"],
+    ["a drop beside a stuck seed", seeds(20, 100), seeds(20, 50, null), "ok"],
+    ["a rise that one huge value blurs", seeds(20, 100), seeds(20, 106, 1e6), "worse"],
+    ["one huge value alone", seeds(20, 100), seeds(20, 105, 1e6), "ok"],
+    ["an unproven rise of over a quarter", [100, 100], [126, 900], "undecided"],
+    ["an unproven rise of a quarter", [100, 100], [125, 900], "ok"],
+    ["four of seven seeds stuck", seeds(7, 100), seeds(7, null, 100, 100, 100), "worse"],
+    ["three of five seeds stuck", seeds(5, 100), seeds(5, null, 100, 100), "undecided"],
+    ["half the seeds stuck", seeds(4, 100), seeds(4, null, 100, 100), "ok"],
+    ["nearly all stuck, where one was", seeds(20, 100, null), seeds(20, null, null, 100), "worse"],
+    ["the last finishing seed stuck", [">1", 1], [">1", ">1"], "undecided"],
+    ["seeds that were stuck before", [">1", ">1"], [">2", ">2"], "ok"],
+    ["seeds that now finish", seeds(20, ">1"), seeds(20, 1), "ok"],
+  ])("judges %s", (_, before, after, result) =>
+    expect(judged({ [name]: before }, { [name]: after })).toMatchObject([{ result }]),
+  );
+
+  test("is left out if it is always 0, has gone, or is the time of the only kind of key", () => {
+    const only = { [name]: [0], [`${time}.a`]: [1] };
+    expect(judged({ ...only, "bytes.crossSite": [1] }, only)).toEqual([]);
+    expect(judged(only, { ...only, [`${time}.b`]: [1] }).map(({ metric }) => metric.name)).toEqual([`${time}.a`]);
+  });
+
+  test("covers the first 32 kinds of key by name", () => {
+    const kinds = seeds(33, time).map((metric, index) => `${metric}.k${10 + index}`);
+    const columns = Object.fromEntries([...kinds.toReversed(), bytes].map((kind) => [kind, [null, 1]]));
+    expect(furtherMetricsIn(runsOf(columns))).toEqual(kinds.slice(0, 32));
+  });
+});
+
+test.each([
+  ["a default metric beside a measured one", { [bytes]: [1], [time]: [null] }, "ok"],
+  ["a chosen metric", { [bytes]: [1], "hops.max": [null] }, "undecided"],
+  ["every metric", { [time]: [null] }, "undecided"],
+])("no value for %s", (_, columns, result) => expect(gated(columns, columns).gate.result).toBe(result));
+
+test.each([
+  [bytes, [1075], true],
+  [bytes, [1076], false],
+  [bytes, [924], false],
+  [bytes, [1000], false],
+  [bytes, seeds(5, 1060), false],
+  [bytes, seeds(5, 940), false],
+  [time, [1500], true],
+  [time, [1501], false],
+])("%s going from 1000 to %j may be noise: %s", (name, after, isNoise) =>
+  expect(mayBeNoise(exact({ [name]: after.map(() => 1000) }, { [name]: after }))).toBe(isNoise),
+);

@@ -1,0 +1,41 @@
+import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
+import { makeRecord, makeRun } from "../make-records.ts";
+
+export const [bytes, time, delivered] = ["bytes.wire", "dissemination.t99.p50", "dissemination.delivered"];
+
+export const gateOn = (...metrics) => ({ threshold: 0.05, metrics, hasFixedSeeds: false });
+
+/** `count` values, of which the first ones are special. */
+export const seeds = (count, usual, ...first) => [...first, ...Array(count - first.length).fill(usual)];
+
+/** Runs from a column of values for each metric. `">5"` is censored. Other values mean other events. */
+export function runsOf(columns) {
+  return Object.values(columns)[0].map((_, index) => {
+    const row = Object.entries(columns).map(([name, values]) => [name, values[index]]);
+    const metrics = row.map(([name, value]) => [name, typeof value === "string" ? Number(value.slice(1)) : value]);
+    const censored = row.filter(([, value]) => typeof value === "string").map(([name]) => name);
+    return { ...makeRun(index + 1, Object.fromEntries(metrics), row.join()), ...(censored.length > 0 && { censored }) };
+  });
+}
+
+export const recordOf = (columns, fields = {}) => ({ ...makeRecord(...runsOf(columns)), ...fields });
+
+export const gated = (before, after, gate = gateOn(...Object.keys(before))) =>
+  compareToBaseline(recordOf(before), recordOf(after), { tolerances: [], gate });
+
+export const exact = (before, after, tolerances = []) =>
+  compareToBaseline(recordOf(before), recordOf(after), { tolerances });
+
+/** A gate on wire bytes, whose twenty seeds were recorded with 100 each. */
+export const fromHundred = (usual, ...first) =>
+  gated({ [bytes]: seeds(20, 100) }, { [bytes]: seeds(20, usual, ...first) });
+
+export function checkedWith(comparison, fields = {}) {
+  return {
+    ...{ name: "a", file: "a.yaml", expectations: [], divergence: null, failed: [], comparison },
+    seeds: comparison?.after.runs.map(({ seed }) => seed) ?? [1],
+    current: comparison?.after ?? null,
+    commands: { replay: (seed) => `REPLAY ${seed}`, record: "RECORD" },
+    ...fields,
+  };
+}

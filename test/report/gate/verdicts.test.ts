@@ -1,0 +1,209 @@
+import { describe, expect, test } from "vitest";
+import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
+import { failsCheck, hasDetails, stateOf, subjectLines } from "../../../src/report/check/checked.ts";
+import { detailsOf } from "../../../src/report/check/details.ts";
+import { headline, overallOf } from "../../../src/report/check/headline.ts";
+import { checkedJunit } from "../../../src/report/check/junit.ts";
+import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
+import { formatBandwidth, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
+import { checkedText } from "../../../src/report/check/text.ts";
+import { formatMoreSeeds, gateRow, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
+import { bytes, checkedWith, exact, fromHundred, gated, gateOn, recordOf, seeds, time } from "./support.ts";
+
+const payload = (after, ...tolerances) => exact({ "bytes.total": [100] }, { "bytes.total": [after] }, tolerances);
+const noisy = gated({ [bytes]: [100, 100, 100] }, { [bytes]: [100, 120, 110] });
+const checks = {
+  same: checkedWith(fromHundred(100)),
+  within: checkedWith(fromHundred(101)),
+  better: checkedWith(fromHundred(80)),
+  worse: checkedWith(fromHundred(120, 119, 121)),
+  undecided: checkedWith(noisy),
+  strict: checkedWith(noisy, { isStrict: true }),
+  violated: checkedWith(fromHundred(120), { expectations: [{ label: "x", met: false, words: "y" }] }),
+  failed: checkedWith(null, { failed: [{ seed: 1, reason: "z" }] }),
+  unrecorded: checkedWith(null),
+  tolerated: checkedWith(payload(101, { metrics: "bytes.*", tolerance: 0.5 })),
+  "more seeds": checkedWith(payload(100), { seeds: [1, 2] }),
+  redefined: checkedWith({ ...payload(100), redefined: [time] }),
+};
+
+test.each([
+  ["same", "ok", false, "as before", false],
+  ["within", "ok", false, "updated", false],
+  ["better", "improved", false, "updated", false],
+  ["worse", "changed", true, "updated", false],
+  ["undecided", "undecided", false, "updated", false],
+  ["strict", "undecided", true, "updated", false],
+  ["violated", "violated", true, "violated", true],
+  ["failed", "failed", true, "failed", true],
+  ["unrecorded", "ok", false, "new", false],
+  ["tolerated", "tolerated", false, "updated", false],
+  ["more seeds", "ok", false, "updated", false],
+  ["redefined", "ok", false, "updated", false],
+])("%s is %s (fails: %s), and with --update %s (fails: %s)", (name, ...expected) => {
+  const checked = checks[name];
+  expect(["none", "done"].flatMap((mode) => [stateOf(checked, mode), failsCheck(checked, mode)])).toEqual(expected);
+  expect(hasDetails(checked)).toBe(!["same", "unrecorded", "more seeds"].includes(name));
+  // Every reporter agrees with the exit code.
+  for (const mode of ["none", "done"]) {
+    expect(/<failure|<error/.test(checkedJunit([checked], mode))).toBe(failsCheck(checked, mode));
+    expect(checkedMarkdown([checked], mode).includes("check failed")).toBe(failsCheck(checked, mode));
+  }
+});
+
+test("JUnit skips an undecided or unmeasured metric, and passes no other", () => {
+  const unmeasured = checkedWith(gated({ [time]: [null] }, { [time]: [null] }));
+  const isSkipped = (checked) => checkedJunit([checked], "none").includes("<skipped");
+  expect([checks.undecided, unmeasured, checks.within].map(isSkipped)).toEqual([true, true, false]);
+});
+
+test("a failure shows its metrics and how to replay it, above the folded details", () => {
+  const [comment] = checkedMarkdown([checks.worse], "none").split("<details>");
+  for (const text of [comment, checkedText([checks.worse], "none")])
+    expect(text).toMatch(/bytes\.wire.*100.B.*120.B.*worse[\s\S]*REPLAY 2/);
+});
+
+describe("advice", () => {
+  const withInputs = (value, network) => recordOf({ [bytes]: [value] }, { inputs: { settings: { network } } });
+  const afterEdit = (network) =>
+    checkedWith(compareToBaseline(withInputs(100, "a"), withInputs(101, network), { tolerances: [] }));
+  const outdated = { ...fromHundred(100), gate: { ...fromHundred(100).gate, isOutdated: true } };
+  const withOutlier = gated(
+    { [time]: seeds(20, 100), [bytes]: seeds(20, 100) },
+    { [time]: seeds(20, 120), [bytes]: seeds(20, 100, 100, 100, 900) },
+  );
+
+  test.each([
+    ["a pass", checks.within, []],
+    ["a regression", checks.worse, ["REPLAY 2", "intended.*RECORD"]],
+    ["an outlier", checkedWith(withOutlier), ["REPLAY 3", "intended"]],
+    ["--set", { ...checks.worse, commands: { ...checks.worse.commands, record: null } }, ["REPLAY 2"]],
+    ["a violation", checks.violated, ["REPLAY 1"]],
+    ["an improvement", checks.better, ["keep the improvement.*RECORD"]],
+    ["few noisy seeds", checks.undecided, ["REPLAY 2", "remove `seeds`"]],
+    ["twenty noisy seeds", checkedWith(fromHundred(100, 140, 140, 140)), ["REPLAY 1", "record more seeds"]],
+    ["unfinished seeds", checkedWith(gated({ [time]: [">5"] }, { [time]: [">4"] })), ["final value"]],
+    ["a redefinition", checks.redefined, ["today's definitions.*RECORD"]],
+    ["an old baseline", checkedWith(outdated), ["before 0.4.0"]],
+    ["a small change", afterEdit("a"), ["only noise"]],
+    ["a small change that the settings explain", afterEdit("b"), []],
+    ["a large change", checkedWith(payload(130)), []],
+  ])("on %s", (_, checked, patterns) => {
+    expect(detailsOf(checked, "none").advice).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
+    expect(detailsOf(checked, "done").advice).toEqual([]);
+  });
+});
+
+describe("the headline", () => {
+  const infos = (size) =>
+    Object.fromEntries(
+      ["bytes.total", "bytes.infos", "infos.bytes.load", "bytes.perNode.max"].map((name) => [name, [size, size]]),
+    );
+
+  test.each([
+    ["no regression beyond the threshold of 5 %", "different", fromHundred(101)],
+    ["better by more than 5 %: bytes.wire -20 %", "better", fromHundred(80)],
+    ["cannot tell at a threshold of 5 %: bytes.wire +10 %", "different", noisy],
+    ["worse: seed 1 far outside the baseline in bytes.wire", "worse", fromHundred(100, 900)],
+    ["worse: seeds 1, 2, 3, 4 far outside the baseline in bytes.wire", "worse", fromHundred(100, ...seeds(4, 900))],
+    ["worse: 5 seeds far outside the baseline in bytes.wire", "worse", fromHundred(100, ...seeds(5, 900))],
+    [
+      "worse by more than 5 %: bytes.total +20 %; most in infos (load)",
+      "worse",
+      gated(infos(100), infos(120), gateOn("bytes.total")),
+    ],
+    [
+      "worse by more than 5 %: bytes.perNode.max +20 %",
+      "worse",
+      gated(infos(100), infos(120), gateOn("bytes.perNode.max")),
+    ],
+    ["other events, with the same metrics", "different", { ...payload(101), changes: [] }],
+    ["the same events as recorded", "different", checks.redefined.comparison],
+    ["better: bytes on the wire -20 %", "better", exact({ [bytes]: [100] }, { [bytes]: [80] })],
+    ["better: membership.time now reached", "better", exact({ "membership.time": [null] }, { "membership.time": [1] })],
+    [
+      `better and worse: payload bytes +20 %; faster: ${time} -50 %`,
+      "better and worse",
+      exact({ "bytes.total": [100], [time]: [2] }, { "bytes.total": [120], [time]: [1] }),
+    ],
+  ])("%s", (text, overall, comparison) =>
+    expect([headline(checkedWith(comparison)), overallOf(comparison)]).toEqual([text, overall]),
+  );
+
+  test("has the sources of bytes below it only if they moved beyond the threshold", () => {
+    const sources = (size) => detailsOf(checkedWith(gated(infos(100), infos(size))), "none").sources.join();
+    expect([sources(101), sources(120)]).toEqual(["", expect.stringContaining("load")]);
+  });
+});
+
+test.each([
+  // The differences have a standard error of 1, and t is 127.3.
+  [[200, 200], [219, 221], "200 B|220 B|+10 %|± 63.7 %|undecided"],
+  [[0, 0], [5, 5], "0 B|5 B|+5 B|± 0 B|worse: 2 outliers"],
+  [[7, null], [7, null], "7 B|7 B|0 %|–|ok (unfinished seeds: 1 → 1)"],
+  [[7], [null], "7 B|–|(no value)|–|worse: 1 outlier (unfinished seeds: 0 → 1)"],
+  [[null], [null], "–|–|–|–|no value"],
+])("the row of %j against %j", (before, after, cells) =>
+  expect(gateRow(gated({ [bytes]: before }, { [bytes]: after }).gate.metrics[0]).join("|")).toBe(`${bytes}|${cells}`),
+);
+
+test("outliers are listed beside the worst recorded seed", () =>
+  expect(outlierLines(fromHundred(100, null, 900).gate.metrics[0])).toEqual([
+    expect.stringMatching(/no value in seed 1.* 900 B in seed 2; the worst recorded seed had 100 B$/),
+  ]));
+
+describe("a recording", () => {
+  const quiet = { metric: bytes, detectable: 0.06, seedsNeeded: 20, isTooNoisy: false, unfinished: 0 };
+  const loud = (metric, seedsNeeded) => ({ ...quiet, metric, seedsNeeded, isTooNoisy: true });
+
+  test.each([
+    [20, [quiet], ["^recorded 20 seeds; reliably detects 6 % in bytes.wire$"]],
+    [19, [quiet], ["19 seeds", "so few seeds"]],
+    [20, [{ ...quiet, detectable: null, unfinished: 3 }], ["20 seeds$", "no final value in 3 of 20"]],
+    [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b;", "^set seeds: 1000"]],
+    [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy", "hardly help", "measure: "]],
+  ])("of %i seeds says what it can detect (%#)", (count, all, patterns) =>
+    expect(sensitivityLines(all, count)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern))),
+  );
+
+  test("names the noisiest metric", () => {
+    const sensitivity = [quiet, loud("b", 90), loud("c", 30)];
+    const checked = { ...checks.same, sensitivity };
+    expect(formatMoreSeeds(sensitivity, 90)).toContain("noise in b;");
+    expect(overviewOf([checked], "done")[0].note).toBe("too noisy for its threshold");
+    expect(checkedText([checked], "done")).toContain("set seeds: 90");
+    expect(detailsOf(checked, "withheld").advice).toEqual([]);
+  });
+});
+
+describe("the overview", () => {
+  test("puts regressions before improvements, each by size", () => {
+    const all = [100, 90, 110, 50, 120].map((size) => checkedWith(payload(size), { name: size }));
+    const hidden = checkedWith(exact({ [bytes]: [100] }, { [bytes]: [101] }), { name: "hidden" });
+    expect(worstFirst([...all, hidden]).map(({ name }) => name)).toEqual([120, 110, "hidden", 50, 90, 100]);
+  });
+
+  test.each([
+    ["strict", "fails with --strict"],
+    ["undecided", ""],
+    ["redefined", "older baseline: definitions changed"],
+    ["worse", "worse by more than 5 %: bytes.wire +20 %"],
+  ])("explains %s where its columns do not", (name, note) =>
+    expect(overviewOf([checks[name]], "none")[0].note).toBe(note),
+  );
+
+  test.each([
+    [[100], "unchanged at 100 B of payload"],
+    [[150], "100 B → 150 B of payload (+50 %)"],
+    [[150, 50, 100], "300 B → 300 B of payload (±0 %); up in 1 and down in 1 of 3 scenarios"],
+    [[50, 100], "200 B → 150 B of payload (-25 %); down in 1 of 2 scenarios"],
+  ])("sums the payloads %j", (sizes, text) =>
+    expect(formatBandwidth([checks.failed, ...sizes.map((size) => checkedWith(payload(size)))])).toBe(text),
+  );
+
+  test("names the scenarios of each subject only if there are several", () => {
+    const all = ["x", "x", "y"].map((subject, name) => ({ name, subject }));
+    expect(subjectLines(all.slice(0, 2))).toEqual(["simulated: x"]);
+    expect(subjectLines(all)).toEqual(["simulated: x (0, 1)", "simulated: y (2)"]);
+  });
+});
