@@ -4,8 +4,8 @@ import type { ChartFormat } from "./commands/draw-charts.ts";
 
 /** The options that say which pictures a report gets. */
 export const chartOptions = {
-  "no-charts": { type: "boolean", describe: "Draw no pictures" },
-  format: { type: "string", describe: 'Pictures as "png" (the default), or as "svg" or "pdf" beside the PNG' },
+  "no-charts": { type: "boolean", describe: "Do not draw charts" },
+  format: { type: "string", describe: 'Write charts as "png" (the default), or as "svg" or "pdf" beside the PNG' },
 } as const satisfies Command["options"];
 
 /** The options that choose a report's charts and tables. */
@@ -13,7 +13,7 @@ export const reportOptions = {
   ...chartOptions,
   format: {
     type: "string",
-    describe: 'Also write pictures as "svg" or "pdf", and tables as "parquet"; several as in pdf,parquet',
+    describe: 'Also write charts as "svg" or "pdf", and tables as "parquet"; several as in pdf,parquet',
   },
 } as const satisfies Command["options"];
 

@@ -77,7 +77,7 @@ function withAllowCode(command: Command): Command {
     ...command,
     options: {
       ...command.options,
-      "allow-code": { type: "boolean", describe: "Run the module that a scenario names, with all your rights" },
+      "allow-code": { type: "boolean", describe: "Run the module that a scenario names, with your full permissions" },
     },
     prepare(given) {
       const action = command.prepare(given);
@@ -88,7 +88,7 @@ function withAllowCode(command: Command): Command {
 
 /** Gives a command that reuses finished runs the option `--no-cache`. */
 function withCache(command: Command): Command {
-  const describe = "Do not use the cache of finished runs (GOSSIPSIM_CACHE names its folder, or is off)";
+  const describe = "Do not use the cache of finished runs (set GOSSIPSIM_CACHE to a folder, or to off)";
   return {
     ...command,
     options: { ...command.options, "no-cache": { type: "boolean", describe } },

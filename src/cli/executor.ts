@@ -10,11 +10,11 @@ export const executorOptions = {
   jobs: {
     type: "string",
     alias: "j",
-    describe: "Runs at a time (default: as many as there are cores); same results",
+    describe: "Parallel runs (default: the number of cores); same results",
   },
   queue: {
     type: "string",
-    describe: `Have workers do the runs: Redis or Valkey server (redis://host:6379; no value: what ${queueVariable} says)`,
+    describe: `Distribute runs to workers through this Redis or Valkey server (redis://host:6379; without a value: $${queueVariable})`,
   },
 } as const satisfies Command["options"];
 

@@ -14,10 +14,13 @@ export const exportOptions: Command["options"] = {
   },
   window: {
     type: "string",
-    describe: "With --export: only this part of the run, such as 5s-10s; the overlay is that at its end",
+    describe: "With --export: only this part of the run, such as 5s-10s; the overlay is exported as of its end",
   },
   nodes: { type: "string", describe: "With --export: only what happens at these nodes, such as 3,7" },
-  keys: { type: "string", describe: 'With --export: only infos with such keys, and messages with them, as "store:*"' },
+  keys: {
+    type: "string",
+    describe: 'With --export: only updates of matching keys and the messages that carry them, such as "store:*"',
+  },
 };
 
 /** Parses the options above. */

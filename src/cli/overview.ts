@@ -18,10 +18,10 @@ const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     schema: "Print the JSON Schema for editors",
   },
   "Investigate a run": {
-    explain: "Show why an info arrived when it did",
+    explain: "Show why an update arrived when it did",
     explore: "Search for the worst case",
     verify: "Check that a run is deterministic",
-    view: "Write the page of a report again",
+    view: "Regenerate an HTML report",
   },
   "Real clusters and more": {
     import: "Write a scenario from a cluster's state",
@@ -50,7 +50,7 @@ export function overview(commands: readonly Command[]): string {
     ),
   ]);
   return [
-    "gossipsim <command>: simulates a gossip protocol for its time and bandwidth",
+    "gossipsim <command>: simulate gossip, and measure its latency and bandwidth",
     "",
     ...listed,
     "Options: -h, --help (also after a command); -v, --version",

@@ -9,12 +9,12 @@ import type { Arguments } from "./command.ts";
 export const setOption: Options = {
   type: "array",
   string: true,
-  describe: "Replace one value of the scenarios, as in protocol.maxHops=4; may be repeated",
+  describe: "Override a scenario field, as in protocol.maxHops=4; may be repeated",
 };
 
 export const yesOption: Options = {
   type: "boolean",
-  describe: "Start even a run that needs several times this machine's memory",
+  describe: "Start a run even if it needs several times this machine's memory",
 };
 
 /** The files that were named; the default scenario if there are only values to set or to vary. */

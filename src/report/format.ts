@@ -3,6 +3,7 @@ import { formatGaugeValue } from "../measure/gauges/gauge-words.ts";
 import type { Summary } from "../measure/statistics.ts";
 import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/catalog.ts";
 import { gaugeIn, isGaugeTime } from "../scenario/metrics/gauge-settings.ts";
+import { wordingOf } from "../scenario/metrics/wording.ts";
 
 /**
  * A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower
@@ -81,13 +82,8 @@ export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);
 }
 
-/** A metric's label for readers. The catalogue's own labels are stored in reports, and so cannot change. */
+/** A metric's label for readers, which says whether bytes are payload. */
 export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
   const isBare = (unit === "B" || unit === "B/s") && !/payload|wire/i.test(`${label} ${name}`);
   return `${wordingOf({ name, label })}${isBare ? " (payload)" : ""}`;
-}
-
-/** A stored label with "update" for "version". Only these metrics have that word; others may hold a user's key. */
-export function wordingOf({ name, label }: Pick<Metric, "name" | "label">): string {
-  return /^(?:dissemination|bound)\./.test(name) ? label.replace(/(?:info )?version/, "update") : label;
 }

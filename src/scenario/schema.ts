@@ -48,9 +48,11 @@ export const scenarioSchema = mapping({
   assumed: listOf(text("a word such as size"), "a list such as [size, rings]")
     .exactOptional()
     .describe(
-      "What `import` had to guess, such as `[size, rings]`. Every bill repeats it; delete what you have checked.",
+      "What `import` had to guess, such as `[size, rings]`. Cost estimates repeat this list; delete each entry once you have checked it.",
     ),
-  seed: seedNumber().exactOptional().describe(`Seed of the run (default ${defaults.seed}); either this or \`seeds\`.`),
+  seed: seedNumber()
+    .exactOptional()
+    .describe(`Seed of the run (default ${defaults.seed}). Set either this or \`seeds\`.`),
   seeds: oneOf({ count: whole(1, 100_000), each: listOf(seedNumber(), "a list of seeds", 1) }, (value) =>
     typeof value === "number"
       ? "count"
@@ -59,24 +61,22 @@ export const scenarioSchema = mapping({
         : { expected: `a number of seeds or a list of them${likeWritten(value)}` },
   )
     .exactOptional()
-    .describe("One run per seed: how many (1, 2, 3 …) or a list of them."),
-  duration: positiveDuration().describe("Virtual length of a run."),
+    .describe("Runs once per seed. A number N means seeds 1 to N; a list names the seeds."),
+  duration: positiveDuration().describe("Length of a run, in simulated time."),
   stop: mapping({
-    when: enumOf("membership").describe(
-      "Every live node holds the descriptor of every live node, and the faults are over.",
-    ),
+    when: enumOf("membership").describe("Stops once every live node knows every other and all faults are over."),
     settle: duration().prefault(defaults.settle).describe("How long the run continues after that."),
   })
     .exactOptional()
     .describe("Ends a run before its duration is over."),
-  cluster: clusterSchema.describe("The nodes, and whose addresses they know."),
+  cluster: clusterSchema.describe("The nodes, how they start, and how they find each other."),
   network: networkSchema.describe("Latency, bandwidth, loss and transport."),
   host: hostSchema.prefault({}).describe("Processing costs and scheduling."),
   protocol: protocolSchema.prefault({}).describe("The gossip protocol: a preset or a module, and its options."),
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
     .describe(
-      "What the nodes publish; by default, the release's background traffic (`use`). With `[]`, nodes publish only what their protocol needs.",
+      "The updates that nodes publish; by default, the release's background traffic (`use`). `[]` does not silence the cluster. CockroachDB's nodes still publish their descriptors, the sentinel, the cluster id and, from 2.1 to 22.2, their `gossip-clients` keys. Library nodes still publish descriptors, membership records and the sentinel. memberlist publishes no keys, but keeps probing and exchanging state.",
     ),
   faults: listOf(faultSchema, "a list of faults").prefault([]).describe("What goes wrong, and when."),
   measure: mapping({
@@ -101,13 +101,13 @@ export const scenarioSchema = mapping({
     to: positiveDurationOr("end").exactOptional().describe("End of the measurement window, exclusive."),
     gauges: gaugesSchema
       .exactOptional()
-      .describe("By name, when the values of `host.gauge` count as converged (metrics.md#gauges)."),
+      .describe("For each gauge name, when the values passed to `host.gauge` count as converged (metrics.md#gauges)."),
   })
     .prefault({})
     .describe("How the run is measured."),
   expect: expectationFields()
     .prefault({})
-    .describe("Bounds of metrics. A run whose metric is above `max` or below `min` violates the expectation."),
+    .describe("Limits on metrics. A run whose metric is above `max` or below `min` violates the expectation."),
   baseline: mapping({
     threshold: share()
       .exactOptional()

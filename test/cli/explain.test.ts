@@ -34,7 +34,7 @@ describe("explain", () => {
     const args = ["explain", "four.yaml", "--key", "load:2", "--node", "3", "--json", "--picture", "way.svg"];
     const json = await gossipsim(folder, args);
     expect(JSON.parse(json.out)).toMatchObject({ key: "load:2", publisher: 2, arrivals: [{}, {}, {}] });
-    expect(readFileSync(join(folder, "way.svg"), "utf8")).toContain("How load:2 came to node 3");
+    expect(readFileSync(join(folder, "way.svg"), "utf8")).toContain("How load:2 reached node 3");
   });
 
   test("shows which node was the last to learn about which other node", async () => {

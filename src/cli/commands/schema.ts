@@ -10,7 +10,7 @@ export const schemaFile = join(packageFolder, "schema", "scenario.schema.json");
 /** `schema`: prints the JSON Schema of scenario files, for editors. */
 export const schema: Command = {
   usage: "schema",
-  summary: "Print the JSON Schema of scenario files, with which an editor completes and explains fields",
+  summary: "Print the JSON Schema of scenario files, for completion and tooltips in editors",
   positional: null,
   options: {
     events: { type: "boolean", describe: "Print the schema of a line of events.jsonl (run --export) instead" },

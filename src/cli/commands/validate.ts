@@ -19,7 +19,10 @@ export const validate: Command = {
   options: {
     set: setOption,
     json: { type: "boolean", describe: "Print the results as a JSON array" },
-    "allow-code": { type: "boolean", describe: "Also load a protocol's or policy's module, with all your rights" },
+    "allow-code": {
+      type: "boolean",
+      describe: "Also load a protocol's or policy's module, with your full permissions",
+    },
     print: {
       type: "boolean",
       describe: "Print the complete scenario of one file: every default filled in, layers and --set applied",
@@ -27,7 +30,7 @@ export const validate: Command = {
   },
   examples: [
     ["validate quickstart", "check it, and show its size"],
-    ["validate quickstart --set cluster.nodes=100", "the same with one value replaced"],
+    ["validate quickstart --set cluster.nodes=100", "the same with one field overridden"],
     ["validate quickstart --print > all.yaml", "the scenario with every default filled in"],
   ],
   prepare: (given) => {

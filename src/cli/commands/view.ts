@@ -4,7 +4,7 @@ import type { Command } from "../command.ts";
 /** `view`: makes the interactive page of a report anew. */
 export const view: Command = {
   usage: "view [report]",
-  summary: "Write the interactive page (report.html) of an existing report again",
+  summary: "Regenerate the interactive page (report.html) of an existing report",
   positional: { name: "report", describe: "The folder of a report, or its report.json" },
   options: {
     open: { type: "boolean", describe: "Open it in the browser" },
@@ -12,7 +12,7 @@ export const view: Command = {
   },
   examples: [
     ["run quickstart", "write a report"],
-    ["view reports/quickstart --open", "write its page again and open it"],
+    ["view reports/quickstart --open", "regenerate its page and open it"],
   ],
   prepare: (given) => {
     const report = given.text("report");

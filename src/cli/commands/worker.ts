@@ -25,10 +25,10 @@ export const worker: Command = {
   options: {
     queue: {
       type: "string",
-      describe: `Redis or Valkey server (redis://host:6379, rediss:// with TLS; default: what ${queueVariable} says)`,
+      describe: `Redis or Valkey server (redis://host:6379, rediss:// with TLS; default: $${queueVariable})`,
     },
-    jobs: { type: "string", alias: "j", describe: "Runs at a time (default: as many as there are cores)" },
-    idle: { type: "string", describe: "End after this time without a run, such as 30s (default: never)" },
+    jobs: { type: "string", alias: "j", describe: "Parallel runs (default: the number of cores)" },
+    idle: { type: "string", describe: "Exit after being idle for this long, such as 30s (default: never)" },
     "max-run-time": { type: "string", describe: "Fail runs that take longer (default: 24h)" },
   },
   examples: [

@@ -32,7 +32,7 @@ export function comparisonPicture(a: Report, b: Report, names: { readonly a: str
   ].filter(({ curves }) => curves.some(({ points }) => points.length > 0));
   return {
     file: "comparison",
-    title: "membership, dissemination and bytes of both",
+    title: "membership, dissemination and traffic",
     heading,
     notes: [...new Set([ofA, ofB])],
     panels,
@@ -129,7 +129,7 @@ function componentPanel(sides: readonly Side[], span: string): Panel {
     return { label, points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })), kind: "bars", look, width: 0 };
   });
   return {
-    title: "what the wire bytes are for",
+    title: "wire bytes by component",
     x: namesAxis(
       "",
       parts.map(({ name }) => name),

@@ -97,7 +97,7 @@ function bytesPanel(series: readonly Drawn[], faults: readonly Band[]): Panel {
   return {
     title: "bytes",
     x: { title: "virtual time", quantity: "ns" },
-    y: { title: "payload sent so far", quantity: "B", to: most },
+    y: { title: "cumulative payload", quantity: "B", to: most },
     curves: series.flatMap((one) => {
       const runs = one.runs.map(({ bytes }) => bytes);
       return runs.length === 0 ? [] : [bandedCurve(one, runs, timesOf(runs), "line")];

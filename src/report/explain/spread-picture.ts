@@ -44,23 +44,23 @@ export function spreadPicture(spread: Spread, node: number | null): Picture {
       { x: receivedAt - publishedAt, y: end },
     ];
     return [
-      { ...looks[kind], kind: "line", points, label: kind === "main" ? `way to node ${target}` : looks[kind].label },
+      { ...looks[kind], kind: "line", points, label: kind === "main" ? `path to node ${target}` : looks[kind].label },
     ];
   };
   const curves = spread.copies.flatMap(lineOf).sort((a, b) => (a.width ?? 0) - (b.width ?? 0));
   return {
     file: "spread",
     title: `how ${key} spread`,
-    heading: node === null ? `How ${key} spread` : `How ${key} came to node ${node}`,
+    heading: node === null ? `How ${key} spread` : `How ${key} reached node ${node}`,
     notes: [
       `published by node ${publisher} at ${exactTime(publishedAt)}; at node ${target} after ${formatDuration((arrivedAt.get(target) ?? publishedAt) - publishedAt)}`,
       ...(node === null && lanes.length <= arrivals.length
-        ? [`${lanes.length} of ${arrivals.length + 1} nodes: those that had it last, and the nodes on their way`]
+        ? [`${lanes.length} of ${arrivals.length + 1} nodes: the last to receive it, and the nodes on their paths`]
         : []),
     ],
     panels: [
       {
-        x: { title: "time since the publication", quantity: "ns" },
+        x: { title: "time since publication", quantity: "ns" },
         y: namesAxis("", lanes.map((id) => `node ${id}`).reverse(), 1 - lanes.length),
         curves,
       },

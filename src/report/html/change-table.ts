@@ -1,6 +1,7 @@
+import { wordingOf } from "../../scenario/metrics/wording.ts";
 import type { Change } from "../compare/comparison.ts";
 import { changeCells, mostSignificant } from "../compare/comparison-text.ts";
-import { countOf, wordingOf } from "../format.ts";
+import { countOf } from "../format.ts";
 import { html, type Markup } from "./markup.ts";
 import { dataTable } from "./tables.ts";
 

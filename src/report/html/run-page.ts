@@ -206,13 +206,13 @@ const figures: readonly {
   {
     title: "99 % of nodes reached",
     metric: "dissemination.t99.p50",
-    bound: { metric: "bound.time", words: "median update; shortest possible" },
+    bound: { metric: "bound.time", words: "median update; lower bound" },
   },
   { title: "Membership complete", metric: "membership.time" },
   { title: "Connections settled", metric: "settled.time" },
   { title: "Cold start", metric: "coldStart.bytesPerNode", note: "payload per node" },
   { title: "Steady traffic", metric: "steady.bytesPerSecondPerNode", note: "payload per node" },
-  { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "payload; fewest possible" } },
+  { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "payload; lower bound" } },
 ];
 
 /** The most important metrics in a row, with what is possible at best; of several seeds the medians. */

@@ -25,7 +25,7 @@ export function bandwidthPictures(report: Report): Picture[] {
     const onWire = wire.filter(isShown);
     const notes = [
       ...(runs.length > 1 ? [`mean of ${runs.length} seeds`] : []),
-      `steps of ${formatDuration(width)}`,
+      `bins of ${formatDuration(width)}`,
       `payload peak ${formatBytes(peakOf(protobuf))}/s, all nodes together`,
       ...(onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? [whyLess(report)] : []),
     ];

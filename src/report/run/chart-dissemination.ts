@@ -13,7 +13,7 @@ export function disseminationPicture(report: Report): Picture | null {
   const runs = measurementsOf(report).filter(({ dissemination }) => dissemination.cdf.length > 0);
   if (runs.length === 0) return null;
   const x = delayAxis(runs);
-  const title = "how long infos take to arrive";
+  const title = "update delivery latency";
   const sum = (of: "published" | "complete" | "incomplete" | "overtaken") =>
     formatCount(sumBy(runs, ({ dissemination }) => dissemination[of] ?? 0));
   return {
@@ -27,7 +27,7 @@ export function disseminationPicture(report: Report): Picture | null {
     panels: [
       {
         x,
-        y: shareAxis("arrivals within that time"),
+        y: shareAxis("cumulative share of arrivals"),
         curves: seedCurves(
           runs.map((run) => arrivalCurve(run, x)),
           "arrivals",

@@ -14,7 +14,7 @@ export function hopsPicture(report: Report): Picture | null {
   const arrivals = sum(hops);
   if (arrivals === 0) return null;
   const points = hops.map((count, x) => ({ x, y: count / arrivals }));
-  const title = "hops until an info arrives";
+  const title = "hops per delivery";
   const together = lists.length > 1 ? ` in ${lists.length} seeds together` : "";
   return {
     file: "hops",

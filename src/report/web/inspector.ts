@@ -161,7 +161,7 @@ export class Inspector {
         { class: "events" },
         ...links.slice(0, 12).map(({ link, phase }) => this.#linkItem(link, phase, node)),
       ),
-      make("h4", {}, "Latest infos"),
+      make("h4", {}, "Latest updates"),
       make(
         "ol",
         { class: "events" },
@@ -192,11 +192,11 @@ export class Inspector {
     return [
       ...(hasMembership
         ? [
-            make("h4", {}, `Knew up to ${nodes} nodes`),
+            make("h4", {}, `Nodes known, of ${nodes}`),
             sparkline(view, { up: sampled(view, (time) => run.knownBy(node, time)), max: nodes }),
           ]
         : []),
-      make("h4", {}, `Sent up to ${formatBytes(most)}/s`),
+      make("h4", {}, `Send rate, peak ${formatBytes(most)}/s`),
       sparkline(view, { up: sent, max: most }),
     ];
   }
@@ -244,7 +244,7 @@ export class Inspector {
         [`${client} sent`, `${formatCount(there.messages)} messages, ${formatBytes(there.bytes)}; now ${rate(there)}`],
         [`${server} sent`, `${formatCount(back.messages)} messages, ${formatBytes(back.bytes)}; now ${rate(back)}`],
       ]),
-      make("h4", {}, `Up to ${formatBytes(max)}/s: ${client} sent above, ${server} below`),
+      make("h4", {}, `Send rate, peak ${formatBytes(max)}/s: ${client} above, ${server} below`),
       sparkline(view, { up, down, max }),
     ];
   }
@@ -300,8 +300,8 @@ export class Inspector {
       make(
         "p",
         {},
-        "It cannot be followed: nobody published it, or it was left out.",
-        ...(near.length > 0 ? [" These can:", ...near] : []),
+        "This key was never published, or is not in the recording.",
+        ...(near.length > 0 ? [" Try one of these:", ...near] : []),
       ),
     ];
   }
@@ -348,8 +348,8 @@ function thinnedNotes({ thinned, hasMembership, nodes }: RecordingHeader): strin
   return [
     ...(parts.length === 0 ? [] : [`To keep this page small, only ${parts.join(" and ")} can be followed.`]),
     ...(links > 0 ? [`Connections that lasted less than ${formatDuration(links)} are left out.`] : []),
-    ...(knowledge > 0 ? [`Who knows whom is shown in steps of ${formatDuration(knowledge)}.`] : []),
-    ...(hasMembership || nodes < 1000 ? [] : ["Recordings of this many nodes leave out who knows whom."]),
+    ...(knowledge > 0 ? [`Membership is sampled every ${formatDuration(knowledge)}.`] : []),
+    ...(hasMembership || nodes < 1000 ? [] : ["Per-node membership is not recorded for a cluster this large."]),
   ];
 }
 

@@ -170,7 +170,7 @@ function disseminationSeries(model: ReportedModel, index: number, runs: number):
   return [
     { label: runs === 1 ? "time to 99 %" : name, colour: index, points: () => points().reached },
     {
-      label: runs === 1 ? "never: age at the end" : `${name}, never`,
+      label: runs === 1 ? "never reached 99 % (age at end of run)" : `${name}, never`,
       colour: index + runs,
       points: () => points().missing,
     },

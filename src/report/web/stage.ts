@@ -39,7 +39,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
         "li",
         { class: `phase-${phase}` },
         make("span", { class: "swatch" }),
-        phase === "cut" ? "of these cut " : `${phase} `,
+        phase === "cut" ? "of which cut " : `${phase} `,
         count,
       ),
     ),

@@ -45,7 +45,7 @@ export function planeControls(
   return {
     element: make(
       "div",
-      { class: "controls", role: "group", "aria-label": "what is drawn" },
+      { class: "controls", role: "group", "aria-label": "chart options" },
       y,
       "against",
       x,

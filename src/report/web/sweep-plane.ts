@@ -264,12 +264,12 @@ function howToOpen({ points }: SweepData): string {
   const pages = points.filter(({ page }) => page !== null).length;
   if (pages === 0) return "Click a point to see its settings, its metrics and the command that shows its run.";
   if (pages === points.length) return "Click a point to open its run.";
-  return `Click a point to open its run: ${pages} of ${points.length} have a page. The others are hollow; a click shows the command that makes theirs.`;
+  return `Click a point to open its run: ${pages} of ${points.length} have a page. The others are hollow; click one for the command that creates its page.`;
 }
 
 function runOf({ page, command }: SweepPoint): Node[] {
   if (page !== null) return [make("p", {}, make("a", { href: page, class: "open", target: "_blank" }, "Open its run"))];
-  return [make("h4", {}, "No page was written of its run. This shows it:"), copyableCommand(`${command} --open`)];
+  return [make("h4", {}, "This run has no page yet. To create one:"), copyableCommand(`${command} --open`)];
 }
 
 function detailsOf(data: SweepData, point: SweepPoint): Node[] {

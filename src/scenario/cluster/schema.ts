@@ -33,10 +33,10 @@ const joinSchema = oneOf(
       dns: oneOf({ word: enumOf("all"), count: whole(1, maxNodes) }, (value) =>
         value === "all" ? "word" : typeof value === "number" ? "count" : { expected: "all or a number of nodes" },
       ).describe(
-        "A DNS name for the nodes that are running at each join: `all`, or at most N random ones. With CockroachDB's protocol it is like `first`.",
+        "Nodes join through a DNS name that resolves to `all` running nodes, or to at most N random ones. With CockroachDB's protocol, this behaves like `first`.",
       ),
     }),
-    nodes: mapping({ nodes: listOf(nodeId(), "a list of node ids", 1).describe("Every node knows these.") }),
+    nodes: mapping({ nodes: listOf(nodeId(), "a list of node ids", 1).describe("Every node knows the listed nodes.") }),
     lists: mapping({
       lists: anyKeys(nodeNameList(), "a mapping such as { eu: [1], 7: [3, 4] }").describe(
         "Join lists such as `{ eu: [1], 7: [3, 4] }`. An id overrides a group or site, which overrides `all`. Unlisted nodes know nobody.",
@@ -71,7 +71,7 @@ const groupSchema = mapping({
   site: text("the name of a site")
     .exactOptional()
     .describe(
-      "A site, a region (its zones in turn), `even`, `round-robin`, or `spread`: one round-robin through all such groups. Optional with only one site.",
+      "Where the group runs: a site, a region (round-robin over its zones), `even`, `round-robin`, or `spread`, which continues one round-robin across all `spread` groups. Optional if there is only one site.",
     ),
   locality: text('tiers such as "region=eu-west,zone=a"').exactOptional().describe("Overrides `cluster.locality`."),
   startDelay: duration().exactOptional().describe("Delays the group's start; `start.within` still applies."),
@@ -82,7 +82,9 @@ const groupSchema = mapping({
   use: useField().exactOptional().describe("Overrides the group's background traffic."),
   cluster: text("the name of a cluster")
     .exactOptional()
-    .describe("Cluster name, for all groups or none. Different clusters refuse each other's connections."),
+    .describe(
+      "The cluster that the group belongs to; set it on all groups or on none. Different clusters refuse each other's connections.",
+    ),
 });
 
 export const clusterSchema = mapping({
@@ -92,7 +94,7 @@ export const clusterSchema = mapping({
   scale: real(1, maxNodes)
     .exactOptional()
     .describe(
-      "Multiplies every group and site. The original nodes keep their ids. Each copy inherits its original's join list, or else joins through it.",
+      "Multiplies the number of nodes in every group and site. The original nodes keep their ids. Each copy inherits its original's join list, or else joins through it.",
     ),
   placement: text("even, round-robin or the name of a site")
     .exactOptional()

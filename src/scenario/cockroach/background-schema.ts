@@ -45,7 +45,7 @@ const options = {
   storeChangeInterval: positiveDurationOr("off")
     .exactOptional()
     .describe(
-      "Mean time between changes to a store's ranges or leases, each equally likely to rise or fall. Enough changes trigger an early publication.",
+      "Mean time between changes to a store's ranges or leases, each equally likely to rise or fall. Enough changes trigger an early update.",
     ),
   storeChangeRule: enumOf("count", "net")
     .exactOptional()
@@ -59,13 +59,11 @@ const options = {
     ),
   minStoreChanges: whole(1, 1_000_000).exactOptional().describe("Lower limit of that threshold, in changes."),
   maxStoreChanges: whole(1, 1_000_000).exactOptional().describe("Upper limit of the threshold for ranges."),
-  storeSpacing: duration()
-    .exactOptional()
-    .describe("Minimum time between a store's last publication and an early one."),
+  storeSpacing: duration().exactOptional().describe("Minimum time between a store's last update and an early one."),
   storeQueries: real(0, 1e9)
     .exactOptional()
     .describe(
-      "Mean queries per second per store. Every 10 s, a store publishes early if its load differs from the published one by over half and over 100.",
+      "Mean queries per second per store. Every 10 s, a store publishes early if its load differs from the published one by more than both 50 % and 100 queries per second.",
     ),
   storeQueriesSpread: real(0, 3).exactOptional().describe("Standard deviation of the load's natural logarithm."),
   systemConfig: valueSize()

@@ -20,7 +20,7 @@ export const policyField = oneOf({ name: policyName(), module: policyModule }, (
   isMapping(value) ? "module" : "name",
 )
   .exactOptional()
-  .describe("Whom nodes dial and admit, and when they send (policies.md). By default `shipped`.");
+  .describe("Which peers nodes dial and accept, and when they send (policies.md). By default `shipped`.");
 
 export const regionalFields = {
   rootDelay: durationWithin(...regionalRanges.rootDelay)
@@ -30,7 +30,7 @@ export const regionalFields = {
     ),
   treeFanout: whole(...regionalRanges.treeFanout)
     .exactOptional()
-    .describe(`With \`policy: regional\`: children of a node. By default ${regionalDefaults.treeFanout}.`),
+    .describe(`With \`policy: regional\`: children per node. By default ${regionalDefaults.treeFanout}.`),
   linkTimeout: durationWithin(...regionalRanges.linkTimeout)
     .exactOptional()
     .describe(

@@ -76,13 +76,13 @@ function orderOf(name: string): number | null {
 const options = {
   maxHops: whole(...optionRanges.maxHops)
     .exactOptional()
-    .describe("Nodes further away than this are dialled directly."),
+    .describe("Nodes more than this many hops away are dialled directly."),
   minPeers: whole(...optionRanges.minPeers)
     .exactOptional()
-    .describe("The lowest connection limit, in each direction."),
+    .describe("Minimum of the connection limit, which applies to incoming and outgoing connections separately."),
   peersRoot: whole(...optionRanges.peersRoot)
     .exactOptional()
-    .describe("The connection limit is this root of the cluster size."),
+    .describe("The connection limit grows as this root of the cluster size: 3 means the cube root."),
   resend: enumOf("ratchet", "replace")
     .exactOptional()
     .describe(
@@ -93,22 +93,26 @@ const options = {
     .describe("Whether messages carry all high-water stamps, or only those changed since the stream's last message."),
   identity: enumOf("every-request", "first-request")
     .exactOptional()
-    .describe("When a client states its address and cluster id."),
+    .describe("When a client sends its address and cluster id."),
   startMarkers: boolean().exactOptional().describe("Whether the first delta of a stream repeats all node descriptors."),
   firstSend: enumOf("after-reply", "at-once").exactOptional().describe("When a client sends its first delta."),
   emptyFirstReply: boolean()
     .exactOptional()
-    .describe("Whether a server answers a new stream even without infos to send."),
+    .describe("Whether a server answers a new stream even if it has no updates to send."),
   clientsInterval: positiveDurationOr("off")
     .exactOptional()
-    .describe("How often a node publishes whom it is connected to, or `off`."),
-  clientsTtl: positiveDuration().exactOptional().describe("How long that information lives."),
+    .describe("How often a node publishes its list of connections (`gossip-clients`), or `off`."),
+  clientsTtl: positiveDuration().exactOptional().describe("Time to live of the `gossip-clients` key."),
   stallInterval: positiveDuration().exactOptional().describe("How often a node checks whether it is cut off."),
   bootstrapInterval: positiveDuration().exactOptional().describe("Delay between a stalled node's dials."),
-  cullInterval: positiveDuration().exactOptional().describe("How often a full node drops its least useful peer."),
-  jitter: share().exactOptional().describe("Relative half-width of the jitter of the stall and cull timers."),
-  batchDelay: duration().exactOptional().describe("How long a sender waits to batch more infos."),
-  tightenInterval: duration().exactOptional().describe("Pause after an empty search for distant nodes."),
+  cullInterval: positiveDuration()
+    .exactOptional()
+    .describe("How often a node at its connection limit drops its least useful peer."),
+  jitter: share().exactOptional().describe("How much the stall and cull intervals vary in either direction."),
+  batchDelay: duration().exactOptional().describe("How long a sender waits to batch more updates."),
+  tightenInterval: duration()
+    .exactOptional()
+    .describe("How long a node waits after a search for distant nodes finds none."),
   incomingSlack: whole(...optionRanges.incomingSlack)
     .exactOptional()
     .describe("How many more incoming than outgoing connections a node allows."),
@@ -153,7 +157,9 @@ export const releaseSchema = (allPresets: readonly string[]) =>
       ...options,
       failureTimeout: positiveDuration()
         .exactOptional()
-        .describe("With the preset `gossipsim`: as in `Gossip.start` (default: 12 s)."),
+        .describe(
+          "With the preset `gossipsim`: how long until a silent node is dropped, as in `Gossip.start` (default: 12 s).",
+        ),
       policy: policyField,
       ...regionalFields,
     },

@@ -29,6 +29,7 @@ import {
   metricByName,
   type Qualifier,
 } from "../metrics/catalog.ts";
+import { wordingOf } from "../metrics/wording.ts";
 import { show } from "../written.ts";
 
 /**
@@ -48,7 +49,7 @@ export function expectationFields() {
     const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare.test(metric.name)} ${isSigned(metric)}`;
     const kind = kinds.get(key) ?? kindOf(metric);
     kinds.set(key, kind);
-    return kind.describe(`Expectations about: ${metric.label}.`);
+    return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
   };
   const names = listedMetrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
   const fields = Object.fromEntries(names.map((name) => [name, fieldOf(assertDefined(expectedMetric(name)))]));
@@ -70,7 +71,7 @@ export function expectationFields() {
       "a mapping from names of gauges to their metrics",
     )
       .exactOptional()
-      .describe("By gauge: when it converges, and the nodes' values at the end."),
+      .describe("For each gauge name, limits on its convergence time and on the nodes' final values."),
     protocol: mappingAndMore(
       {
         messages: byName("messages", "By kind of message: how many are sent."),
@@ -101,8 +102,8 @@ const scopeFields = once(() => ({
   nodes: nodeNames()
     .exactOptional()
     .describe("Only these nodes: the senders, receivers or holders, depending on the metric."),
-  from: duration().exactOptional().describe("Only from this moment on."),
-  to: positiveDurationOr("end").exactOptional().describe("Only before this moment."),
+  from: duration().exactOptional().describe("Start of the time window, inclusive."),
+  to: positiveDurationOr("end").exactOptional().describe("End of the time window, exclusive."),
 }));
 
 const takesShare = /^dissemination\.t[\d.]+max$/;
@@ -110,7 +111,7 @@ const takesShare = /^dissemination\.t[\d.]+max$/;
 const shareField = once(() => ({
   share: share()
     .exactOptional()
-    .describe("Only this share of the versions must be within `max`; with `over: mean`, of all seeds together."),
+    .describe("The share of updates that must be within `max`. With `over: mean`, all seeds are pooled."),
 }));
 
 function isSigned({ name, unit }: Pick<Metric, "name" | "unit">): boolean {
@@ -127,11 +128,11 @@ function expectation({ name, unit, qualifiers }: Metric) {
     .map((key): [string, string] => [key, withoutQualifier(name, key, qualifiers)]);
   return mapping(
     {
-      max: limit().exactOptional().describe("The metric may not be more than this."),
-      min: limit().exactOptional().describe("The metric may not be less than this."),
+      max: limit().exactOptional().describe("Upper limit, inclusive."),
+      min: limit().exactOptional().describe("Lower limit, inclusive."),
       over: enumOf("worst", "mean", "median", "p95")
         .prefault(defaults.over)
-        .describe("Which value of several seeds is meant; `p95`: the value that all but 5 % of the seeds stay within."),
+        .describe("How several seeds are combined. With `p95`, 95 % of the seeds must meet the limit."),
       ...(kept as typeof scopes),
       ...((takesShare.test(name) ? shareField() : {}) as ReturnType<typeof shareField>),
     },

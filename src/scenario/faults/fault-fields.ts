@@ -33,7 +33,7 @@ export function faultFields() {
     .describe("Delay between nodes, in listed order (by id within a group); by default none.");
   const memory = enumOf("lost", "kept")
     .exactOptional()
-    .describe("Whether infos survive a `restart` (default: `lost`). Connections close either way.");
+    .describe("Whether stored values survive a `restart` (default: `lost`). Connections close either way.");
   const back = {
     restart: positiveDuration().exactOptional().describe("Downtime (default: the rest of the run)."),
     memory,
@@ -118,7 +118,7 @@ export function faultFields() {
       clock: mapping({
         ...some,
         offset: offset().exactOptional().describe("How far the clock is ahead, or behind if negative."),
-        drift: ppm(100_000).exactOptional().describe("How fast it gains, such as `50 ppm`; negative if it loses."),
+        drift: ppm(100_000).exactOptional().describe("Drift rate, such as `50 ppm`; negative for a slow clock."),
       }).describe("Skews wall clocks, which affects stamps and expiry."),
       ...timeFields(),
       ...lasts,
@@ -151,7 +151,9 @@ export const timeFields = once(() => ({
     },
     (value) => (isMapping(value) ? "random" : "moment"),
   ).describe("When it begins: `20 s`, or `{ random: [10 s, 20 s] }`."),
-  every: positiveDuration().exactOptional().describe("Repeat interval; by default until the run ends."),
+  every: positiveDuration()
+    .exactOptional()
+    .describe("Repeats the fault at this interval, by default until the run ends."),
   times: whole(1, maxTimes).exactOptional().describe("With `every`: the number of occurrences."),
   until: positiveDuration().exactOptional().describe("With `every`: the latest start of an occurrence."),
 }));

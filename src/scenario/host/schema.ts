@@ -6,11 +6,11 @@ const callback = mapping({
   keys: text('a pattern such as "liveness:*"').describe("Key pattern; `*` matches anything."),
   duration: positiveDuration().describe("How long one call keeps its worker busy. The node's processor stays free."),
   late: mapping({
-    after: duration().describe("Minimum age of such an info."),
-    duration: positiveDuration().describe("How long a call for it takes."),
+    after: duration().describe("The age from which an update counts as late."),
+    duration: positiveDuration().describe("How long the call takes for a late update."),
   })
     .exactOptional()
-    .describe("Slower calls for old infos, such as a late liveness record that revives a node."),
+    .describe("Slower calls for updates that arrive late, such as a late liveness record that revives a node."),
 });
 
 /** `host` of a group. */
@@ -18,16 +18,18 @@ export const groupHostSchema = mapping({
   up: rate().exactOptional().describe("Total uplink capacity of a host."),
   down: rate().exactOptional().describe("Total downlink capacity of a host."),
   processing: mapping({
-    message: duration().exactOptional().describe("For each message sent or received."),
-    info: duration().exactOptional().describe("For each info in a message."),
-    wakeUp: duration().exactOptional().describe("For each wake-up of a loop, which handles all pending input."),
+    message: duration().exactOptional().describe("Time to send or receive one message."),
+    info: duration().exactOptional().describe("Additional time for each update in a message."),
+    wakeUp: duration().exactOptional().describe("Time for each wake-up of a loop, which handles all pending input."),
     wakeDelay: duration()
       .exactOptional()
       .describe("Mean scheduling delay of a woken loop (exponentially distributed). The processor stays free."),
     stream: duration()
       .exactOptional()
       .describe("Mean time to open a stream, on either side. The processor stays free, unless it is shared."),
-    streamSpread: share().exactOptional().describe("Relative half-width of the uniform variation of `stream`."),
+    streamSpread: share()
+      .exactOptional()
+      .describe("How much `stream` varies in either direction (uniformly distributed)."),
   })
     .exactOptional()
     .describe("Overrides `host.processing`."),
@@ -35,11 +37,11 @@ export const groupHostSchema = mapping({
 
 export const hostSchema = mapping({
   processing: mapping({
-    message: duration().prefault(defaults.processing.message).describe("For each message sent or received."),
-    info: duration().prefault(defaults.processing.info).describe("For each info in a message."),
+    message: duration().prefault(defaults.processing.message).describe("Time to send or receive one message."),
+    info: duration().prefault(defaults.processing.info).describe("Additional time for each update in a message."),
     wakeUp: duration()
       .prefault(defaults.processing.wakeUp)
-      .describe("For each wake-up of a loop, which handles all pending input."),
+      .describe("Time for each wake-up of a loop, which handles all pending input."),
     wakeDelay: duration()
       .prefault(defaults.processing.wakeDelay)
       .describe("Mean scheduling delay of a woken loop (exponentially distributed). The processor stays free."),
@@ -48,7 +50,7 @@ export const hostSchema = mapping({
       .describe("Mean time to open a stream, on either side. The processor stays free, unless it is shared."),
     streamSpread: share()
       .prefault(defaults.processing.streamSpread)
-      .describe("Relative half-width of the uniform variation of `stream`."),
+      .describe("How much `stream` varies in either direction (uniformly distributed)."),
   })
     .prefault({})
     .describe("Processor time. Each core does one thing at a time."),
@@ -63,7 +65,7 @@ export const hostSchema = mapping({
     .describe("Scheduling order: first come, first served, or roughly Go's (model.md#processors)."),
   callbacks: listOf(callback, "a list of callbacks")
     .prefault([])
-    .describe("Simulated callbacks on new infos; see `protocol.callbackWorkers`."),
+    .describe("Simulated callbacks that run when an update arrives; see `protocol.callbackWorkers`."),
   receiverFirst: share()
     .prefault(defaults.receiverFirst)
     .describe("Share of new streams whose first Request is handled before the first Response is prepared."),

@@ -13,8 +13,12 @@ export const gaugesSchema = anyKeys(
       .describe(
         "How far values may be from `target`, or else from each other, relative to their size; 1 % by default.",
       ),
-    absoluteTolerance: nonNegative().exactOptional().describe("The same in the gauge's own unit, for values near 0."),
-    target: anyNumber().exactOptional().describe("The right value. Without it, the nodes only have to agree."),
+    absoluteTolerance: nonNegative()
+      .exactOptional()
+      .describe("A tolerance in the gauge's own unit, for values near 0."),
+    target: anyNumber()
+      .exactOptional()
+      .describe("The value that nodes should converge to. Without it, the nodes only have to agree."),
     nodes: nodeNames().exactOptional().describe("The nodes that must have a value; by default, all."),
   }),
   "a mapping such as { estimate: { tolerance: 1 % } }",

@@ -104,7 +104,7 @@ export const networkSchema = mapping({
   buffer: bufferSchema
     .exactOptional()
     .describe(
-      "What each link, uplink and downlink with a limited rate can queue, as a size or as a time at its rate. Overflow drops packets. The default is `unlimited` (model.md#queues).",
+      "Buffer of each rate-limited link, uplink and downlink, as a size or as a time at the link's rate. Overflow drops packets. The default is `unlimited` (model.md#queues).",
     ),
   transport: transportSchema
     .prefault(defaults.transport)

@@ -50,7 +50,7 @@ const graphmlSchema = mapping({
   )
     .prefault(defaults.missing)
     .describe(
-      "For nodes without coordinates: place them amid their `neighbours`, or give their links this one-way latency.",
+      "For nodes without coordinates: place them between their `neighbours`, or give their links this one-way latency.",
     ),
   rate: rate().prefault(defaults.bandwidth).describe("Capacity, in each direction, of links without a stated speed."),
   weightUnit: enumOf("ms", "us", "ns", "s", "km")
@@ -92,10 +92,14 @@ const drawnShapes = oneKind({
 
 /** How a table of latencies is to be read. */
 const tableFields = () => ({
-  values: enumOf("round-trip", "one-way").exactOptional().describe("Default: as the header says, or else round trips."),
+  values: enumOf("round-trip", "one-way")
+    .exactOptional()
+    .describe(
+      "Whether the table holds round-trip or one-way times. By default the header decides, and otherwise they are round trips.",
+    ),
   unit: enumOf("ms", "us", "ns", "s")
     .exactOptional()
-    .describe("Unit of plain numbers. Default: as the header or title says, or else `ms`."),
+    .describe("Unit of numbers that have none. By default it comes from the header or title, and is otherwise `ms`."),
   decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
   layout: enumOf("matrix", "pairs").exactOptional().describe("Layout of a table without a header."),
   within: duration()
@@ -104,7 +108,9 @@ const tableFields = () => ({
   names: siteNameList()
     .exactOptional()
     .describe("Site names for an unlabelled matrix (default: `site-1`, `site-2` …)."),
-  column: text("the name of a column").exactOptional().describe("The latency column of a list."),
+  column: text("the name of a column")
+    .exactOptional()
+    .describe("In a list of pairs, the column that holds the latency."),
 });
 
 const generatedSchema = mapping({

@@ -61,7 +61,7 @@ const sample = oneOf(
     count: whole(1, 1_000_000),
     drawn: mapping({
       points: whole(1, 1_000_000).describe("How many points."),
-      seed: seedNumber().prefault(defaults.sampleSeed).describe("Which points are drawn."),
+      seed: seedNumber().prefault(defaults.sampleSeed).describe("Seed for choosing the points."),
     }),
   },
   (value) =>

@@ -26,7 +26,7 @@ export const tuneSchema = mappingAndMore(
     maximize: metrics().exactOptional().describe("The metric whose mean over the seeds is maximized."),
     runs: whole(1, 1_000_000)
       .exactOptional()
-      .describe("The budget of runs, including confirmation (default: 300 for each metric, more with many seeds)."),
+      .describe("Maximum number of runs, including confirmation (default: 300 for each metric, more with many seeds)."),
     confirm: whole(2, 100_000)
       .exactOptional()
       .describe("Number of new seeds for the confirmation (default: as in the search, at least 10)."),

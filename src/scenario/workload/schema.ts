@@ -22,42 +22,44 @@ import { maxValueSize } from "./settings.ts";
 
 const published = {
   key: text("the key of an info").describe(
-    "The info's key; `{node}`, `{group}` and `{site}` stand for the publisher's. `{seq}` numbers the publications from 1, which makes each a message of its own.",
+    "The key to update. `{node}`, `{group}` and `{site}` are replaced with the publisher's. `{seq}` counts the updates from 1, so that each has its own key and none replaces another.",
   ),
   size: drawn(() => size(0, maxValueSize), "64 B").describe(
-    "Size of the value, or a distribution whose `kind` is `uniform`, `exponential` or `lognormal`. `0 B` is a tombstone, which deletes the info.",
+    "Size of the value, or a distribution whose `kind` is `uniform`, `exponential` or `lognormal`. `0 B` is a tombstone, which deletes the key.",
   ),
-  ttl: positiveDurationOr("never").exactOptional().describe("Time to live of the info (default: no expiry)."),
+  ttl: positiveDurationOr("never").exactOptional().describe("Time to live of each update (default: no expiry)."),
 };
 
 const publishing = {
   from: nodeNames().describe("The publishers, or `all`."),
   of: nodeNames()
     .exactOptional()
-    .describe("Once for each of these nodes, evenly spread over `every`; `{of}` in the key stands for the node."),
+    .describe(
+      "Publishes one update for each of these nodes, evenly spread over `every`; `{of}` in the key stands for the node.",
+    ),
   at: duration()
     .prefault(defaults.publishAt)
     .describe(
-      "Time of the first publication; for a node that has not started or has no id by then, counted from when it has.",
+      "Time of the first update. If a node has not started or has no id by then, this is a delay from the moment it is ready.",
     ),
   every: drawn(positiveDuration, "10 s")
     .exactOptional()
-    .describe("Interval, or a distribution as for `size` (default: published once)."),
+    .describe("Time between updates, or a distribution as for `size` (default: published once)."),
   burst: mapping({
-    count: whole(1, 100_000).describe("How many times."),
-    spacing: duration().describe("Time between them."),
+    count: whole(1, 100_000).describe("Updates per burst."),
+    spacing: duration().describe("Time between the updates of a burst."),
   })
     .exactOptional()
-    .describe("Several publications each time."),
+    .describe("Publishes a burst of updates each time."),
   phase: enumOf("fixed", "random")
     .prefault(defaults.publishPhase)
-    .describe("`random` delays each node by a random part of `every`."),
+    .describe("`random` delays each node by a random fraction of `every`."),
   jitter: share().prefault(defaults.publishJitter).describe("Maximum variation of each interval, either way."),
 };
 
 const replaySchema = mapping({
   replay: filePath("a CSV file").describe(
-    "CSV file, relative to this file, of publications, as `tap` writes it (inputs.md#traces).",
+    "CSV file, relative to this file, of updates to replay, as `tap` writes it (inputs.md#traces).",
   ),
   at: duration().prefault(defaults.replayAt).describe("When the replay starts."),
 });
@@ -69,7 +71,9 @@ const application = {
   )
     .exactOptional()
     .describe("The application's `host.options`; `{node}`, `{group}` and `{site}` are substituted."),
-  failureTimeout: positiveDuration().exactOptional().describe("As in `Gossip.start` (default: 12 s)."),
+  failureTimeout: positiveDuration()
+    .exactOptional()
+    .describe("How long until a silent node is dropped, as in `Gossip.start` (default: 12 s)."),
 };
 
 /** The publications of a workload. Each kind has a key of its own. */
@@ -81,7 +85,9 @@ export const workloadSchema = oneKind({
   }),
   key: mapping({ ...published, ...publishing }),
   infos: mapping({
-    infos: listOf(mapping(published), "a list of infos", 1).describe("Infos that are published at the same moment."),
+    infos: listOf(mapping(published), "a list of infos", 1).describe(
+      "Several keys that are updated at the same moment.",
+    ),
     ...publishing,
   }),
   replay: replaySchema,

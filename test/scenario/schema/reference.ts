@@ -65,7 +65,7 @@ const anyMetric: Row = [
   "`expect.METRIC`",
   "mapping or list of mapping",
   "",
-  "Bounds on any [metric](metrics.md#all-metrics). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
+  "Limits on any [metric](metrics.md#all-metrics). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
 ];
 
 const guides: Readonly<Record<string, string>> = {

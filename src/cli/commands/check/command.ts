@@ -32,7 +32,7 @@ export const check: Command = {
     jobs: {
       type: "string",
       alias: "j",
-      describe: "Runs at a time (default: as many as there are cores); same results",
+      describe: "Parallel runs (default: the number of cores); same results",
     },
     yes: yesOption,
     verbose: { type: "boolean", describe: "Print details of every scenario that is not ok, not only of the worst" },

@@ -19,17 +19,17 @@ export const compare: Command = {
   options: {
     set: {
       ...setOption,
-      describe: "Replace one value of all sides but the first (with --vary, of all); may be repeated",
+      describe: "Override a field on all sides but the first (with --vary, on all); may be repeated",
     },
-    "set-both": { ...setOption, describe: "Replace one value of every scenario; may be repeated" },
+    "set-both": { ...setOption, describe: "Override a field on every side; may be repeated" },
     vary: {
       type: "string",
-      describe: "Compare the only scenario at each value of a field, as in cluster.nodes=10,20,40",
+      describe: "Compare one scenario at each value of a field, as in cluster.nodes=10,20,40",
     },
     seed: { type: "string", describe: "Run scenarios with this seed" },
     seeds: { type: "string", describe: "Run scenarios once for each seed: how many, or a list such as 1,7,9" },
-    jobs: { type: "string", alias: "j", describe: "Runs at a time (default: as many as there are cores)" },
-    out: { type: "string", describe: 'Write the comparison to a folder in this one (default "reports")' },
+    jobs: { type: "string", alias: "j", describe: "Parallel runs (default: the number of cores)" },
+    out: { type: "string", describe: 'Parent folder for the comparison (default "reports")' },
     json: { type: "boolean", describe: "Print comparison.json instead of the table; files only with --out" },
     real: { type: "boolean", describe: "Run the second, or the only scenario, in real time over gRPC on this machine" },
     ...chartOptions,

@@ -13,16 +13,16 @@ import type { ExplainRequest } from "./explain-file.ts";
 /** `explain`: why something happened in a run. */
 export const explain: Command = {
   usage: "explain [file]",
-  summary: "Explain why an info reached a node when it did, or why two nodes are connected",
+  summary: "Explain why an update reached a node when it did, or why two nodes are connected",
   positional: { name: "file", describe: "A scenario file (default: a cluster of 20 nodes, which --set changes)" },
   options: {
-    key: { type: "string", describe: "The key of an info, such as node:7: how it reached every node" },
+    key: { type: "string", describe: "A key, such as node:7: how its update reached every node" },
     node: { type: "string", describe: "With --key: how it reached this node, and why at that time" },
     at: { type: "string", describe: "With --key: the update that was the newest at this time (default: the first)" },
     connection: { type: "string", describe: "Two nodes, such as 3,7: why they are connected, or are not" },
     metric: {
       type: "string",
-      describe: "A metric of time, such as membership.time or dissemination.t99.max: what was last or slowest, and why",
+      describe: "A time metric, such as membership.time or dissemination.t99.max: what was last or slowest, and why",
     },
     seed: { type: "string", describe: "The run with this seed (default: the first of the scenario)" },
     set: setOption,
@@ -35,7 +35,7 @@ export const explain: Command = {
     ["explain quickstart --key node:7", "how the descriptor of node 7 spread"],
     ["explain quickstart --key node:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
     ["explain quickstart --metric membership.time", "which node was the last to learn of which other one"],
-    ["explain quickstart --metric dissemination.t99.max", "which info took longest to reach 99 % of the nodes"],
+    ["explain quickstart --metric dissemination.t99.max", "which update took longest to reach 99 % of the nodes"],
     ["explain quickstart --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
   ],
   prepare: (given) => {

@@ -10,7 +10,7 @@ export const importCommand: Command = {
   positional: {
     name: "files",
     describe:
-      "Answers of /_status/gossip/local and /_status/nodes, debug zips (packed or not), output of debug gossip-values, logs, packet captures; or the configuration, Helm values, manifests or Compose file of Mimir, Loki, Tempo, Cortex or Consul",
+      "Responses from /_status/gossip/local and /_status/nodes, debug zips (packed or not), output of debug gossip-values, logs, packet captures; or the configuration, Helm values, manifests or Compose file of Mimir, Loki, Tempo, Cortex or Consul",
   },
   options: {
     out: { type: "string", describe: 'Where to write the scenario (default "cluster.yaml")' },

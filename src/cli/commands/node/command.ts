@@ -17,21 +17,21 @@ export const node: Command = {
   summary: "Run a real node that gossips over the network, also with CockroachDB nodes",
   positional: null,
   options: {
-    listen: { type: "string", describe: 'Where to accept connections (default "127.0.0.1:26257"; port 0: any)' },
+    listen: { type: "string", describe: 'Address to listen on (default "127.0.0.1:26257"; port 0: any)' },
     join: { type: "array", string: true, describe: "Node of the cluster to join, HOST:PORT; may be repeated" },
-    advertise: { type: "string", describe: "Where other nodes find this one (default: where it listens)" },
+    advertise: { type: "string", describe: "Address to advertise to other nodes (default: the listen address)" },
     id: {
       type: "string",
       describe: "Id of the node (default: the first free one; among real nodes, one above a million)",
     },
     preset: { type: "string", describe: `Release whose protocol it speaks (default "${defaultRelease}")` },
-    policy: { type: "string", describe: 'Whom it dials, and when it sends: "shipped" (the default) or "regional"' },
+    policy: { type: "string", describe: 'Peer selection and batching policy: "shipped" (the default) or "regional"' },
     set: {
       type: "array",
       string: true,
-      describe: "An option as tune prints it: protocol.rootDelay=20ms; may be repeated",
+      describe: "Set a protocol option, such as protocol.rootDelay=20ms; may be repeated",
     },
-    locality: { type: "string", describe: "Where the node is, such as region=eu,zone=a" },
+    locality: { type: "string", describe: "The node's locality, such as region=eu,zone=a" },
     imitate: {
       type: "boolean",
       describe: "Publish a made-up store and liveness record among real nodes too: this overwrites theirs",

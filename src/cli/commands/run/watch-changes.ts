@@ -1,11 +1,12 @@
 import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
-import { andMore, wordingOf } from "../../../report/format.ts";
+import { andMore } from "../../../report/format.ts";
 import { formatTypical, typicalOf } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import { metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import { plainValue, type WrittenMapping } from "../../../scenario/written.ts";
 
 export interface WatchedRun {

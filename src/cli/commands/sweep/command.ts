@@ -35,11 +35,11 @@ export const sweep: Command = {
     ...pageOptions,
     pages: {
       type: "string",
-      describe: `Points of which to write the run as an interactive page, the best and the Pareto-optimal ones first (default ${defaultPages})`,
+      describe: `How many points get an interactive report, the best and the Pareto-optimal ones first (default ${defaultPages})`,
     },
     shard: {
       type: "string",
-      describe: "Do only this part of the runs, such as 3/16, and write no report; merge combines the parts",
+      describe: "Run only this shard, such as 3/16, and write no report; merge combines the shards",
     },
     queue: executorOptions.queue,
     yes: { type: "boolean", describe: "Start even a very large sweep" },

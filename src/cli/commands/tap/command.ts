@@ -8,7 +8,7 @@ import type { TapRequest } from "./run-tap.ts";
 /** `tap`: listens to a running cluster and makes a scenario of it. */
 export const tap: Command = {
   usage: "tap [address]",
-  summary: "Listen to the gossip of a running cluster without joining it, and make a scenario of it",
+  summary: "Listen to the gossip of a running cluster without joining it, and write a scenario from it",
   positional: { name: "address", describe: "Any node of the cluster, HOST:PORT" },
   options: {
     for: { type: "string", describe: 'How long to listen (default "60s"); Ctrl-C ends it earlier' },

@@ -19,12 +19,15 @@ export const tune: Command = {
         "The metric to minimize, as a mean over seeds (default: tune.minimize); two metrics give a Pareto front",
     },
     maximize: { type: "array", string: true, describe: "The metric to maximize" },
-    runs: { type: "string", describe: "The budget of runs, including the confirmation (default 300 for each metric)" },
+    runs: {
+      type: "string",
+      describe: "Maximum number of runs, including the confirmation (default 300 for each metric)",
+    },
     seeds: {
       type: "string",
       describe: "Seeds of the search: how many, or a list such as 1,7,9 (default: the scenario's, at least 5)",
     },
-    confirm: { type: "string", describe: "On how many new seeds to confirm the result (default: at least 10)" },
+    confirm: { type: "string", describe: "Number of new seeds for confirming the result (default: at least 10)" },
     seed: { type: "string", describe: "The random seed of the search itself (default 1)" },
     "dry-run": { type: "boolean", describe: "Print what varies and the estimated time, and search nothing" },
     ...executorOptions,

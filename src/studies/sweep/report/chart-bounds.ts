@@ -1,5 +1,6 @@
-import { formatMetric, wordingOf } from "../../../report/format.ts";
+import { formatMetric } from "../../../report/format.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { PointStatistics } from "./statistics.ts";
 
 /**

@@ -47,7 +47,7 @@ export function limitCurves(
   return limits
     .filter((limit) => limit >= (own.from ?? 0) && limit <= (own.to ?? 0))
     .map((limit) => ({
-      label: "limit of expect",
+      label: "limit in expect",
       points: [other.from ?? 0, other.to ?? 0].map((end) => (on === "x" ? { x: limit, y: end } : { x: end, y: limit })),
       kind: "line",
       look: { colour: colours.limit, dash: [10, 5] },

@@ -1,9 +1,10 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Interval, Picture } from "../../../report/charts/picture.ts";
 import { colours, looksOf } from "../../../report/charts/style.ts";
-import { countOf, wordingOf } from "../../../report/format.ts";
+import { countOf } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { againstTitle } from "./axis-words.ts";
 import { formatBound } from "./chart-bounds.ts";
@@ -76,7 +77,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
     heading: sweepHeading(statistics, title.length > 66 ? "traffic against time" : title),
     notes: sweepNotes(statistics, [
       spots.some(({ intervals }) => intervals.x !== null)
-        ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they leave the picture" : ""}`
+        ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they extend beyond the chart" : ""}`
         : null,
       statistics.best === null ? null : "✓ meets expect, ✗ does not",
       caveatsNote(points),

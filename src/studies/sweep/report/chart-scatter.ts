@@ -1,8 +1,9 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
-import { countOf, wordingOf } from "../../../report/format.ts";
+import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";

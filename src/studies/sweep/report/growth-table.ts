@@ -1,10 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
-import { describeMetric, wordingOf } from "../../../report/format.ts";
+import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";

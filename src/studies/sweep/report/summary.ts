@@ -1,10 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
-import { andMore, describeMetric, wordingOf } from "../../../report/format.ts";
+import { andMore, describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { formatBest, type SetLine } from "./best.ts";

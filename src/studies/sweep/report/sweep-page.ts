@@ -1,5 +1,5 @@
 import { formatAssumedFor } from "../../../report/cross-site.ts";
-import { countOf, wordingOf } from "../../../report/format.ts";
+import { countOf } from "../../../report/format.ts";
 import { commandBlock } from "../../../report/html/command-block.ts";
 import { convergenceBlock } from "../../../report/html/convergence-block.ts";
 import { html, type Markup } from "../../../report/html/markup.ts";
@@ -9,6 +9,7 @@ import { picturesOf } from "../../../report/html/run-page.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { formatBest, formatViolations, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
