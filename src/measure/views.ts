@@ -10,11 +10,11 @@ import { everything, type Part } from "./part.ts";
 
 const states: readonly (PeerState | undefined)[] = [undefined, "alive", "suspect", "dead", "left"];
 
-/** A time that a node was down, or back. */
+/** An outage or a return of a node. */
 interface Change {
   readonly node: number;
   readonly since: Time;
-  /** Until all live nodes had noticed; null: they have not. */
+  /** The detection time of the last live node; null while one has yet to notice. */
   took: Duration | null;
   /** Until the next change, or the end of the run. */
   lasted: Duration | null;
@@ -23,30 +23,27 @@ interface Change {
 /** The member that a node left behind when it returned under a new name or address. */
 interface FormerMember {
   readonly death: Change;
-  /** The observers that still take it for a member. */
+  /** The observers that still see it alive or suspect. */
   readonly believers: Set<number>;
 }
 
-/**
- * Holds the views that nodes report against the truth: false alarms, and how long it takes until all have noticed a
- * death or a return.
- */
+/** Compares the nodes' views with the ground truth, to measure false positives and detection times. */
 export class ViewsProbe implements Probe {
   readonly alarms = new Alarms();
   readonly #part: Part;
   /** By observer, while its process lives: by subject, an index into `states`. */
   readonly #views = new Map<number, Uint8Array>();
-  /** By subject: the other observers that take it for a member. */
+  /** By subject: the other observers that see it alive or suspect. */
   readonly #believers: Int32Array;
   /** Nodes that have crashed or stopped with their memory kept. */
-  readonly #gone = new Set<number>();
+  readonly #suspended = new Set<number>();
   readonly #counts = { suspicions: 0, falseSuspicions: 0, falseDeaths: 0 };
   readonly #deaths: Change[] = [];
   readonly #returns: Change[] = [];
   /** By node: its latest change, until all have noticed. */
   readonly #pending = new Map<number, Change>();
   readonly #paused = new Set<number>();
-  /** Nodes that a fault has singled out so far. Accusations outlast their cause, so none becomes healthy again. */
+  /** Nodes that a fault has targeted so far. Accusations outlast their cause, so none becomes healthy again. */
   readonly #struck = new Set<number>();
   readonly #accused = new Map<number, { node: number; falseDeaths: number; whileHealthy: number }>();
   readonly #hasRun = new Set<number>();
@@ -69,7 +66,7 @@ export class ViewsProbe implements Probe {
   }
 
   nodeDown(time: Time, node: number): void {
-    if (!this.#gone.delete(node)) this.#countView(node, -1);
+    if (!this.#suspended.delete(node)) this.#countView(node, -1);
     this.#views.delete(node);
     this.#paused.delete(node);
     this.#struck.add(node);
@@ -119,17 +116,16 @@ export class ViewsProbe implements Probe {
     this.alarms.end(time, node, "reversed");
   }
 
-  fault(time: Time, effect: FaultEffect, isActive: boolean): void {
+  suspended(time: Time, node: number, isSuspended: boolean): void {
+    if (isSuspended) this.#suspended.add(node);
+    else this.#suspended.delete(node);
+    this.#countView(node, isSuspended ? -1 : 1);
+    if (isSuspended) for (const key of this.#former.keys()) this.#dropFormer(time, node, key);
+    this.#begin(time, node, isSuspended ? this.#deaths : this.#returns);
+  }
+
+  fault(_: Time, effect: FaultEffect): void {
     for (const node of victimsOf(effect)) this.#struck.add(node);
-    if (!("memory" in effect) || effect.memory !== "kept") return;
-    for (const node of effect.nodes) {
-      if (!this.#views.has(node) || this.#gone.has(node) === isActive) continue;
-      if (isActive) this.#gone.add(node);
-      else this.#gone.delete(node);
-      this.#countView(node, isActive ? -1 : 1);
-      if (isActive) for (const key of this.#former.keys()) this.#dropFormer(time, node, key);
-      this.#begin(time, node, isActive ? this.#deaths : this.#returns);
-    }
   }
 
   viewChanged(time: Time, node: number, peer: number, state: PeerState): void {
@@ -138,7 +134,7 @@ export class ViewsProbe implements Probe {
     if (view === undefined || peer === node || state === before) return;
     view[peer] = states.indexOf(state);
     const change = Number(isMemberState(state)) - Number(before !== undefined && isMemberState(before));
-    if (!this.#gone.has(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
+    if (!this.#suspended.has(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
     this.#review(time, peer);
     this.alarms.seen(time, peer, state);
     if (state === "dead" && this.#isPauseNoticed(peer)) this.alarms.raise(time, peer, "paused");
@@ -183,16 +179,16 @@ export class ViewsProbe implements Probe {
   /** Whether `observer` is live, and sees `peer` alive or suspect. */
   takesForMember(observer: number, peer: number): boolean {
     const state = states[this.#views.get(observer)?.[peer] ?? 0];
-    return state !== undefined && isMemberState(state) && !this.#gone.has(observer);
+    return state !== undefined && isMemberState(state) && !this.#suspended.has(observer);
   }
 
-  /** Whether a live node still takes the member that this life of a node left behind for alive or suspect. */
+  /** Whether a live node still sees this former incarnation of a node alive or suspect. */
   lingers(node: number, life: number): boolean {
     return this.#former.has(`${node} ${life}`);
   }
 
   isLive(node: number): boolean {
-    return this.#views.has(node) && !this.#gone.has(node);
+    return this.#views.has(node) && !this.#suspended.has(node);
   }
 
   #countFalseDeath(node: number): void {
@@ -232,7 +228,7 @@ export class ViewsProbe implements Probe {
   #review(time: Time, subject: number): void {
     const change = this.#pending.size === 0 ? undefined : this.#pending.get(subject);
     if (change === undefined) return;
-    const due = this.isLive(subject) ? this.#views.size - this.#gone.size - 1 : 0;
+    const due = this.isLive(subject) ? this.#views.size - this.#suspended.size - 1 : 0;
     if (this.#believers[subject] !== due) return;
     change.took = time - change.since;
     this.#pending.delete(subject);

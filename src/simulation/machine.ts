@@ -186,6 +186,10 @@ export class Machine {
       if (host === null) return;
       if (after !== "running") this.#freeze(host, after, graceful);
       else if (before !== "down") this.#resume(host);
+      const { scheduler, trace } = this.#owner;
+      // A process may exit as it resumes.
+      if (this.host === host && (before === "suspended" || after === "suspended"))
+        trace.suspended(scheduler.now, this.id, after === "suspended");
     }
   }
 

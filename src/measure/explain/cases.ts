@@ -28,7 +28,7 @@ export interface DecidingCase {
 /** A probe that collects the cases of a metric. */
 type CaseProbe = (driver: Driver, add: (found: Case) => void) => Probe | readonly Probe[];
 
-/** `metric`: a beginning of `explainable`. Of a mean it is the case nearest to it. */
+/** `metric` is one of the prefixes in `explainable`. */
 function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
   const threshold = thresholds.find((one) => metric === `dissemination.t${one / 10}.`);
   if (threshold !== undefined) return disseminationCases(threshold);
@@ -41,8 +41,8 @@ function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
 }
 
 /**
- * Finds the case that gives a metric its value. Null when it has none, or was decided by something else, such as the
- * end of a node.
+ * Finds the case that gives a metric its value; for a mean, the nearest one. Null if the metric has no value, or if
+ * something else decided it, such as a crash.
  */
 export function decidingCaseProbe(
   driver: Driver,
@@ -97,7 +97,7 @@ function disseminationCases(threshold: Threshold): CaseProbe {
   };
 }
 
-/** The last gaps in what nodes know of each other. Where a node that goes down completes membership, there is none. */
+/** The arrivals and view changes that completed membership. A crash that completes it gives no case. */
 function membershipCases({ scenario }: Driver, add: (found: Case) => void): Probe {
   const membership = new Membership(scenario.cluster.nodes.length, hasMemberLists(scenario));
   const published = new WeakMap<TracedVersion, Time>();
@@ -175,7 +175,7 @@ function noticedCases(ofReturns: boolean): CaseProbe {
     return {
       nodeUp: (time, node) => views.nodeUp(time, node),
       nodeDown: (time, node) => views.nodeDown(time, node),
-      fault: (time, effect, isActive) => views.fault(time, effect, isActive),
+      suspended: (time, node, isSuspended) => views.suspended(time, node, isSuspended),
       replaced: (time, node, life) => views.replaced(time, node, life),
       formerViewChanged: viewChanged,
       viewChanged,

@@ -5,24 +5,24 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import { Gauge, type GaugeMeasurement } from "./gauge.ts";
 
-/** More probably have a node or a key in their names. Each gets a chart. */
+/** Each gauge gets a chart. A run with more has probably put a node id or a key in their names. */
 const maxGauges = 16;
 
 /** Follows the gauges that the scenario names, and any other that a node sets. */
 export function gaugesProbe({ cluster, measure }: Scenario): Probe & { measurement(): GaugeMeasurement[] } {
   const size = { nodes: cluster.nodes.length, bin: measure.bin };
   const gauges = new Map(measure.gauges?.map((settings) => [settings.name, new Gauge(settings, size)]));
-  /** By node that has its memory: whether it is live. */
-  const started = new Map<number, boolean>();
+  const live = new Set<number>();
   let excess: string | undefined;
 
   const setLive = (time: Time, node: number, isLive: boolean): void => {
-    started.set(node, isLive);
+    if (isLive) live.add(node);
+    else live.delete(node);
     for (const gauge of gauges.values()) gauge.setLive(time, node, isLive);
   };
   const add = (time: Time, name: string): Gauge => {
     const gauge = new Gauge({ name, ...defaultGauge }, size);
-    for (const [node, isLive] of started) gauge.setLive(time, node, isLive);
+    for (const node of live) gauge.setLive(time, node, true);
     gauges.set(name, gauge);
     return gauge;
   };
@@ -31,13 +31,9 @@ export function gaugesProbe({ cluster, measure }: Scenario): Probe & { measureme
     nodeUp: (time, node) => setLive(time, node, true),
     nodeDown(time, node) {
       setLive(time, node, false);
-      started.delete(node);
       for (const gauge of gauges.values()) gauge.set(time, node, Number.NaN);
     },
-    fault(time, effect, isActive) {
-      if (!("memory" in effect) || effect.memory !== "kept") return;
-      for (const node of effect.nodes) if (started.has(node)) setLive(time, node, !isActive);
-    },
+    suspended: (time, node, isSuspended) => setLive(time, node, !isSuspended),
     gauged(time, node, name, value) {
       // A probe must not throw into the user's code, which might swallow the error.
       if (gauges.size >= maxGauges && !gauges.has(name)) excess ??= name;
