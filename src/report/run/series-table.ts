@@ -1,3 +1,4 @@
+import { sum } from "../../kernel/sum.ts";
 import { type Cell, nameWithUnit, type Table } from "../tables/table.ts";
 import { gaugeNamesOf, gaugeOf } from "./gauge-rows.ts";
 import type { Report } from "./report.ts";
@@ -31,9 +32,13 @@ function* rowsOf({ runs }: Report): Generator<Cell[]> {
     const { endTime, bytes, membership, connections } = run.measurements;
     const [known, open] = [stepReader(membership.series), stepReader(connections.series)];
     const gauges = names.map((name) => stepReader(gaugeOf(run, name)?.series ?? []));
-    for (const index of bytes.perSecond.wire.keys()) {
+    // What is sent at the very end of the run may lie in a bin of length 0, which the last row absorbs.
+    const rows = Math.min(bytes.perSecond.wire.length, Math.max(1, Math.ceil(endTime / bytes.perSecond.bin)));
+    for (let index = 0; index < rows; index++) {
       const time = Math.min(endTime, (index + 1) * bytes.perSecond.bin);
-      const sent = parts.map((part) => bytes.perSecond[part][index] ?? 0);
+      const sent = parts.map((part) =>
+        sum(bytes.perSecond[part].slice(index, index + 1 < rows ? index + 1 : undefined)),
+      );
       const values = gauges.flatMap((at) => ofGauge.map((part) => at(time)?.[part] ?? null));
       yield [run.seed, time, ...sent, known(time)?.share ?? null, open(time)?.open ?? 0, ...values];
     }

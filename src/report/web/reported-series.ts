@@ -1,4 +1,4 @@
-import { sumBy } from "../../kernel/sum.ts";
+import { sum, sumBy } from "../../kernel/sum.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import type { PackedColumns } from "../../measure/recording/columns.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
@@ -41,7 +41,8 @@ export function trafficSeries({ data }: ReportedModel, names: readonly RunDataCo
   const { bin, endTime } = data.header;
   const starts = Array.from({ length: Math.ceil(endTime / bin) }, (_, index) => index * bin);
   const rates = starts.map((start, index) => {
-    const bytes = sumBy(names, (name) => data.columns[name]?.[index] ?? 0);
+    const next = index + 1 < starts.length ? index + 1 : undefined;
+    const bytes = sumBy(names, (name) => sum(data.columns[name]?.slice(index, next) ?? []));
     return (bytes * second) / Math.min(bin, endTime - start);
   });
   return upToTheEnd(
