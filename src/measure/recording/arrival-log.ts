@@ -42,21 +42,21 @@ interface Featured {
 }
 
 /**
- * Who took in which version of a key, from whom and when. When there are more than `maxArrivals`, every other version
- * of each key is dropped, or every other key of each prefix, depending on which keeps more.
+ * Which node received which version of a key, from whom and when. When there are more than `maxArrivals`, every other
+ * version of each key is dropped, or every other key of each prefix, depending on which keeps more.
  */
 export class ArrivalLog {
   readonly #maxArrivals: number;
   /** By `Key.index`. */
   readonly #keys: (RecordedKey | undefined)[] = [];
-  readonly #keysOfPrefix = new Map<string, number>();
+  readonly #keysOfPrefix = new Map<string | null, number>();
   readonly #featured: Featured;
   readonly #featuredPrefixes = new Set<string>();
   #pinned = 0;
   #versionStride = 1;
   #keyStride = 1;
   #versions: RecordedVersion[] = [];
-  // Row by row, one for each arrival. Written for each info that any node takes in, so plain arrays of full length.
+  // One row per arrival. Preallocated, since every stored info is written here.
   #arrivals = 0;
   readonly #version: Int32Array;
   readonly #node: Int32Array;
@@ -73,6 +73,8 @@ export class ArrivalLog {
   }
 
   stored(time: Time, node: number, info: TracedInfo): void {
+    // Restarts can fill the log with versions that thinning must keep.
+    if (this.#arrivals > this.#maxArrivals) return;
     const { record, peerId } = info;
     const key = this.#keys[info.keyIndex] ?? this.#addKey(record.key);
     const valueTime = record.time;
@@ -131,8 +133,11 @@ export class ArrivalLog {
     const prefix = this.#featured.prefixOf(key.text);
     const isFeatured = !this.#featuredPrefixes.has(prefix) && this.#featured.isMeasured(key.text);
     if (isFeatured) this.#featuredPrefixes.add(prefix);
-    const index = this.#keysOfPrefix.get(prefix) ?? 0;
-    this.#keysOfPrefix.set(prefix, index + 1);
+    // Thinning never drops the first key of a prefix, so all but the first few prefixes are counted as one.
+    const counted =
+      this.#keysOfPrefix.has(prefix) || this.#keysOfPrefix.size <= this.#featured.versions ? prefix : null;
+    const index = this.#keysOfPrefix.get(counted) ?? 0;
+    this.#keysOfPrefix.set(counted, index + 1);
     const recorded = {
       text: key.text,
       index,
@@ -195,7 +200,7 @@ export class ArrivalLog {
     this.#dropVersions();
   }
 
-  /** Drops versions that the strides no longer keep, with their arrivals, and numbers the others anew. */
+  /** Drops versions that the strides no longer keep, with their arrivals, and renumbers the rest. */
   #dropVersions(): void {
     const numbers = new Int32Array(this.#versions.length).fill(notRecorded);
     let left = 0;
@@ -218,7 +223,7 @@ export class ArrivalLog {
   }
 }
 
-/** Beyond it a time to live is as good as none. */
+/** A later expiry counts as none. */
 const maxTime = 4e15;
 
 function olderVersion({ older }: RecordedKey, valueTime: ClockTime): number {
