@@ -38,7 +38,7 @@ export function bytesProbe(options: {
   /** Where the bins begin and end, if not with the run. */
   from?: Time;
   to?: Time;
-  /** Over which nodes those metrics are that are by node; all of them by default. */
+  /** The nodes that per-node metrics cover; all by default. */
   isOf?: (node: number) => boolean;
 }): Probe & {
   /** The bytes sent up to now. Acknowledgements that are reported late are added to the result afterwards. */
@@ -168,7 +168,7 @@ export function bytesProbe(options: {
     },
     measurement() {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
-      const { byLink, bySitePair, sentPerNode } = sumsOf(links, sites);
+      const { byLink, bySitePair, sentPerNode } = sumsOf(links, sites, scenario.network.sites.length);
       const receivedPerNode = received.sums();
       const rates = (...names: (keyof Sums)[]) =>
         summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
@@ -227,7 +227,7 @@ interface Counter {
   infos: number;
 }
 
-/** By name instead of over the list of names: this runs for each message. */
+/** Unrolled, since this runs for each message. */
 function addTo(sums: Components, amounts: Readonly<Components>): void {
   sums.infos += amounts.infos;
   sums.stamps += amounts.stamps;
@@ -284,7 +284,7 @@ class BinnedSums<Name extends string> {
     return sumBy(this.#bins.slice(from / this.#bin, to / this.#bin), (bin) => bin[name]);
   }
 
-  /** All of these together, for each of the first `count` bins. */
+  /** The sum of these counters, for each of the first `count` bins. */
   sumsOf(names: readonly Name[], count: number): number[] {
     return this.#bins.slice(0, count).map((bin) => sumBy(names, (name) => bin[name]));
   }
@@ -294,11 +294,8 @@ class BinnedSums<Name extends string> {
   }
 }
 
-/**
- * How many pairs of nodes have each sum, and the sums by pair of sites and by sender. Only pairs count that anything
- * was sent between.
- */
-function sumsOf(links: LinkBytes, sites: Int32Array) {
+/** A tally of the bytes per link, and the totals by pair of sites and by sender. Pairs without traffic are left out. */
+function sumsOf(links: LinkBytes, sites: Int32Array, siteCount: number) {
   const sentPerNode = new Float64Array(sites.length);
   const ofSites = new Map<number, { bytes: number }>();
   const byLink = new Map<number, { count: number }>();
@@ -307,7 +304,7 @@ function sumsOf(links: LinkBytes, sites: Int32Array) {
     if (alike === undefined) byLink.set(bytes, { count: 1 });
     else alike.count++;
     sentPerNode[from - 1] = assertDefined(sentPerNode[from - 1]) + bytes;
-    const key = assertDefined(sites[from - 1]) * sites.length + assertDefined(sites[to - 1]);
+    const key = assertDefined(sites[from - 1]) * siteCount + assertDefined(sites[to - 1]);
     const sum = ofSites.get(key);
     if (sum === undefined) ofSites.set(key, { bytes });
     else sum.bytes += bytes;
@@ -315,7 +312,7 @@ function sumsOf(links: LinkBytes, sites: Int32Array) {
   return { byLink, bySitePair: Array.from(ofSites.values(), (sum) => sum.bytes), sentPerNode };
 }
 
-/** Nothing yet, component by component. */
+/** Zeroed counters for the parts of the wire bytes. */
 export function noWireBytes() {
   return {
     protobuf: 0,

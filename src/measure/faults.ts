@@ -47,15 +47,18 @@ export interface RecoveryRecord {
   readonly membership: MembershipMeasurement;
   /** Spans of at least the settle time, ascending. */
   readonly quiet: readonly Quiet[];
+  readonly settle: Duration;
+  readonly endTime: Time;
 }
 
-/** How long after the end of a fault everything was as it had been before; null for a fault that never ended. */
+/** The recovery times, from the end of a fault; null for a fault that never ended. */
 export function recoveryFrom(
   to: Time | null,
-  { membership, quiet, spreadAgain }: RecoveryRecord & { readonly spreadAgain: Time | null },
+  { membership, quiet, settle, endTime, spreadAgain }: RecoveryRecord & { readonly spreadAgain: Time | null },
 ): RecoveryTimes | null {
   if (to === null) return null;
-  const rest = quiet.find((span) => span.to > to);
+  // A span that began during the fault counts only if it outlasts the fault by the settle time, or lasts to the end.
+  const rest = quiet.find((span) => span.to > to && span.to >= Math.min(to + settle, endTime));
   return {
     membership: since(to, completeFrom(membership, to)),
     connections: since(to, rest === undefined ? null : Math.max(rest.from, to)),

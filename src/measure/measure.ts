@@ -39,11 +39,11 @@ import { restricted, windowedProbes } from "./windowed.ts";
 export interface Interim {
   /** The median time in which an update reached 99 % of the nodes; null before the first did. */
   readonly median: Duration | null;
-  /** Of payload. */
+  /** Payload bytes sent. */
   readonly bytes: number;
 }
 
-/** Everything that is measured in one run: hand the probes to it, ask for the measurements after it. */
+/** All probes of one run. Pass them to the run, and read the measurements after it. */
 export function measure(driver: Driver): {
   readonly probes: readonly Probe[];
   measurements(): Measurements;
@@ -53,7 +53,7 @@ export function measure(driver: Driver): {
   interim(): Interim;
   fingerprint(): string;
   course(): DigestTrail;
-  /** At the end of each bin; it is in no measurement, as it is long. */
+  /** The mean age at the end of each bin. It is too long to be part of the measurements. */
   ages(): readonly MeanAge[];
 } {
   const { scenario } = driver;
@@ -154,6 +154,8 @@ export function measure(driver: Driver): {
       const record = {
         membership: membership.measurement(),
         quiet: settled.quiet(),
+        settle,
+        endTime,
       };
       const happened = faults.measurement(record);
       const circumstances = conditions.measurement();

@@ -4,17 +4,26 @@ import type { Probe } from "../simulation/trace.ts";
 import type { ProcessorsMeasurement } from "./measurements.ts";
 import { summarize } from "./statistics.ts";
 
-/** How busy each node's processor was while the node was up. A processor that nodes share counts for each of them. */
+/** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
 export function processorsProbe(options: { nodes: number }): Probe & { measurement(): ProcessorsMeasurement } {
   const latest = new Array<Life | null>(options.nodes).fill(null);
   let measured: ProcessorsMeasurement = { busy: summarize([]), backlog: summarize([]) };
   return {
     nodeUp(time, node, _, load) {
-      latest[node - 1] = { load, before: load.busy, from: time, to: null, earlier: latest[node - 1] ?? null };
+      latest[node - 1] = {
+        load,
+        before: load.busy,
+        after: null,
+        from: time,
+        to: null,
+        earlier: latest[node - 1] ?? null,
+      };
     },
     nodeDown(time, node) {
       const life = latest[node - 1];
-      if (life != null) life.to ??= time;
+      if (life == null) return;
+      life.to = time;
+      life.after = life.load.busy;
     },
     // The loads are live, and the run may go on after its end.
     ended(endTime) {
@@ -28,8 +37,9 @@ export function processorsProbe(options: { nodes: number }): Probe & { measureme
 
 interface Life {
   readonly load: ProcessorLoad;
-  /** How long a shared processor had already worked when this life began. */
+  /** The processor's busy time at the start and the end of this life. A shared one also works outside it. */
   readonly before: Time;
+  after: Time | null;
   readonly from: Time;
   to: Time | null;
   readonly earlier: Life | null;
@@ -38,7 +48,7 @@ interface Life {
 function busyShare(latest: Life, endTime: Time): number {
   let [busy, up] = [0, 0];
   for (let life: Life | null = latest; life !== null; life = life.earlier) {
-    busy += life.load.busy - life.before;
+    busy += (life.after ?? life.load.busy) - life.before;
     up += (life.to ?? endTime) - life.from;
   }
   return up === 0 ? 0 : Math.min(1, busy / up);

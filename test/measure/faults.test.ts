@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recoveryFrom } from "../../src/measure/faults.ts";
+import { faultsProbe, recoveryFrom } from "../../src/measure/faults.ts";
 import { SpreadWatch } from "../../src/measure/spread-watch.ts";
 
 const changes = [
@@ -13,6 +13,8 @@ const record = {
     { from: 260, to: 400 },
   ],
   spreadAgain: 247,
+  settle: 20,
+  endTime: 400,
 };
 
 describe("recovery from a fault", () => {
@@ -26,6 +28,35 @@ describe("recovery from a fault", () => {
 
   it("takes no time if nothing was disturbed", () => {
     expect(recoveryFrom(310, record)).toMatchObject({ membership: 0, connections: 0 });
+  });
+
+  it.each([
+    [80, 0],
+    [81, 179],
+    [399, 0],
+    [400, null],
+  ])("that ends at %i needs a whole quiet span after it, or quiet until the end: %s", (to, connections) => {
+    expect(recoveryFrom(to, record)).toMatchObject({ connections });
+  });
+
+  it.each([
+    [30, 10],
+    [40, 0],
+    [101, 129],
+    [230, 0],
+  ])("that ends at %i has full membership %i later", (to, membership) => {
+    expect(recoveryFrom(to, record)).toMatchObject({ membership });
+    expect(recoveryFrom(to, { ...record, membership: { time: null, changes } })).toMatchObject({ membership: null });
+  });
+
+  it("is timed for each of several overlapping faults", () => {
+    const probe = faultsProbe(String);
+    for (const effect of ["a", "b"]) probe.fault(1, effect, true);
+    for (const time of [200, 210]) probe.fault(time, "a", false);
+    expect(probe.measurement(record)).toMatchObject([
+      { words: "a", to: 200, recovery: { connections: 60 } },
+      { to: null },
+    ]);
   });
 
   it("never ends if nothing improves, and is not measured for a permanent fault", () => {

@@ -119,6 +119,30 @@ const corrections: readonly Correction[] = [
     changes: "events",
     affects: ({ protocol }) => protocol.preset.startsWith("consul"),
   },
+  {
+    since: "0.4.0",
+    reason: "pairs of sites are no longer confused where some sites have no nodes",
+    changes: /^bytes\.perSitePair\./,
+    affects: ({ cluster: { nodes } }) => nodes.some(({ site }) => site >= nodes.length),
+  },
+  {
+    since: "0.4.0",
+    reason: "a shared processor's work counts for a node only while that node is up",
+    changes: /^processor\.busy\./,
+    affects: ({ host, faults }) => host.processor === "shared" && faults.length > 0,
+  },
+  {
+    since: "0.4.0",
+    reason: "a node that keeps its memory counts as down until the last of its overlapping outages ends",
+    changes: /^(?:detection\.|membership\.false)/,
+    affects: ({ faults }) => faults.some((fault) => "memory" in fault && fault.memory === "kept"),
+  },
+  {
+    since: "0.4.0",
+    reason: "`recovery.connections` includes the reconnections after a fault during which the cluster had settled",
+    changes: /^recovery\.connections/,
+    affects: ({ faults }) => faults.length > 0,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {
