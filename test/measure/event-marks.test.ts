@@ -24,3 +24,10 @@ test("the span in which two runs differ has the event that does", () => {
   expect(span?.to).toBeGreaterThanOrEqual(314_160);
   expect((span?.to ?? 0) - (span?.from ?? 0)).toBeLessThan(16);
 });
+
+test("short runs are compared event by event, and runs with different steps by the wider one", () => {
+  expect(
+    [marksOf(5), marksOf(5, 0), marksOf(5, 4), marksOf(9)].map((other) => firstDifferentSpan(marksOf(5), other)),
+  ).toEqual([null, ...[1, 5, 6].map((at) => ({ from: at, to: at }))]);
+  expect(firstDifferentSpan(marksOf(100_000), marksOf(9, 6))).toEqual({ from: 7, to: 8 });
+});

@@ -2,10 +2,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../src/index.ts";
+import { formatGaugeEnd } from "../../src/measure/gauges/gauge-words.ts";
 import { gaugesProbe } from "../../src/measure/gauges/gauges-probe.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import fc from "../property.ts";
 import { example, scenarioOf } from "../protocols/support.ts";
+import { start } from "./rig.ts";
 
 const base = (nodes: number, more = "") =>
   `name: a\nduration: 60 s\ncluster: { nodes: ${nodes}, start: { within: 0 s } }\nnetwork: { sites: { latency: 1 ms } }\n${more}\n`;
@@ -164,4 +166,45 @@ describe("on the command line", { tags: "slow" }, () => {
     const module = `export default { name: "a", start: (host) => (${call}, { publish() {} }) };`;
     expect(await cli(folderOf("", module), "run")).toMatchObject({ code: 2, err: expect.stringContaining(message!) });
   });
+});
+
+test.for([
+  [[], 0, "no node set this gauge"],
+  [[{ min: null, median: null, max: null }], 2, "no live node has a value at the end"],
+  [[{ min: 12345678, median: 12345678, max: 12345678 }], 0, "12345678 at the end"],
+  [[{ min: 1 / 3, median: 2, max: 3 }], 1, "0.333333 to 3 at the end, median 2; no value at 1 of the live nodes"],
+])("the series %j with %i silent nodes reads '%s'", ([series, silent, text]) => {
+  expect(formatGaugeEnd({ series, silent })).toBe(text);
+});
+
+test("16 gauges are listed by name, and the first beyond them is an error", () => {
+  const probe = gaugesProbe(scenarioOf(base(1)));
+  for (const name of "ponmabcdlkjihgfee") probe.gauged!(0, 1, name, 1);
+  expect(probe.measurement().map(({ name }) => name)).toEqual([..."abcdefghijklmnop"]);
+  for (const name of "qr") probe.gauged!(0, 1, name, 1);
+  expect(probe.measurement).toThrow('"q" exceeds the limit of 16');
+});
+
+test("within a bin, only changes that last beyond 2 % after the previous point are kept", () => {
+  const probe = gaugesProbe(scenarioOf(base(3)));
+  start(probe, [1, 2, 3]);
+  probe.nodeDown!(0, 3);
+  for (const [time, value] of [
+    [1000, 1],
+    [1010, 2],
+    [1020, 3],
+    [1030, 4],
+    [2000, 4],
+  ])
+    for (const node of [1, 3]) probe.gauged!(time, node, "x", node * value);
+  expect(probe.measurement()).toMatchObject([
+    {
+      silent: 1,
+      series: [
+        { time: 1000, max: 1 },
+        { time: 1020, max: 3 },
+        { time: 1030, max: 4 },
+      ],
+    },
+  ]);
 });

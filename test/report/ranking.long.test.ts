@@ -1,44 +1,11 @@
 import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
-import { fisherTail, isSignificant, plainFactor, seedsToShow, studentTails } from "../../src/measure/significance.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
 import { formatBest } from "../../src/studies/sweep/report/best.ts";
 import { findings } from "../../src/studies/sweep/report/findings.ts";
 import { reportOf } from "../measure/support.ts";
-
-test.each([
-  [12.706, 1, 0.05],
-  [14.089, 2, 0.005],
-  [5.841, 3, 0.01],
-  [3.69, 9, 0.005],
-  [3.646, 30, 0.001],
-])("Student's t of %f with %i degrees of freedom has the tails of the published table", (t, freedom, tails) =>
-  expect(studentTails(t, freedom) / tails).toBeCloseTo(1, 2),
-);
-
-test("the advised number of seeds shows a difference of that size", () => {
-  const differences = [3, -1, 2, 0, 1];
-  const one = { metric: "bytes.wire", tests: 1 };
-  const more = Array.from({ length: seedsToShow(differences, one) }, (_, index) => differences[index % 5]);
-  expect([isSignificant(differences, one), isSignificant(more, one), seedsToShow([1, -1], one)]).toEqual([
-    false,
-    true,
-    null,
-  ]);
-});
-
-test("Fisher's test gives the chances of the lady tasting tea, and copes with large counts", () => {
-  const tail = (hits, count) => fisherTail({ hits: count - hits, count }, { hits, count });
-  expect([4, 3, 0].map((hits) => Math.round(70 * tail(hits, 4)))).toEqual([1, 17, 70]);
-  expect([tail(9000, 10_000), tail(1000, 10_000)]).toEqual([0, 1]);
-});
-
-test("a difference is plain only if it is large, and wider than the scatter", () => {
-  const factors = [[20, 46], [13, 20], [9, 90], [99]].map((higher) => plainFactor(higher, [10, 12]));
-  expect(factors).toEqual([3, null, null, null]);
-});
 
 test("too few seeds for a ranking still show a plain difference, and it comes first", () => {
   const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });

@@ -1,0 +1,119 @@
+import { expect, test } from "vitest";
+import { activeFaultOf } from "../../../src/measure/impact/active-fault.ts";
+import { OverlayWatch } from "../../../src/measure/impact/overlay-watch.ts";
+import { clusterOf, connect, crash, hungUp, ids, partition, start } from "../rig.ts";
+
+const scenario = clusterOf(5);
+
+/** A line in which each node has dialled the next. */
+function line(of = scenario) {
+  const watch = new OverlayWatch(of);
+  const { probe } = watch;
+  start(probe, ids(5));
+  for (const node of ids(4)) connect(probe, 0, node, node + 1);
+  const begin = (time: number, effect) => {
+    const fault = activeFaultOf(time, effect, 0, of);
+    watch.began(fault);
+    return { end: (to: number) => watch.ended(to, Object.assign(fault, { to })), impact: () => watch.of(fault) };
+  };
+  return { probe, begin };
+}
+
+test("a partition is noticed when both ends have closed, and cuts off the smaller side until it reconnects", () => {
+  const { probe, begin } = line();
+  const { end, impact } = begin(10, partition([1, 2], [3, 4, 5]));
+  probe.connection(12, 2, hungUp(3));
+  probe.connection(15, 3, { type: "left", peerId: 2 });
+  end(20);
+  connect(probe, 27, 1, 5);
+  probe.ended(99);
+  expect(impact()).toEqual({
+    detection: { severs: true, connections: 1, time: 5 },
+    cutOff: { nodes: 2, longest: 17, atEnd: [] },
+  });
+});
+
+test("a connection that outlasts a partition works again, and its later end is no detection", () => {
+  const { probe, begin } = line();
+  const { end, impact } = begin(10, partition([5], ids(4)));
+  end(20);
+  connect(probe, 25, 1, 5);
+  probe.connection(30, 4, hungUp(5));
+  probe.connection(30, 5, { type: "left", peerId: 4 });
+  probe.ended(99);
+  expect(impact()).toMatchObject({ detection: { time: null }, cutOff: { nodes: 1, longest: 10 } });
+});
+
+test.for(["nodeDown", "paused"])("after %s only the running neighbours have to notice", (event) => {
+  const { probe, begin } = line();
+  probe[event](10, 2);
+  probe[event](10, 2);
+  const { impact } = begin(10, crash(2));
+  probe.connection(12, 3, { type: "left", peerId: 2 });
+  probe.connection(14, 1, hungUp(2));
+  probe.ended(30);
+  expect(impact()).toEqual({
+    detection: { severs: true, connections: 2, time: 4 },
+    cutOff: { nodes: 1, longest: 20, atEnd: [1] },
+  });
+});
+
+test("a paused node relays again when it resumes, and a node of another cluster is not cut off", () => {
+  const nodes = [1, 1, 1, 1, 1, 2].map((cluster) => ({ cluster }));
+  const { probe, begin } = line({ ...scenario, cluster: { nodes } });
+  start(probe, [6]);
+  probe.paused(10, 2);
+  const { impact } = begin(10, { kind: "pause", nodes: [2] });
+  probe.resumed(13, 2);
+  probe.ended(30);
+  expect(impact().cutOff).toEqual({ nodes: 1, longest: 3, atEnd: [] });
+});
+
+test.for(["keepaliveTimeout", "connectTimeout", "reset"])(
+  "a slow node is noticed at the first %s of an answered connection with it",
+  (code) => {
+    const { probe, begin } = line();
+    const { impact } = begin(10, { kind: "slow", nodes: [1] });
+    probe.connection(11, 4, hungUp(5, { code }));
+    probe.connection(12, 1, hungUp(3, { code, peerId: 0 }));
+    probe.connection(13, 1, hungUp(2, { code: "notAdmitted" }));
+    probe.connection(13, 2, { type: "left", peerId: 1 });
+    for (const time of [14, 15]) probe.connection(time, 1, hungUp(2, { code }));
+    expect(impact().detection).toEqual({ severs: false, connections: 1, time: 4 });
+  },
+);
+
+test("a later fault is charged only with the nodes that it adds, unless it blocks links itself", () => {
+  const { probe, begin } = line();
+  const faults = [begin(10, partition([1], [2])), begin(20, { kind: "slow", nodes: [3] })];
+  probe.nodeDown(30, 4);
+  faults.push(begin(30, crash(4)), begin(30, { kind: "slow", nodes: [2] }));
+  connect(probe, 35, 5, 3);
+  faults.push(begin(40, partition([1], [3])));
+  probe.ended(50);
+  const short = { nodes: 1, longest: 5, atEnd: [] };
+  expect(faults.map(({ impact }) => impact().cutOff)).toEqual([
+    { nodes: 1, longest: 40, atEnd: [1] },
+    null,
+    short,
+    short,
+    { nodes: 1, longest: 10, atEnd: [1] },
+  ]);
+});
+
+test("of several splits the longest and the largest count, but none that takes no time", () => {
+  const { probe, begin } = line();
+  const { impact } = begin(10, { kind: "slow", nodes: [1] });
+  const split = (client: number, from: number, to: number) => {
+    probe.connection(from, client, hungUp(client + 1));
+    probe.connection(to, client + 1, { type: "left", peerId: client });
+    connect(probe, to, client, client + 1);
+  };
+  split(2, 15, 15);
+  split(1, 20, 27);
+  expect(impact().cutOff.nodes).toBe(1);
+  split(2, 30, 32);
+  probe.connection(40, 5, { type: "left", peerId: 4 });
+  probe.ended(41);
+  expect(impact().cutOff).toEqual({ nodes: 2, longest: 7, atEnd: [5] });
+});

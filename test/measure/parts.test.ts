@@ -1,0 +1,91 @@
+import { expect, test } from "vitest";
+import { isCockroachRun } from "../../src/measure/measurements.ts";
+import { fanOut } from "../../src/simulation/trace.ts";
+import { measure } from "../running.ts";
+import { clusterOf, message, relayed, s, startAcquainted, version } from "./rig.ts";
+
+/** At 1, 2 and 3 s each of two nodes sends the other its updates of two keys, and accuses it. */
+function scripted(fields: object, kind: string) {
+  const workload = ["a:{node}", "b:{node}"].map((key) => ({ key, from: "all", size: "1 B" }));
+  const scenario = clusterOf(2, { workload, ...fields });
+  const measuring = measure(scenario);
+  const trace = fanOut(measuring.probes);
+  startAcquainted(trace, 2);
+  trace.startsOver(0);
+  for (const time of [s, 2 * s, 3 * s]) {
+    for (const [node, peer] of [
+      [1, 2],
+      [2, 1],
+    ]) {
+      const delta = ["a", "b"].map((key) => version(`${key}:${node}`, node, time));
+      for (const info of delta) trace.stored(time, node, info);
+      trace.messageSent(time, node, message(node, delta, { kind }), peer, null);
+      for (const info of delta) trace.stored(time, peer, relayed(info, node, node));
+      trace.combined(time, peer, 5, 2);
+      for (const state of ["suspect", "dead", "alive"]) trace.viewChanged(time, node, peer, state);
+    }
+  }
+  const interim = measuring.interim();
+  trace.ended(10 * s);
+  return { ...measuring.measurements(), scenario, interim, ages: measuring.ages() };
+}
+const memberlist = { protocol: { preset: "memberlist-lan" } };
+
+test("an expectation sees only its keys, its nodes, and [from, to)", () => {
+  const second = { from: "2 s", to: "3 s" };
+  const cases = [
+    ["bytes.total", { nodes: 2, max: "1 B" }, 3 * 22],
+    ["bytes.messages", { to: "3 s" }, 4],
+    ["bytes.infos", { keys: "a:*", max: "1 B" }, 60],
+    ["infos.sent", { from: "2 s" }, 8],
+    ["infos.fresh", { keys: "a:1", nodes: 2 }, 3],
+    ["infos.received", second, 10],
+    ["infos.perNodeAndUpdate", second, 4 / 8],
+    ["messages.perNodeAndUpdate", second, 2 / 8],
+    ["bound.overhead", second, 43 / 40],
+    ["hops.max", { nodes: 2 }, 1],
+    ["protocol.messages.ping", { ...second, nodes: 1 }, 1],
+    ["membership.suspicions", second, 2],
+    ["membership.falseDeathsOfHealthy", { nodes: 1 }, 3],
+  ];
+  const limits = Object.fromEntries(cases.map(([metric, scope]) => [metric, { max: 1, ...scope }]));
+  const { scenario, expected } = scripted({ ...memberlist, expect: limits }, "ping");
+  expect(scenario.expect.map(({ metric }, index) => [metric, expected[index].value]).sort()).toEqual(
+    cases.map(([metric, , value]) => [metric, value]).sort(),
+  );
+});
+
+test("progress and series cover the whole run, and the protocol's counts only the window", () => {
+  const { interim, ages, bytes, protocol, connections } = scripted({ ...memberlist, measure: { from: "3 s" } }, "ping");
+  expect([interim, ages.length, connections.series.length]).toEqual([{ median: 0, bytes: 3 * 43 }, 9, 10]);
+  expect([bytes.total, bytes.perSecond.infos.length, protocol.views.falseDeaths]).toEqual([43, 10, 2]);
+});
+
+test.for([
+  [{}, "request-delta", []],
+  [{ protocol: { preset: "gossipsim" } }, "request-delta", ["dead", "falseDeaths", "alarms"]],
+  [memberlist, "ping", ["alarms", "protocol"]],
+])("with %j, only the sections that apply are reported", ([fields, kind, sections]) => {
+  const measured = scripted(fields, kind);
+  const optional = [
+    "dead",
+    "falseDeaths",
+    "alarms",
+    "protocol",
+    "isOpaque",
+    "policy",
+    "gauges",
+    "invariants",
+    "leftOverlay",
+    "queueing",
+  ];
+  expect(optional.filter((name) => name in { ...measured, ...measured.detection, ...measured.protocol })).toEqual(
+    sections,
+  );
+  expect(isCockroachRun(measured)).toBe(kind !== "ping");
+  expect(measured.detection.alarms?.accused.length).toBe(sections.length > 0 ? 2 : undefined);
+  expect(measured).toMatchObject({
+    settled: { beforeFaults: null },
+    bytes: { steadyBeforeFaults: null, recovery: null },
+  });
+});

@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { reachProbe } from "../../src/measure/reach.ts";
+import { between, clusterOf, degrade, ids, partition, start } from "./rig.ts";
+
+const free = clusterOf(4);
+const line = clusterOf(4, { cluster: { nodes: 4, overlay: "line" } });
+
+function reachOf(faults: object[], scenario = free, hasOverlay = false) {
+  const probe = reachProbe({ scenario, hasOverlay });
+  for (const node of ids(4)) probe.nodeUp(0, node, { clientPeers: () => (node < 4 ? [node + 1] : []) });
+  for (const effect of faults) probe.fault(1, effect, true);
+  return probe;
+}
+const cutOffFrom = (probe, origin = 1) => ids(4).filter((node) => node !== origin && probe.cutOff()(origin, node));
+const isSplitAtEnd = (probe) => {
+  probe.ended(9);
+  return probe.isSplit();
+};
+
+test.for([
+  [[], []],
+  [[partition([1, 2], [3, 4])], [3, 4]],
+  [[partition([1], [3, 4])], []],
+  [
+    [partition([1], [3, 4]), partition([2], [3, 4])],
+    [3, 4],
+  ],
+  [[{ kind: "one-way", from: [4], to: [1, 2, 3] }], [4]],
+  [[degrade(between([1, 2, 3], [4]), { loss: 1 })], [4]],
+  [[degrade(between([1, 2, 3], [4]), { loss: 0.99 })], []],
+  [[{ kind: "linkDown", reach: between([1, 2, 3], [1, 2, 3]) }], []],
+  [[{ kind: "linkDown", reach: between(ids(4), ids(4)) }], [2, 3, 4]],
+])("where any node can relay, %j cuts node 1 off from %j while it lasts", ([faults, nodes]) => {
+  const probe = reachOf(faults);
+  expect([cutOffFrom(probe), isSplitAtEnd(probe)]).toEqual([nodes, nodes.length > 0]);
+  for (const effect of faults) probe.fault(10, effect, false);
+  expect(cutOffFrom(probe)).toEqual([]);
+});
+
+test("a paused node is cut off until it resumes or restarts", () => {
+  const probe = reachOf([]);
+  for (const node of [1, 3]) probe.paused(1, node);
+  expect([cutOffFrom(probe, 2), cutOffFrom(probe, 1)]).toEqual([
+    [1, 3],
+    [2, 3, 4],
+  ]);
+  probe.resumed(2, 1);
+  probe.nodeDown(2, 3);
+  start(probe, [3], 3);
+  expect([cutOffFrom(probe), probe.isWaiting()]).toEqual([[], false]);
+});
+
+test("a crash cuts only a fixed overlay that the protocol keeps to, but splits any connections", () => {
+  const after = (down: number, scenario, hasOverlay: boolean) => {
+    const probe = reachOf([], scenario, hasOverlay);
+    probe.nodeDown(1, down);
+    return [probe.cutOff()(1, 4), probe.cutOff()(3, 4), probe.cutOff()(down, 4), isSplitAtEnd(probe)];
+  };
+  expect(after(2, line, true)).toEqual([true, false, true, true]);
+  expect(after(1, line, true)).toEqual([false, false, false, false]);
+  expect(after(2, line, false)).toEqual([false, false, false, false]);
+  expect(after(2, free, true)).toEqual([false, false, false, true]);
+});
+
+test("two clusters that are apart are no split", () => {
+  const scenario = { ...free, cluster: { nodes: [1, 1, 2, 2].map((cluster) => ({ cluster })) } };
+  const halves = partition([1, 2], [3, 4]);
+  expect([[halves], [halves, partition([1], [2])]].map((faults) => isSplitAtEnd(reachOf(faults, scenario)))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test("nodes are partitioned only if every live node is on one of the sides", () => {
+  const effect = partition([1, 2], [3]);
+  const probe = reachOf([effect, { kind: "one-way", from: [1], to: [2] }]);
+  expect(probe.partitioned()(1, 3)).toBe(false);
+  probe.nodeDown(2, 4);
+  expect([2, 3].map((node) => probe.partitioned()(1, node))).toEqual([false, true]);
+  probe.fault(3, effect, false);
+  expect(probe.partitioned()(1, 3)).toBe(false);
+});

@@ -1,0 +1,88 @@
+import { expect, test } from "vitest";
+import { Random } from "../../../src/kernel/random.ts";
+import { middle, positionOf } from "../../../src/kernel/sphere.ts";
+import { siteLayout } from "../../../src/measure/recording/site-layout.ts";
+import { ids } from "../rig.ts";
+
+const distances = (points) => points.flatMap((a) => points.map((b) => Math.hypot(a.x - b.x, a.y - b.y)));
+const byLatency = (latency: number[]) => siteLayout({ sites: ids(Math.sqrt(latency.length)), latency });
+
+test.for([3, 5, 7, 9])(
+  "the latencies between %i points of a plane give that plane back, the first site at the top left",
+  (count) => {
+    const random = new Random(`sites ${count}`);
+    const wanted = distances(ids(count).map(() => ({ x: random.below(1000), y: random.below(1000) })));
+    // Only the mean of both directions counts.
+    const layout = byLatency(wanted.map((mean, at) => mean + 5 * Math.sign((at % count) - Math.floor(at / count))));
+    const found = distances(layout);
+    const scale = Math.max(...found) / Math.max(...wanted);
+    expect(Math.max(...found.map((length, at) => Math.abs(length - scale * wanted[at])))).toBeLessThan(5);
+    expect([layout[0].x <= layout.at(-1).x, layout[0].y <= layout.at(-1).y]).toEqual([true, true]);
+    const coordinates = layout.flatMap(({ x, y }) => [x, y]);
+    expect([Math.min(...coordinates), Math.max(...coordinates)]).toEqual([0, 10_000]);
+  },
+);
+
+test("the longest axis is horizontal, and sites without latency between them coincide", () => {
+  const points = [
+    [3, 0],
+    [0, 2],
+    [5, 5],
+    [5, 5],
+    [7, 1],
+    [10, 2],
+  ].map(([x, y]) => ({ x, y }));
+  const layout = byLatency(distances(points));
+  expect(layout.map(({ x, y }) => ({ x: Math.round(x / 50) / 20, y: Math.round(y / 50) / 20 }))).toEqual(points);
+});
+
+test("four equidistant sites, which fit no plane, become a square", () => {
+  const found = distances(byLatency(ids(16).map((at) => (at % 5 === 1 ? 1 : 9)))).sort((a, b) => a - b);
+  expect([found[11] / found[4], found[12] / found[4]]).toEqual([expect.closeTo(1), expect.closeTo(Math.SQRT2)]);
+});
+
+test("sites without latencies form a grid, and a single one is centred", () => {
+  expect(byLatency(Array(25).fill(0)).map(({ x, y }) => `${Math.round(x / 100)} ${Math.round(y / 100)}`)).toEqual([
+    "0 0",
+    "50 0",
+    "100 0",
+    "0 50",
+    "50 50",
+  ]);
+  expect(byLatency([1])).toEqual([{ x: 5000, y: 5000 }]);
+});
+
+test.for([
+  [
+    [
+      [50, 8],
+      [39, -77],
+      [-23, -46],
+      [1, 104],
+    ],
+  ],
+  [
+    [
+      [60, 0],
+      [60, 90],
+      [60, 180],
+      [60, -90],
+    ],
+  ],
+])("the coordinates %j follow Lambert's azimuthal projection, north up", ([degrees]) => {
+  const { sin, cos, PI } = Math;
+  const positions = degrees.map(([latitude, longitude]) => positionOf(latitude, longitude));
+  const centre = middle(positions);
+  const [phi0, lambda0] = [Math.asin(centre.z), centre.z === 1 ? 0 : Math.atan2(centre.y, centre.x)];
+  // The textbook form, in latitude and longitude.
+  const points = degrees.map(([latitude, longitude]) => {
+    const [phi, lambda] = [(latitude * PI) / 180, (longitude * PI) / 180 - lambda0];
+    const k = Math.sqrt(2 / (1 + sin(phi0) * sin(phi) + cos(phi0) * cos(phi) * cos(lambda)));
+    return [k * cos(phi) * sin(lambda), -k * (cos(phi0) * sin(phi) - sin(phi0) * cos(phi) * cos(lambda))];
+  });
+  const moved = points.map((point) =>
+    point.map((value, axis) => value - Math.min(...points.map((other) => other[axis]))),
+  );
+  const near = (value: number) => expect.closeTo((10_000 * value) / Math.max(...moved.flat()), -0.5);
+  expect(siteLayout({ positions })).toEqual(moved.map(([x, y]) => ({ x: near(x), y: near(y) })));
+});

@@ -1,0 +1,154 @@
+import { expect, test } from "vitest";
+import { everything } from "../../src/measure/part.ts";
+import { formatUnsteady, SteadyRates, steadyDuration, steadyRate } from "../../src/measure/steady.ts";
+import { Uptime } from "../../src/measure/uptime.ts";
+import { clusterOf, ids, instantPair, s, start } from "./rig.ts";
+
+const base = { ...instantPair(), workload: [] };
+/** A join takes 2 s, a delivery 1 s, and a detection 41 s. */
+const usual = { hops: 1, round: 0, join: 2 * s, detection: 40 * s, warmUp: 0, periodic: [] };
+const quiet = (...times: number[]) => times.slice(1).map((to, index) => ({ from: times[index] * s, to: to * s }));
+const fault = { faultChanges: [30 * s], regimeChanges: [30 * s], quiet: quiet(33, 40, 100) };
+const every = (period: number) => ({ name: "sync", period: period * s });
+
+/** Two nodes that start at 1 s, settle at 5 s, and send 100 B/s until 100 s. */
+function steady({ timing = {}, phases = {}, window = {}, scenario = base, rateFrom = (_: number) => 100, ...run }) {
+  const uptime = new Uptime();
+  start(uptime, [1, 2], s);
+  const between = (from: number, to: number) => {
+    const total = (rateFrom(from) * (to - from)) / s;
+    return { total, wire: 2 * total, crossSite: total / 4, crossSiteWire: total / 5, messages: total / 10 };
+  };
+  const course = {
+    endTime: 100 * s,
+    quiet: quiet(5, 100),
+    settle: s,
+    unnoticed: 0,
+    known: 2 * s,
+    faultChanges: [],
+    regimeChanges: [],
+    ...phases,
+  };
+  return new SteadyRates({ scenario, timing: { ...usual, ...timing } }, { phases: course, uptime, between, ...run }).in(
+    { ...everything, ...window },
+  );
+}
+
+test("a steady state has the rates of whole bins", () => {
+  expect(steady({ window: { from: 5.5 * s, to: 10.5 * s } })).toEqual({
+    traffic: {
+      from: 6 * s,
+      to: 10 * s,
+      bytesPerSecond: 100,
+      wireBytesPerSecond: 200,
+      bytesPerSecondPerNode: 50,
+      crossSiteBytesPerSecond: 25,
+      crossSiteWirePerSecond: 20,
+      messagesPerSecond: 10,
+    },
+  });
+});
+
+const repairs = { coolDown: 2 * s, pruning: 6 * s };
+const once = clusterOf(2, { workload: [{ key: "k", from: 1, size: "1 kB", at: "50 s" }] });
+
+test.for([
+  ["when connections have settled", 5, { timing: repairs }],
+  ["with full membership", 8, { phases: { known: 8 * s } }],
+  ["after the warm-up", 11, { timing: { warmUp: 10 * s } }],
+  ["after a single update", 51, { scenario: once }],
+  ["regardless of a later update", 5, { scenario: once, window: { to: 50 * s } }],
+  ["a whole number of periods before the end", 10, { timing: { periodic: [every(30)] } }],
+  ["halfway if the run never settles", 51, { phases: { quiet: [] } }],
+  ["no sooner than a join and a delivery then", 72, { phases: { quiet: [] }, timing: { join: 70 * s } }],
+  ["no sooner than a fault's detection then", 71, { phases: { ...fault, quiet: [] } }],
+  ["after a fault, even without full membership", 33, { phases: { ...fault, known: null } }],
+  ["after the repairs", 35, { phases: fault, timing: { coolDown: 2 * s } }],
+  ["after spare links would be pruned", 41, { phases: fault, timing: repairs, hasSpareLinks: true }],
+  ["after they were pruned", 42, { phases: fault, timing: repairs }],
+  ["regardless of a later change", 35, { phases: fault, timing: { ...repairs, pruning: 5 * s } }],
+  ["regardless of pruning in an earlier window", 35, { phases: fault, timing: repairs, window: { to: 99 * s } }],
+])("it begins %s", ([, from, options]) => {
+  const state = steady(options);
+  expect([state.traffic.from, steadyRate(state)]).toEqual([from * s, 100]);
+});
+
+test.for([
+  ["4 s from 5 s on", 10, 5, { window: { to: 8 * s } }],
+  ["4 s from 6 s on", 15, undefined, { window: { from: 6 * s, to: 6.5 * s } }],
+  [
+    "30 s from 5 s on to average out sync (30 s)",
+    40,
+    10,
+    { window: { to: 20 * s }, timing: { periodic: [every(30), every(10)] } },
+  ],
+  [
+    "30 s from 11 s on to average out sync (30 s)",
+    65,
+    10,
+    { window: { to: 20 * s }, timing: { periodic: [every(30)] }, phases: { quiet: [] } },
+  ],
+])("a rate that needs %s asks for %i s, and is provisional from %s s", ([text, needs, from, options]) => {
+  const state = steady(options);
+  expect(state.unsteady).toEqual({ reason: `the rate needs ${text}`, needs: needs * s });
+  expect([state.traffic?.from, steadyRate(state)]).toEqual([from && from * s, undefined]);
+});
+
+const changing = (first: number, last: number) => ({ rateFrom: (from: number) => (from < 50 * s ? first : last) });
+const unknownIn = (cluster: object) => ({
+  phases: { known: null },
+  scenario: { ...base, cluster: { ...base.cluster, ...cluster } },
+});
+
+test.for([
+  ["a link or a processor is saturated", { isSaturated: true }],
+  ["a link or a processor is saturated", { isSaturated: true, window: { from: 99 * s } }],
+  [undefined, { isSaturated: true, window: { to: 99 * s } }],
+  ["membership is not complete", { phases: { known: 100 * s } }],
+  ["membership is not complete", unknownIn({})],
+  [undefined, unknownIn({ descriptors: false })],
+  [undefined, unknownIn({ nodes: [1, 2].map((cluster) => ({ site: 0, cluster })) })],
+  [undefined, changing(100, 114)],
+  [undefined, changing(0, 0)],
+  ["the rate is still changing, from 100 B/s to 116 B/s of payload", changing(100, 116)],
+  ["the rate is still changing, from 116 B/s to 100 B/s of payload", changing(116, 100)],
+])("more time may not help where %s (%#)", ([reason, options]) => {
+  expect(steady(options).unsteady).toEqual(reason && { reason, needs: null });
+});
+
+test("a sufficient duration has the last start, the warm-up, the workload and two windows", () => {
+  const late = {
+    ...base,
+    cluster: { ...base.cluster, nodes: [20 * s, 0].map((startDelay) => ({ site: 0, startDelay })) },
+  };
+  const windowed = { ...base, measure: { ...base.measure, from: 70 * s } };
+  // 20 + 2 + 1 + 10 + 2 × 4 = 41, 51 + 8 and 70 + 8, rounded up to tens.
+  expect([late, once, windowed].map((scenario) => steadyDuration(scenario, { ...usual, warmUp: 10 * s }) / s)).toEqual([
+    50, 60, 80,
+  ]);
+});
+
+test.for([
+  [null, 10, null, "why"],
+  [20 * s, 20, null, "why; run until 20 s"],
+  [20 * s, 10, {}, "why; use `duration: 20 s` without `stop`"],
+])("the advice for %s ns in a run of %i s with the stop %j", ([needs, duration, stop, text]) => {
+  expect(formatUnsteady({ reason: "why", needs }, { duration: duration * s, stop }, 20 * s)).toBe(text);
+});
+
+test("uptime gives the mean number of live nodes, the start of four in five, and the last moment that any ran", () => {
+  const uptime = new Uptime();
+  for (const node of ids(5)) uptime.nodeUp(10 * node, node);
+  for (const node of [1, 2]) uptime.paused(55, node);
+  uptime.resumed(56, 2);
+  for (const node of [1, 3, 9]) uptime.nodeDown(60, node);
+  expect([uptime.meanIn({ from: 15, to: 25 }), uptime.meanIn({ from: 50, to: 70 })]).toEqual([1.5, 4]);
+  expect([10, 20, 60, 61].map((time) => uptime.mostUpSince(time))).toEqual([0, 10, 40, 50]);
+  expect([[1], [3, 1], [2], [9], null].map((nodes) => uptime.lastRunning(nodes))).toEqual([
+    55,
+    60,
+    Infinity,
+    0,
+    Infinity,
+  ]);
+});
