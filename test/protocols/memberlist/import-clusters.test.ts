@@ -133,6 +133,11 @@ test.each([
   expect(read(text, { nodes }).guessed).toEqual(guessed),
 );
 
+test("says that it leaves out Loki's scheduler ring, unless the files decide", () => {
+  const isSaid = (text) => read(`target: all\nschema_config: {}\n${text}`).assumed.join().includes("scheduler ring");
+  expect(["", "query_scheduler: { use_scheduler_ring: true }"].map(isSaid)).toEqual([true, false]);
+});
+
 describe("the command", { tags: "slow" }, () => {
   test("repeats a guess beside every bill", async () => {
     const folder = folderWith({ "a.hcl": "server = true" });

@@ -57,6 +57,10 @@ function namesMemberlist(settings: Settings): boolean {
 
 function isGossiped(ring: string, { needs = [] }: RingDefaults, settings: Settings, findings: Findings): boolean {
   const enabled = needs.includes("enabled") ? settings.take(`${ring}.ring.enabled`) : null;
+  if (enabled === undefined && ring === "query_scheduler")
+    findings.assumed.add(
+      "no scheduler ring; if Loki has no frontend or scheduler address it starts one, so import with use_scheduler_ring: true",
+    );
   if (enabled !== null && !/^(?:true|yes|on|ring|global)$/i.test(enabled?.value ?? "")) return false;
   const store = settings.take(`${ring}.ring.store`) ?? settings.take("common.ring.store");
   if (store === undefined) return !needs.includes("store");
