@@ -7,6 +7,7 @@ import { changedInputs, changedKeys, sectionDigests } from "../../../src/report/
 import { gateRecord } from "../../../src/report/check/threshold/gate.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
+import { makeRecord, makeRun } from "../make-records.ts";
 import { bytes, gateOn, recordOf, seeds, time } from "./support.ts";
 
 const network = { sites: { latency: "1 ms" } };
@@ -157,6 +158,7 @@ describe("corrections", () => {
 
   const workload = [{ key: "a", from: 1, size: "1 B", every: "1 s" }];
   const faults = [{ at: "1 s", crash: [1] }];
+  const library = { workload: [{ module: "app.mjs" }] };
   const preset = (preset) => ({ protocol: { preset } });
   const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
 
@@ -169,10 +171,31 @@ describe("corrections", () => {
     ["held back", degraded({ rate: "1 Mbit/s" }), degraded({ loss: "1 %" })],
     ["dskit", { ...preset("dskit"), faults }, preset("dskit")],
     ["dskit", { ...preset("dskit"), faults }, { faults }],
+    ["send less", library, { workload }],
+    ["forgets its peers", library, { ...library, host: { persistAddresses: true } }],
+    ["members()", library, { workload }],
+    ["library's repairs", { ...library, faults }, library],
+    ["library's repairs", { ...library, faults }, { faults }],
     ["Consul", preset("consul-lan"), preset("memberlist-lan")],
   ])("about %s apply only to scenarios like %j", (words, affected, other) => {
     const applies = (fields) => since("0.3.0", scenarioOf(fields)).some(({ reason }) => reason.includes(words));
     expect([affected, other, {}].map(applies)).toEqual([true, false, false]);
+  });
+
+  const old = { inputs: { gossipsim: "0.3.0", settings: {} } };
+
+  test.each([
+    ["any metric of the same run in another version", bytes, old, "same"],
+    ["no uncorrected metric after a change of settings", "bytes.total", { ...old, settings: "x" }, "changed"],
+    ["a corrected metric of the same run in a table", time, {}, "same"],
+    ["no other metric in a table", "bytes.total", {}, "changed"],
+    ["nothing in a table with other settings", time, { settings: "x" }, "changed"],
+  ])("excuse %s", (_, name, fields, verdict) => {
+    const record = (value) => makeRecord(makeRun(1, { [name]: value }), makeRun(2, { [name]: 2 * value }));
+    const current = { ...record(2), inputs: { gossipsim: "0.4.0", settings: {} } };
+    expect(compareToBaseline({ ...record(1), ...fields }, current, { tolerances: [] }, scenarioOf({})).verdict).toBe(
+      verdict,
+    );
   });
 
   test("excuse no event of the default scenario", () =>

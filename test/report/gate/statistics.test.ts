@@ -62,6 +62,7 @@ describe("an outlier", () => {
     ["the recorded range", bytes, [20, 100], 0.05, 180, 181],
     ["a large threshold", bytes, [90, 100], 2, 300, 301],
     ["the threshold alone, for a ratio", delivered, [0.5, 0.5], 0.25, 0.375, 0.37],
+    ["half, for a share that should be low", "redundancy", [0.5, 0.5], 0.05, 0.75, 0.76],
     ["five square roots more, for a count", "connections.failed", [8, 8], 0.05, 8 + 4 + 15, 28],
   ])("lies beyond the worst seed by %s", (_, name, before, threshold, limit, beyond) =>
     expect(judge(name, before, [limit, beyond], threshold).outliers).toEqual([

@@ -39,3 +39,21 @@ export function checkedWith(comparison, fields = {}) {
     ...fields,
   };
 }
+
+export const payload = (after, ...tolerances) =>
+  exact({ "bytes.total": [100] }, { "bytes.total": [after] }, tolerances);
+export const noisy = gated({ [bytes]: [100, 100, 100] }, { [bytes]: [100, 120, 110] });
+export const checks = {
+  same: checkedWith(fromHundred(100)),
+  within: checkedWith(fromHundred(101)),
+  better: checkedWith(fromHundred(80)),
+  worse: checkedWith(fromHundred(120, 119, 121)),
+  undecided: checkedWith(noisy),
+  strict: checkedWith(noisy, { isStrict: true }),
+  violated: checkedWith(fromHundred(120), { expectations: [{ label: "x", met: false, words: "y" }] }),
+  failed: checkedWith(null, { failed: [{ seed: 1, reason: "z" }] }),
+  unrecorded: checkedWith(null),
+  tolerated: checkedWith(payload(101, { metrics: "bytes.*", tolerance: 0.5 })),
+  "more seeds": checkedWith(payload(100), { seeds: [1, 2] }),
+  redefined: checkedWith({ ...payload(100), redefined: [time] }),
+};

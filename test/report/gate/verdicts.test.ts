@@ -5,27 +5,23 @@ import { detailsOf } from "../../../src/report/check/details.ts";
 import { headline, overallOf } from "../../../src/report/check/headline.ts";
 import { checkedJunit } from "../../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
-import { formatBandwidth, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
+import { deliveryCaveat, formatBandwidth, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
 import { checkedText } from "../../../src/report/check/text.ts";
 import { formatMoreSeeds, gateRow, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
-import { bytes, checkedWith, exact, fromHundred, gated, gateOn, recordOf, seeds, time } from "./support.ts";
-
-const payload = (after, ...tolerances) => exact({ "bytes.total": [100] }, { "bytes.total": [after] }, tolerances);
-const noisy = gated({ [bytes]: [100, 100, 100] }, { [bytes]: [100, 120, 110] });
-const checks = {
-  same: checkedWith(fromHundred(100)),
-  within: checkedWith(fromHundred(101)),
-  better: checkedWith(fromHundred(80)),
-  worse: checkedWith(fromHundred(120, 119, 121)),
-  undecided: checkedWith(noisy),
-  strict: checkedWith(noisy, { isStrict: true }),
-  violated: checkedWith(fromHundred(120), { expectations: [{ label: "x", met: false, words: "y" }] }),
-  failed: checkedWith(null, { failed: [{ seed: 1, reason: "z" }] }),
-  unrecorded: checkedWith(null),
-  tolerated: checkedWith(payload(101, { metrics: "bytes.*", tolerance: 0.5 })),
-  "more seeds": checkedWith(payload(100), { seeds: [1, 2] }),
-  redefined: checkedWith({ ...payload(100), redefined: [time] }),
-};
+import {
+  bytes,
+  checkedWith,
+  checks,
+  exact,
+  fromHundred,
+  gated,
+  gateOn,
+  noisy,
+  payload,
+  recordOf,
+  seeds,
+  time,
+} from "./support.ts";
 
 test.each([
   ["same", "ok", false, "as before", false],
@@ -49,18 +45,6 @@ test.each([
     expect(/<failure|<error/.test(checkedJunit([checked], mode))).toBe(failsCheck(checked, mode));
     expect(checkedMarkdown([checked], mode).includes("check failed")).toBe(failsCheck(checked, mode));
   }
-});
-
-test("JUnit skips an undecided or unmeasured metric, and passes no other", () => {
-  const unmeasured = checkedWith(gated({ [time]: [null] }, { [time]: [null] }));
-  const isSkipped = (checked) => checkedJunit([checked], "none").includes("<skipped");
-  expect([checks.undecided, unmeasured, checks.within].map(isSkipped)).toEqual([true, true, false]);
-});
-
-test("a failure shows its metrics and how to replay it, above the folded details", () => {
-  const [comment] = checkedMarkdown([checks.worse], "none").split("<details>");
-  for (const text of [comment, checkedText([checks.worse], "none")])
-    expect(text).toMatch(/bytes\.wire.*100.B.*120.B.*worse[\s\S]*REPLAY 2/);
 });
 
 describe("advice", () => {
@@ -207,3 +191,43 @@ describe("the overview", () => {
     expect(subjectLines(all)).toEqual(["simulated: x (0, 1)", "simulated: y (2)"]);
   });
 });
+
+describe("a cluster that publishes less", () => {
+  const run = (published, total, kinds = { "workload.kinds": [1, 1] }) => ({
+    ...{ "bytes.total": [total, total], "dissemination.delivered": [1, 1], "dissemination.incomplete": [0, 0] },
+    ...{ "dissemination.published": [published, published], "dissemination.complete": [published, published] },
+    ...kinds,
+  });
+
+  test("gets a caveat only beside a saving", () => {
+    const checked = [50, 100, 150].map((total) => checkedWith(exact(run(100, 100), run(50, total))));
+    expect(checked.map((one) => deliveryCaveat(one) !== null)).toEqual([true, false, false]);
+    expect(checked.map((one) => headline(one).includes(" less"))).toEqual([true, false, false]);
+  });
+
+  test("improves only against a baseline that tells housekeeping from the user's updates", () => {
+    const against = (before) => gated(before, run(50, 50), gateOn("bytes.total")).gate.result;
+    expect([run(100, 100), run(100, 100, {})].map(against)).toEqual(["better", "ok"]);
+  });
+});
+
+test("under a threshold, each change has the direction of its own metric's result", () => {
+  const columns = (...values) =>
+    Object.fromEntries([bytes, "bytes.total", time].map((name, index) => [name, seeds(3, values[index])]));
+  const comparison = gated(columns(100, 100, 100), columns(120, 101, 50));
+  const changes = comparison.changes.map(({ metric, direction, isTolerated }) => [
+    metric.name,
+    [direction, isTolerated],
+  ]);
+  expect(Object.fromEntries(changes)).toEqual({
+    [bytes]: ["worse", false],
+    "bytes.total": ["neither", true],
+    [time]: ["better", false],
+  });
+  expect(overallOf(comparison)).toBe("worse");
+});
+
+test("a violation is followed by a change only if that fails too", () =>
+  expect(
+    [null, fromHundred(101), fromHundred(120)].map((comparison) => headline({ ...checks.violated, comparison })),
+  ).toEqual(["violates x", "violates x", "violates x; worse by more than 5 %: bytes.wire +20 %"]));

@@ -1,0 +1,116 @@
+import { expect, test } from "vitest";
+import { checkedGithub } from "../../../src/report/check/github.ts";
+import { checkedJson } from "../../../src/report/check/json.ts";
+import { checkedJunit } from "../../../src/report/check/junit.ts";
+import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
+import { checkedText } from "../../../src/report/check/text.ts";
+import { hugeCheck } from "../made-checks.ts";
+import { bytes, checkedWith, checks, exact, gated, seeds, time } from "./support.ts";
+
+test("JUnit skips an undecided or unmeasured metric, and passes no other", () => {
+  const unmeasured = checkedWith(gated({ [time]: [null] }, { [time]: [null] }));
+  const isSkipped = (checked) => checkedJunit([checked], "none").includes("<skipped");
+  expect([checks.undecided, unmeasured, checks.within].map(isSkipped)).toEqual([true, true, false]);
+});
+
+test("a failure shows its metrics and how to replay it, above the folded details", () => {
+  const [comment] = checkedMarkdown([checks.worse], "none").split("<details>");
+  for (const text of [comment, checkedText([checks.worse], "none")])
+    expect(text).toMatch(/bytes\.wire.*100.B.*120.B.*worse[\s\S]*REPLAY 2/);
+});
+
+test.each([
+  ["wire.headers", "on the wire"],
+  ["steady.wirePerSecond", "on the wire"],
+  ["coldStart.wire", "on the wire"],
+  ["infos.bytes.wire.a", "protobuf bytes"],
+  ["bound.bytes", "protobuf bytes"],
+  ["bound.time", "time"],
+  ["hops.max", "overlay"],
+  ["recovery.dissemination.max", "other metrics"],
+  ["detection.connections.max", "other metrics"],
+  ["protocol.bytes.tcp", "other metrics"],
+])("JUnit fails %s under %s", (name, group) =>
+  expect(checkedJunit([checkedWith(exact({ [name]: [1] }, { [name]: [2] }))], "none")).toMatch(
+    new RegExp(`name="baseline: ${group}">\\s*<failure`),
+  ),
+);
+
+const tooNoisy = {
+  ...checks.same,
+  sensitivity: [{ metric: bytes, detectable: 1, seedsNeeded: 900, isTooNoisy: true }],
+};
+
+test.each([
+  ["nothing", "none", [checks.same, checks.within]],
+  ["nothing", "done", [checks.same]],
+  ["notice", "none", [checks.better]],
+  ["notice", "done", [checks.undecided]],
+  ["warning", "done", [tooNoisy]],
+  ["error warning", "none", [checks.undecided, checks.worse]],
+  ["error", "none", [checks.strict]],
+])("GitHub gets %s (recording: %s)", (levels, recording, all) =>
+  expect(
+    checkedGithub(all, recording)
+      .match(/(?<=^::)\w+/gm)
+      ?.join(" ") ?? "nothing",
+  ).toBe(levels),
+);
+
+test("the tenth annotation stands for the rest, at their highest level", () => {
+  const last = (all) => checkedGithub(all, "none").trim().split("\n").at(-1);
+  expect(last(seeds(10, checks.worse))).toMatch(/^::error file=/);
+  expect(last([checks.better, ...seeds(10, checks.worse)])).toMatch(/^::error .*2 more scenarios::a, a$/);
+  expect(last(seeds(11, checks.better))).toMatch(/^::notice .*2 more/);
+});
+
+test("JSON has each judged metric by name", () =>
+  expect(JSON.parse(checkedJson([checks.worse], "none")).scenarios[0].baseline.gate).toMatchObject({
+    result: "worse",
+    metrics: [{ metric: bytes, before: 100, after: 120 }],
+  }));
+
+test("the terminal gives the verdict and advice of every gate, but the table of only the worst", () => {
+  const text = checkedText([checks.worse, checks.better, checks.within, checks.redefined], "none");
+  expect(text).toMatch(/better by more.*\n.*keep the improvement/);
+  expect(text).not.toMatch(/no regression|today's definitions|--strict/);
+  expect(text.match(/noise +result/g)).toHaveLength(1);
+  expect(checkedText([checks.worse, tooNoisy], "done")).toContain("set seeds: 900");
+  expect(checkedText([checks.worse, checks.undecided], "none")).toContain("--strict makes");
+  expect(checkedText([checks.strict], "none")).not.toContain("--strict makes");
+});
+
+test("failed seeds are listed up to a limit, and violations in full", () => {
+  const failing = (count) => [{ ...checks.failed, failed: seeds(count, { seed: 1, reason: "boom" }) }];
+  expect(checkedText(failing(3), "none")).not.toContain("more seed");
+  expect(checkedText(failing(5), "none")).toMatch(/yaml\)\n(?:.*boom\n){3} +and 2 more seeds/);
+  expect(checkedMarkdown(failing(22), "none")).toMatch(/```\w*\n(?:.*boom\n){20}.*2 more/);
+  const violated = { ...checks.violated, expectations: seeds(5, checks.violated.expectations[0]) };
+  expect(checkedText([violated], "none").match(/VIOLATED: x/g)).toHaveLength(5);
+});
+
+test("a comment shows one subject, and folds several", () => {
+  const comment = (...subjects) =>
+    checkedMarkdown(
+      subjects.map((subject) => ({ ...checks.same, subject })),
+      "none",
+    );
+  expect(comment("x")).toContain("\n\nsimulated: x\n\n");
+  expect(comment("x", "y")).toMatch(/<summary>What was simulated[^>]*>[^<]*simulated: y/);
+});
+
+test("a comment that is one byte too long drops the next least important part", () => {
+  const comment = (limit) => checkedMarkdown([hugeCheck("a", 90)], "none", limit);
+  let text = comment(Infinity);
+  expect(comment(Buffer.byteLength(text))).toBe(text);
+  for (const omitted of [
+    "most of the other metrics._",
+    "all but the key metrics._",
+    "come from._",
+    "all metrics._",
+    "The rest",
+  ]) {
+    text = comment(Buffer.byteLength(text) - 1);
+    expect(text).toContain(omitted);
+  }
+});
