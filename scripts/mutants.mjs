@@ -38,7 +38,8 @@ process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 const inParts = mutate(sample(), "unit.config.ts");
 const left = inParts.filter(({ isNoticed }) => !isNoticed);
-const inClusters = left.length === 0 ? [] : mutate(left.map(placeOf), "clusters.config.ts");
+const ofNodes = left.filter(({ file }) => /^src\/(?:gossip|network|kernel|node)\//.test(file));
+const inClusters = ofNodes.length === 0 ? [] : mutate(ofNodes.map(placeOf), "clusters.config.ts");
 const noticedInClusters = new Set(inClusters.filter(({ isNoticed }) => isNoticed).map(nameOf));
 const survivors = left.filter((mutant) => !noticedInClusters.has(nameOf(mutant)));
 const explained = survivors.map((mutant) => ({ ...mutant, why: reasonOf(mutant) }));

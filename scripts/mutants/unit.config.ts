@@ -7,7 +7,10 @@ const fast = { tags: [{ name: "slow" }], tagsFilter: ["!slow"] };
 export default defineConfig({
   test: {
     ...fast,
-    include: ["test/{gossip,kernel,network}/**/*.test.ts"],
+    include: [
+      "test/{gossip,kernel,network,measure,node/app,report/gate,runner/programs}/**/*.test.ts",
+      "test/report/{baseline,duties,reporters,threshold}.test.ts",
+    ],
     // These two take seconds, but nothing else tests the same.
     exclude: ["test/**/!(distributions|endless-loop).long.test.ts"],
     testTimeout: 600_000,
