@@ -33,13 +33,13 @@ const common = {
   testTimeout: 600_000,
   hookTimeout: 600_000,
   expect: { poll: { timeout: 600_000 } },
-  // Long tests get two workers more, since those of queues and killed processes mostly wait.
-  maxWorkers: availableParallelism() + (tier === "fast" ? 0 : 2),
 };
 
 export default defineConfig({
   test: {
     ...common,
+    // Long tests get two workers more, since those of queues and killed processes mostly wait.
+    maxWorkers: availableParallelism() + (tier === "fast" ? 0 : 2),
     globalSetup: "test/build.ts",
     projects: [
       // Most files take less time than loading and compiling the modules again for each.
