@@ -67,3 +67,12 @@ test("a pause that is unnoticed at the end of the run is a lower bound", () => {
   probe.ended(30);
   expect(probe.alarms.waits.paused).toEqual([{ time: 20, end: "open" }]);
 });
+
+test("a leave is no alarm, and a death without a suspicion counts as both", () => {
+  const probe = cluster();
+  probe.nodeDown(10, 4);
+  probe.viewChanged(11, 1, 4, "left");
+  probe.viewChanged(13, 2, 4, "dead");
+  probe.ended(30);
+  expect(probe.alarms.waits).toEqual({ firstSuspicion: noticed(3), firstDeath: noticed(3), paused: [] });
+});

@@ -35,3 +35,15 @@ test("the traffic of pairs is complete whenever it is asked for", () => {
   traffic.add(2, 1, 5);
   expect(counted()).toEqual(["20001,2", "0,5", "1"]);
 });
+
+test("after the end only probes that can wait get events, and any of them keeps the run going", () => {
+  const seen: string[] = [];
+  const probe = batched([
+    { stored: () => seen.push("over") },
+    { isWaiting: () => false },
+    { stored: () => seen.push("waiting"), isWaiting: ({ time }) => time < 5 },
+  ]);
+  probe.ended(1);
+  probe.stored(2, 1, info({ key: "a" }));
+  expect([probe.isWaiting({ time: 4 }), probe.isWaiting({ time: 5 }), seen]).toEqual([true, false, ["waiting"]]);
+});

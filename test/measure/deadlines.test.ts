@@ -48,3 +48,24 @@ test("a repair extends the deadline of deliveries, unless the scenario states on
   expect(of()).toMatchObject({ delivery: 2700 * ms, detection: 6700 * ms });
   expect(of("measure.deadline=7ms")).toEqual({ delivery: 7 * ms, detection: 7 * ms, join: 0, isStrict: true });
 });
+
+test.each([
+  // A round trip of 200 ms makes a hop 400 ms.
+  [{ latencyChanges: [{ latency: 100 * ms }, { latency: ms }] }, [], 2200],
+  [
+    {
+      limits: [
+        { loss: 0, rate: Infinity },
+        { loss: 0.1, rate: Infinity },
+      ],
+    },
+    [],
+    3900,
+  ],
+  [{}, [{ replay: [{ size: 100_000 }] }], 1900],
+])("the network's %j and the replay %j make it %i ms", (changes, workload, delivery) => {
+  const base = scenarioWith([]);
+  expect(
+    deadlinesOf({ scenario: { ...base, workload, network: { ...base.network, ...changes } }, timing }).delivery,
+  ).toBe(delivery * ms);
+});

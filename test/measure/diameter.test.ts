@@ -72,3 +72,13 @@ describe("the diameter of the overlay", () => {
     expect(diameterOf(exactUpTo + 2, line(exactUpTo + 1))).toBeNull();
   });
 });
+
+it("the diameter is found wherever its ends lie among the ids", () => {
+  for (let shift = 0; shift < 80; shift++)
+    expect(
+      diameterOf(
+        80,
+        line(80).map((edge) => edge.map((node) => 1 + ((node + shift) % 80))),
+      ),
+    ).toBe(79);
+});

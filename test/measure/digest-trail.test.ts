@@ -49,3 +49,11 @@ describe("the digest trail", () => {
     expect(divergenceOf(courseOf(range(500)), courseOf(range(500)))).toBeNull();
   });
 });
+
+it("a last mark between two regular ones is compared only with that of an equally long run", () => {
+  const trail = (events: number, last: string) => ({ events, marks: "aaa".repeat(32) + last });
+  expect(divergenceOf(trail(33, "bbb"), trail(34, "ccc"))).toEqual({ after: 32, by: 34 });
+  expect(divergenceOf(trail(33, "bbb"), trail(33, "ccc"))).toEqual({ after: 32, by: 33 });
+  const [recorded, unrecorded] = [trail(32, ""), { events: 32, marks: "" }];
+  expect([divergenceOf(recorded, unrecorded), divergenceOf(unrecorded, recorded)]).toEqual([null, null]);
+});

@@ -75,3 +75,13 @@ test("tells apart events that differ in one field, in both halves of the digest"
     new Set(Object.keys(parts).map((part) => of("wireMessage", 0, 1, { ...parts, [part]: parts[part] + 1 }))).size,
   ).toBe(1);
 });
+
+test("gives the digest and the trail that release 0.3.0 gave, since baselines store them", () => {
+  const probe = fingerprint();
+  expect(probe.trail()).toEqual({ events: 0, marks: "" });
+  probe.nodeUp(5e9, 3);
+  probe.viewChanged(6e9, 3, 2, "dead");
+  probe.fault(7e9, { kind: "slow", nodes: [3], factor: 1.5 }, true);
+  probe.ended(8e9);
+  expect([probe.digest(), probe.trail()]).toEqual(["afd6aca2686dcbfc", { events: 4, marks: "D4Mr0dZetiyq" }]);
+});

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../src/index.ts";
+import { Gauge } from "../../src/measure/gauges/gauge.ts";
 import { formatGaugeEnd } from "../../src/measure/gauges/gauge-words.ts";
 import { gaugesProbe } from "../../src/measure/gauges/gauges-probe.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
@@ -207,4 +208,16 @@ test("within a bin, only changes that last beyond 2 % after the previous point a
       ],
     },
   ]);
+});
+
+test.for([
+  [7, null],
+  [8, 5],
+  [12, 5],
+  [13, null],
+])("a value of %i is within 2 of the target 10 from %s", ([value, time]) => {
+  const gauge = new Gauge({ target: 10, tolerance: 2, isRelative: false, nodes: [1] }, { nodes: 2, bin: 10 });
+  for (const node of [1, 2]) gauge.setLive(0, node, true);
+  gauge.set(5, 1, value);
+  expect(gauge.measurement().time).toBe(time);
 });

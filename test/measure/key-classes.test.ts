@@ -43,6 +43,7 @@ test("measure.keys narrows a kind, and its wildcard merges none", () => {
     "conf:1",
     "conf*",
   ]);
+  expect(keyClassesOf({ ...base, measure: { keys: ["a"] } }).selection).toBe("some");
   expect([all.selection, all.kindOf("a:1")]).toEqual(["all", "a:*"]);
   expect(workload.map((item) => keyClassesOf({ ...base, workload: [item] }).selection)).toEqual([
     "some",

@@ -13,5 +13,6 @@ test.each([3, 200, 1024, 2500])("the sums by pair are exact among %i nodes, thro
   }
   const visited: [string, number][] = [];
   links.forEach((from, to, bytes) => void visited.push([`${from} ${to}`, bytes]));
-  expect(visited.sort().join()).toBe([...expected].sort().join());
+  expect([visited.length, new Map(visited).size]).toEqual([expected.size, expected.size]);
+  expect(visited.filter(([pair, bytes]) => expected.get(pair) !== bytes)).toEqual([]);
 });

@@ -6,10 +6,10 @@ test.each([9, 100_000])("numbers directed pairs of %i nodes in the order in whic
     nodes - (index % nodes),
     1 + (Math.floor(index / nodes) % nodes),
   ]);
-  const names = [...new Set(pairs.map(String))];
+  const numbers = new Map([...new Set(pairs.map(String))].map((name, number) => [name, number]));
   const index = new PairIndex(nodes);
   for (let round = 0; round < 2; round++) {
-    for (const [from, to] of pairs) expect(index.of(from, to)).toBe(names.indexOf(String([from, to])));
+    expect(pairs.filter((pair) => index.of(...pair) !== numbers.get(String(pair)))).toEqual([]);
   }
-  expect([index.from.length, index.from.at(0), index.to.at(0)]).toEqual([names.length, nodes, 1]);
+  expect([index.from.length, index.from.at(0), index.to.at(0)]).toEqual([numbers.size, nodes, 1]);
 });

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { isCockroachRun } from "../../src/measure/measurements.ts";
+import { metricValues } from "../../src/measure/metric-values.ts";
+import { everything, partOf } from "../../src/measure/part.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
 import { measure } from "../running.ts";
-import { clusterOf, message, relayed, s, startAcquainted, version } from "./rig.ts";
+import { clusterOf, idle, ids, message, relayed, s, startAcquainted, version } from "./rig.ts";
 
 /** At 1, 2 and 3 s each of two nodes sends the other its updates of two keys, and accuses it. */
 function scripted(fields: object, kind: string) {
@@ -88,4 +90,36 @@ test.for([
     settled: { beforeFaults: null },
     bytes: { steadyBeforeFaults: null, recovery: null },
   });
+});
+
+test("rates per update divide by the nodes too, and a run with `stop` does not count its updates", () => {
+  const measured = scripted({ ...memberlist, stop: { when: "membership" } }, "ping");
+  expect(metricValues(measured)).toMatchObject({
+    "messages.perNodeAndUpdate": 6 / (2 * 12),
+    "workload.updates": null,
+    "workload.kinds": 2,
+  });
+});
+
+test("a scope without filters is the whole run, and one without keys keeps the measured ones", () => {
+  const scope = { keys: null, nodes: null, from: 0, to: Infinity };
+  expect(partOf(scope)).toBe(everything);
+  expect(partOf({ ...scope, from: 1 })).toEqual({ ...everything, from: 1 });
+});
+
+test("a run reports that it left its overlay, and a backlog at its end explains misses and an unsteady rate", () => {
+  const measuring = measure(clusterOf(3, { ...memberlist, cluster: { nodes: 3, overlay: "line" } }));
+  const trace = fanOut(measuring.probes);
+  for (const node of ids(3)) trace.nodeUp(0, node, {}, { ...idle, backlog: 90 * s, currentBacklog: 90 * s });
+  trace.stored(1, 1, version("k", 1, 1));
+  trace.messageSent(1, 1, message(1, [], { kind: "ping" }), 3, null);
+  trace.queues(100 * s, [{ kind: "link", ends: [], queue: { loadAt: () => ({ ...idle, busy: 90 * s }) } }]);
+  trace.ended(100 * s);
+  const measured = measuring.measurements();
+  expect(measured).toMatchObject({
+    leftOverlay: true,
+    dissemination: { account: { misses: [{ reason: "saturated" }] } },
+    bytes: { unsteady: { reason: "a link or a processor is saturated" } },
+  });
+  expect(metricValues(measured)["steady.needs"]).toBeNull();
 });

@@ -177,6 +177,10 @@ test.for([
   ],
   [{ hops: [0, 5, 4, 0, 1, 0] }, { "hops.mean": 1.7, "hops.p50": 1, "hops.p90": 2, "hops.p99": 4, "hops.max": 4 }],
   [{ hops: [1] }, { "hops.max": 0 }],
+  [
+    changed("connections", { overlay: { edges: [], diameter: 2, degrees: [1, 2, 1] } }).run,
+    { "overlay.degree.max": 2 },
+  ],
   [{ faults: [...recovered(3, 9, 5), { recovery: null }] }, { "recovery.membership": 9 }],
   [{ faults: recovered(null, 3) }, { "recovery.membership": null }],
   [{ faults: recovered(3), isSplit: true }, { "recovery.membership": null }],

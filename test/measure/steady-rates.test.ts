@@ -152,3 +152,12 @@ test("uptime gives the mean number of live nodes, the start of four in five, and
     Infinity,
   ]);
 });
+
+test("nodes that restart as a fault ends warm up again, but not those that start later", () => {
+  const startingAt = (time: number) => {
+    const uptime = new Uptime();
+    start(uptime, [1], time);
+    return steady({ phases: fault, timing: { warmUp: 10 * s }, uptime }).traffic.from / s;
+  };
+  expect([30 * s, 31 * s].map(startingAt)).toEqual([40, 33]);
+});

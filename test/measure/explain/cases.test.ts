@@ -20,7 +20,7 @@ function caseOf(scenario, metric: string, act: (trace) => void) {
   act(trace);
   trace.ended(100 * s);
   trace.isWaiting({ time: 100 * s, isIdle: true, obstacle: null });
-  return decidingCase()?.case ?? null;
+  return decidingCase()?.case;
 }
 
 test.for([
@@ -126,6 +126,6 @@ test("there is no case without a value, for an event without a peer, or for a su
     connect(trace, 1, 1, 2);
     trace.connection(5, 1, dialled(3));
   };
-  for (const metric of ["membership.time", "settled.time"]) expect(caseOf(cockroach, metric, act)).toBeNull();
+  for (const metric of ["membership.time", "settled.time"]) expect(caseOf(cockroach, metric, act)).toBeUndefined();
   expect(() => caseOf(cockroach, "bytes.total", act)).toThrow("bytes.total has no cases");
 });

@@ -36,3 +36,15 @@ test("components follow any sequence of added and removed edges", () => {
     { numRuns: 30 },
   );
 });
+
+test("the largest component follows added and removed nodes, and is the earlier of two equal ones", () => {
+  const components = new Components();
+  expect(components.outside).toBe(0);
+  for (const node of [5, 4, 3, 2, 1]) components.add(node);
+  expect(components.outsiders()).toEqual([1, 2, 3, 4]);
+  components.remove(5);
+  expect(components.outsiders()).toEqual([1, 2, 3]);
+  components.connect(1, 2);
+  components.connect(3, 4);
+  expect(components.outsiders()).toEqual([3, 4]);
+});

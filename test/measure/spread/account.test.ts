@@ -215,3 +215,23 @@ describe("after the end", () => {
     });
   });
 });
+
+test("a late node is served by a version from after the end, but not by an unknown writer's", () => {
+  const { publish, probe, isWaiting } = tracking(2, { up: [1] });
+  publish(10);
+  probe.nodeUp(20, 2);
+  probe.ended(30);
+  probe.stored(31, 2, relayed(version("k", 9, 31)));
+  expect(isWaiting(32)).toBe(true);
+  publish(35)(36, 2);
+  expect(isWaiting(37)).toBe(false);
+});
+
+test("an outranked update gets no time from a node that goes down, and is not owed when that returns", () => {
+  const { publish, probe, outcome } = tracking(2);
+  publish(10, { origin: 2, stamp: 50 });
+  publish(11);
+  probe.nodeDown(20, 2);
+  probe.nodeUp(21, 2);
+  expect([outcome(30), probe.measurement().t100.count]).toEqual(["1 underWay, 1 outranked", 0]);
+});
