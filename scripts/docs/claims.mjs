@@ -30,7 +30,7 @@ const claims = [
     async test() {
       const saved = await saving(idle("24.3", 64), idle("25.4", 64), "steady.messagesPerSecond");
       const t99 = await meanOf(idle("25.4", 64), "dissemination.t99.p50");
-      const found = `64 nodes: ${percent(saved)} fewer messages; t99 of the median info ${time(t99)}`;
+      const found = `64 nodes: ${percent(saved)} fewer messages; t99 of the median update ${time(t99)}`;
       return { found, agrees: saved > 0 && t99 <= 0.05 * second };
     },
   },

@@ -27,7 +27,7 @@ async function delay() {
   const first = idle("25.4", 9, options);
   const others = [idle("24.3", 9, options), idle("25.4", 9, { ...options, set: [threeRegions] })];
   const [batched, before, apart] = await Promise.all([first, ...others].map(t99));
-  const answer = `With 9 nodes of 25.4 in one data centre, the median info takes ${batched}; before batching it took ${before}. Over three regions 40 ms apart it takes ${apart}.`;
+  const answer = `With 9 nodes of 25.4 in one data centre, the median update takes ${batched}; before batching it took ${before}. Over three regions 40 ms apart it takes ${apart}.`;
   return { question: "How soon do all nodes know of a change?", answer, first };
 }
 

@@ -99,7 +99,7 @@ describe("common forms of one matrix", () => {
 });
 
 describe("missing values in a matrix", () => {
-  const within = "3 of 3 sites without a latency within: 100 µs one way";
+  const within = "3 of 3 sites have no latency between their own nodes; assuming 100 µs one way";
   const symmetrical = [
     [0.1, 17, 61.5],
     [17, 0.1, 46.5],
@@ -124,7 +124,7 @@ describe("missing values in a matrix", () => {
       "a row",
       ",a,b,c\na,0.2,34,123\nb,34,0.2,93\n",
       [
-        "1 of 3 sites without a latency within: 100 µs one way",
+        "1 of 3 sites have no latency between their own nodes; assuming 100 µs one way",
         "2 of 3 pairs with a latency one way only: the same for the other",
       ],
     ],
@@ -152,7 +152,7 @@ describe("a list of pairs", () => {
         [95.05, 129.15, 0.1],
       ],
       remarks: [
-        "3 of 3 sites without a latency within: 100 µs one way",
+        "3 of 3 sites have no latency between their own nodes; assuming 100 µs one way",
         "1 of 3 pairs with a latency one way only: the same for the other",
         "1 of 3 pairs without a latency: that of the shortest path over other sites",
       ],
@@ -232,7 +232,7 @@ test("a scenario reports its assumptions", () => {
   const text = "name: x\nduration: 3 s\ncluster: { nodes: 2 }\nnetwork: { sites: { rtt: m.csv, within: 0.5 ms } }\n";
   const { network } = parse(text, { files: { "scenarios/m.csv": ",a,b\na,,20\nb,20,\n" } });
   expect(network.latency).toEqual([500_000, 10_000_000, 10_000_000, 500_000]);
-  expect(network.remarks).toEqual(["2 of 2 sites without a latency within: 500 µs one way"]);
+  expect(network.remarks).toEqual(["2 of 2 sites have no latency between their own nodes; assuming 500 µs one way"]);
 });
 
 describe("the bundled tables", () => {

@@ -33,7 +33,7 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
     remarks.push(
       remark(
         "missingWithin",
-      )`${silent.length} of ${size} sites without a latency within: ${formatDuration(within)} one way`,
+      )`${silent.length} of ${size} sites have no latency between their own nodes; assuming ${formatDuration(within)} one way`,
     );
   }
   if (mirrored > 0)
