@@ -15,6 +15,9 @@ import { ipOfNode } from "./addresses.ts";
 import type { SharedLoop } from "./native/event-loop.ts";
 import { drainMicrotasks } from "./node-internals.ts";
 
+/** A part of Node.js whose self-test runs only when a program uses it. */
+export type CostlyFeature = "tls" | "http2" | "fetch";
+
 /** What the processes of one run share. */
 export interface ProgramCluster {
   readonly run: SystemRun;
@@ -27,6 +30,7 @@ export interface ProgramCluster {
   readonly onFailure: (life: Life, error: unknown) => void;
   /** Sees all bytes that are sent; throws to end the run. */
   readonly onSend: ((to: number, data: Uint8Array) => void) | undefined;
+  readonly onUse?: (feature: CostlyFeature) => void;
 }
 
 let current: Life | null = null;
@@ -127,7 +131,8 @@ export class Life {
   uncaught(error: unknown, origin: "uncaughtException" | "unhandledRejection"): void {
     if (this.hasEnded) return;
     try {
-      if (!this.events.emit(origin, error) && !this.events.emit("uncaughtException", error, origin)) this.fail(error);
+      if (origin === "unhandledRejection" && this.events.emit(origin, error)) return;
+      if (!this.events.emit("uncaughtException", error, origin)) this.fail(error);
     } catch (again) {
       this.fail(again);
     }

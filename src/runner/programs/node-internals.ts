@@ -1,13 +1,15 @@
-// Node's undocumented internals are used only here and in native/; self-test.ts checks them before a program runs.
+// Node's undocumented internals are used only here and in native/; self-test/ checks each of them.
 //
 // Programs get Node's own `net`, `dgram` and `http`. Only the libuv handles under the sockets are replaced, so argument
 // checks, events, buffering and error messages are the real ones.
 
 import dgram from "node:dgram";
+import diagnostics from "node:diagnostics_channel";
 import dns from "node:dns";
 import http from "node:http";
 import { createRequire } from "node:module";
 import net from "node:net";
+import { constants } from "node:os";
 import zlib from "node:zlib";
 import { currentContext } from "./async-context.ts";
 
@@ -28,6 +30,18 @@ export function undiciSource(): string {
 /** The object on which `http` looks for its `globalAgent`. */
 export function agentModule(): object {
   return createRequire(import.meta.url)("_http_agent");
+}
+
+/** A diagnostics channel takes this prototype with its first subscriber, and every subscription goes through it. */
+export function activeChannels(): object {
+  const sample = diagnostics.channel(Symbol("sample"));
+  sample.subscribe(() => {});
+  return Object.getPrototypeOf(sample);
+}
+
+/** For the flags with which a UDP handle is bound. */
+export function reusesAddress(flags: number): boolean {
+  return (flags & Reflect.get(constants, "UV_UDP_REUSEADDR")) !== 0;
 }
 
 /** Runs all pending ticks and microtasks. Inside a microtask, V8 silently does nothing. */
@@ -191,6 +205,7 @@ export function replaceHandles(factory: HandleFactory): void {
   replaceClientHandles(factory, socket, (self) => ({ [owner]: self, onread: sample.onread }));
   // `resetAndDestroy` takes nothing but a TCP handle.
   Object.defineProperty(hidden.binding("tcp_wrap").TCP, Symbol.hasInstance, {
+    configurable: true,
     value: (handle: unknown) => handle instanceof StreamHandle || Object(handle).virtual instanceof StreamHandle,
   });
   replaceIdleTimers(factory, net.Socket.prototype, "_destroy");
@@ -249,9 +264,12 @@ export function replaceIdleTimers(factory: HandleFactory, prototype: object, des
 export function watchInternalTimers(onImmediate: () => void): void {
   const nothing = () => {};
   const [timeout, immediate] = [setTimeout(nothing), setImmediate(nothing)];
-  if (Reflect.get(timeout, "_onTimeout") !== nothing) throw new Error("timeouts cannot be disarmed");
   clearTimeout(timeout);
-  Object.defineProperty(Object.getPrototypeOf(timeout), "_onTimeout", { get: () => nothing, set: nothing });
+  Object.defineProperty(Object.getPrototypeOf(timeout), "_onTimeout", {
+    configurable: true,
+    get: () => nothing,
+    set: nothing,
+  });
   let isReported = false;
   intercept(Object.getPrototypeOf(immediate), "ref", () => {
     isReported = true;
@@ -261,14 +279,20 @@ export function watchInternalTimers(onImmediate: () => void): void {
   if (!isReported) throw new Error("immediates cannot be watched");
 }
 
+const blockedMethods = new WeakSet<object>();
+
+export function isBlockedMethod(method: object): boolean {
+  return blockedMethods.has(method);
+}
+
 /** The second line of defence: the native handles of this thread, by whatever route a program gets at them. */
 export function blockNativeHandles(refuse: (what: string) => never): void {
   const prototypeOf = (binding: string, name: string) => (hidden.binding(binding)[name] as Method).prototype;
   const opening = /^(?:open|bind|listen|connect|send)6?$/;
   const block = (what: string, owner: Members, pattern: RegExp) => {
-    const names = Object.getOwnPropertyNames(owner).filter((name) => pattern.test(name));
-    if (names.length === 0) throw new Error(`${what} cannot be blocked`);
-    for (const name of names) owner[name] = () => refuse(what);
+    const blocked = () => refuse(what);
+    blockedMethods.add(blocked);
+    for (const name of Object.getOwnPropertyNames(owner)) if (pattern.test(name)) owner[name] = blocked;
   };
   block("a native TCP handle", prototypeOf("tcp_wrap", "TCP"), opening);
   block("a native UDP handle", prototypeOf("udp_wrap", "UDP"), opening);

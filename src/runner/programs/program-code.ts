@@ -21,7 +21,7 @@ import { SharedLoop } from "./native/event-loop.ts";
 import { PublishedValues } from "./published-values.ts";
 import { RunningProgram } from "./running-program.ts";
 
-export interface ProgramSetup extends Pick<ProgramCluster, "disks" | "onSend"> {
+export interface ProgramSetup extends Pick<ProgramCluster, "disks" | "onSend" | "onUse"> {
   /** A test takes the errors of nodes here, so that the others can still be read. Without it they are thrown. */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
@@ -65,13 +65,17 @@ function moduleOfNode(scenario: Scenario, node: number): ModuleCode {
   return { folder, files: files.toSorted((a, b) => Number(b.path === entry) - Number(a.path === entry)) };
 }
 
-function clusterOf(run: SystemRun, { disks, onSend, onError }: ProgramSetup, lives: Map<number, Life>): ProgramCluster {
+function clusterOf(
+  run: SystemRun,
+  { disks, onError, ...hooks }: ProgramSetup,
+  lives: Map<number, Life>,
+): ProgramCluster {
   const onFailure = (life: Life, thrown: unknown) => {
     const error = blamingAddOn(life, thrown);
     if (onError === undefined) throw error;
     onError(life.host.failure(error));
   };
-  return { run, lives, onSend, onFailure, loop: new SharedLoop(), disks: join(disks, String(++runs)) };
+  return { ...hooks, run, lives, onFailure, loop: new SharedLoop(), disks: join(disks, String(++runs)) };
 }
 
 function programProtocol(run: SystemRun, setup: ProgramSetup, load: (life: Life) => Promise<Program>): SystemProtocol {

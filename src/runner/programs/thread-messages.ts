@@ -1,8 +1,9 @@
 import type { MessagePort } from "node:worker_threads";
 import type { OnProgress, SimulationJob } from "../simulator.ts";
 import type { WorkerTask } from "../worker-task.ts";
+import type { CostlyFeature } from "./life.ts";
 
-/** What a program's thread is started for: one task, or one stepped run. */
+/** What a program's thread is started for: one task, one stepped run, or one feature's self-test. */
 export type ProgramOrder =
   | {
       readonly task: WorkerTask;
@@ -14,10 +15,12 @@ export type ProgramOrder =
       /** Carries the requests; `posted` counts them, for a thread that waits without its event loop. */
       readonly port: MessagePort;
       readonly posted: Int32Array;
-    };
+    }
+  | { readonly selfTest: CostlyFeature };
 
 export type ProgramMessage =
   | { readonly progress: Parameters<OnProgress> }
+  | { readonly uses: CostlyFeature }
   | { readonly value: unknown }
   | { readonly error: unknown };
 

@@ -1,6 +1,6 @@
 import os from "node:os";
 import { millisecond, second } from "../../../kernel/time.ts";
-import type { Life } from "../life.ts";
+import { type Life, lifeInTurn } from "../life.ts";
 import { virtualize, virtualizeValue } from "../patch.ts";
 
 const epoch = Date.UTC(2025, 0, 1);
@@ -10,10 +10,18 @@ function wallClock(life: Life): number {
   return epoch + Math.floor((now + (life.host.clock?.errorAt(now) ?? 0)) / millisecond);
 }
 
+/** The arguments of `new Date`, with a local time read as UTC. */
+function timeOf(Real: DateConstructor, values: unknown[]): unknown {
+  if (values.length === 0) return Real.now();
+  if (values.length > 1) return Reflect.apply(Real.UTC, Real, values);
+  return typeof values[0] === "string" ? Real.parse(values[0]) : values[0];
+}
+
 export function virtualizeClocks(): void {
   virtualize(Date, "now", wallClock);
   globalThis.Date = new Proxy(Date, {
-    construct: (Real, values, target) => Reflect.construct(Real, values.length > 0 ? values : [Real.now()], target),
+    construct: (Real, values, target) =>
+      Reflect.construct(Real, lifeInTurn() ? [timeOf(Real, values)] : values, target),
     apply: (Real) => new Real(Real.now()).toString(),
   });
   // Serializers test `value.constructor === Date`.

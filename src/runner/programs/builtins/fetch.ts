@@ -10,15 +10,25 @@ import { globalObjectOf, virtualizeGlobal } from "./global-object.ts";
 
 let compiled: ReturnType<typeof compileFunction> | undefined;
 
-const undiciOf = perLife((life) => {
+export function evaluateUndici(global: object): { readonly fetch: Callback } {
   const names = ["module", "exports", "require", "globalThis", "global"];
   compiled ??= compileFunction(undiciSource(), names, { filename: "node:internal/deps/undici/undici" });
-  const [module, global] = [{ exports: {} as { fetch: Callback } }, globalObjectOf(life)];
+  const module = { exports: {} as { fetch: Callback } };
   compiled(module, module.exports, createRequire(import.meta.url), global, global);
   return module.exports;
+}
+
+const undiciOf = perLife((life) => {
+  life.cluster.onUse?.("fetch");
+  return evaluateUndici(globalObjectOf(life));
 });
 
 const classes = ["Headers", "Request", "Response", "FormData", "WebSocket", "EventSource", "CloseEvent", "ErrorEvent"];
+
+/** Before Node.js 22, `MessageEvent` is not undici's. */
+export const undiciClasses = ("MessageEvent" in http ? [...classes, "MessageEvent"] : classes).filter(
+  (name) => name in globalThis,
+);
 
 export function virtualizeFetch(): void {
   // Many packages only look whether it exists, which need not load anything.
@@ -29,9 +39,7 @@ export function virtualizeFetch(): void {
         return undiciOf(life).fetch(input, options);
       },
   );
-  // Before Node.js 22, this class is not undici's.
-  for (const name of "MessageEvent" in http ? [...classes, "MessageEvent"] : classes) {
-    if (!(name in globalThis)) continue;
+  for (const name of undiciClasses) {
     virtualizeGlobal(name, (life) => Reflect.get(undiciOf(life), name));
     // Not enumerable, or each `import * as http` would load undici.
     if (name in http)

@@ -48,6 +48,7 @@ export function virtualizeGlobal(name: string, create: (life: Life) => unknown):
   };
   // Redefining one of Node's lazy properties would load its value first.
   Reflect.deleteProperty(globalThis, name);
+  redefined.delete(name);
   forwardVariable(name, original);
 }
 

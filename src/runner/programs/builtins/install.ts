@@ -11,10 +11,12 @@ import { trackContextsOnDemand } from "../async-context.ts";
 import { lifeInTurn } from "../life.ts";
 import { watchInternalTimers } from "../node-internals.ts";
 import { forbid, virtualize, virtualizeValue } from "../patch.ts";
+import { basicChecks } from "../self-test/basics.ts";
 import { virtualizeBroadcastChannel } from "./broadcast-channel.ts";
 import { virtualizeClocks } from "./clocks.ts";
 import { virtualizeFetch } from "./fetch.ts";
 import { virtualizeFiles } from "./files.ts";
+import { virtualizeLocale } from "./locale.ts";
 import { virtualizeMachine } from "./machine.ts";
 import { separateModuleState } from "./module-state.ts";
 import { virtualizeNetwork } from "./network.ts";
@@ -27,15 +29,16 @@ import { virtualizeThreadPool } from "./thread-pool.ts";
 import { virtualizeTimers } from "./timers.ts";
 
 /**
- * Patches this thread's globals and built-in modules for good. Throws `UserError` if this Node.js does not allow it.
+ * Patches this thread's globals and built-in modules for good. Throws `UserError` if this Node.js fails the checks.
  */
-export function* virtualizeBuiltins(): Resumable {
+export function* virtualizeBuiltins(checks = basicChecks): Resumable {
   Reflect.set(process, "noDeprecation", true);
   try {
     isolateEventLoop();
-    yield* virtualizeNetwork();
+    yield* virtualizeNetwork(checks);
     virtualizeThreadPool();
     virtualizeTimers();
+    virtualizeLocale();
     virtualizeClocks();
     virtualizeRandomness();
     virtualizeFiles();

@@ -1,8 +1,8 @@
 // State in built-in modules that services set, and that must not reach other nodes.
 
-import diagnostics from "node:diagnostics_channel";
 import tls from "node:tls";
 import { type Life, lifeInTurn, perLife } from "../life.ts";
+import { activeChannels } from "../node-internals.ts";
 import { type Callback, virtualize } from "../patch.ts";
 
 export function separateModuleState(): void {
@@ -25,11 +25,8 @@ function separateAuthorities(): void {
 
 function separateSubscribers(): void {
   const wrappersOf = perLife(() => new WeakMap<Callback, Callback>());
-  // A channel changes its class with its first subscriber, and every subscription goes through that class.
-  const sample = diagnostics.channel(Symbol("sample"));
-  sample.subscribe(() => {});
   for (const name of ["subscribe", "unsubscribe"]) {
-    const real: Callback = virtualize(Object.getPrototypeOf(sample), name, function (life, subscriber: Callback) {
+    const real: Callback = virtualize(activeChannels(), name, function (life, subscriber: Callback) {
       if (typeof subscriber !== "function") return real.call(this, subscriber);
       const wrappers = wrappersOf(life);
       if (!wrappers.has(subscriber))

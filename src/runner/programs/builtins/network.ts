@@ -9,7 +9,8 @@ import { virtualizeHttp2 } from "../native/http2.ts";
 import { virtualizeTls } from "../native/tls.ts";
 import { agentModule, blockNativeHandles, type HandleFactory, replaceHandles } from "../node-internals.ts";
 import { type Callback, virtualize, virtualizeValue } from "../patch.ts";
-import { selfTestHandles, testInternals } from "../self-test.ts";
+import { type InternalChecks, testInternals } from "../self-test/checks.ts";
+import { selfTestHandles } from "../self-test/handles.ts";
 import { ListenerHandle } from "../sockets/listener-handle.ts";
 import { errno } from "../sockets/ports.ts";
 import { TcpHandle } from "../sockets/tcp-handle.ts";
@@ -33,13 +34,13 @@ const virtualHandles: HandleFactory = {
 };
 
 /** For the rest of the thread's life, so that a callback that outlives the run finds no network either. */
-export function* virtualizeNetwork(): Resumable {
+export function* virtualizeNetwork(checks: InternalChecks): Resumable {
   blockNativeHandles(refuseUse);
-  const factory = { ...virtualHandles, ...selfTestHandles };
+  const factory = { ...selfTestHandles };
   replaceHandles(factory);
   virtualizeTls(factory);
   virtualizeHttp2(factory);
-  yield* testInternals();
+  yield* testInternals(checks);
   Object.assign(factory, virtualHandles);
   // Trying several addresses would make native handles.
   net.setDefaultAutoSelectFamily(false);

@@ -5,9 +5,8 @@ import { type Life, lifeInTurn, refuseUse } from "../life.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
 import { checkWritable } from "./disk.ts";
 
-export function confineSqlite(): void {
-  if (!isBuiltin("node:sqlite")) return;
-  const sqlite = loadQuietly();
+export function confineSqlite(sqlite = loadQuietly()): void {
+  if (sqlite === null) return;
   const Database = sqlite.DatabaseSync;
   const confined = new Proxy(Database, {
     construct(_, values, target) {
@@ -29,8 +28,9 @@ export function confineSqlite(): void {
   forbid(sqlite, ["backup"], "sqlite.*", "use VACUUM INTO");
 }
 
-/** Without the warning that it is experimental, since most programs never use it. */
+/** Null if this Node.js lacks it. Most programs never use it, so the warning that it is experimental is left out. */
 function loadQuietly() {
+  if (!isBuiltin("node:sqlite")) return null;
   const { emitWarning } = process;
   process.emitWarning = () => {};
   const sqlite = createRequire(import.meta.url)("node:sqlite");

@@ -33,7 +33,7 @@ export function virtualizeHttp2(factory: HandleFactory): void {
 const resetBurst = 1000;
 
 /** Node.js 20 has no option for the limit. */
-function refuseAtResetLimit(streams: object): void {
+export function refuseAtResetLimit(streams: object): void {
   const counts = new WeakMap<object, number>();
   const { NGHTTP2_CANCEL, NGHTTP2_SESSION_SERVER } = http2.constants;
   intercept(streams, "_destroy", (stream) => {
@@ -48,7 +48,7 @@ function refuseAtResetLimit(streams: object): void {
   });
 }
 
-function liftResetLimit(): void {
+export function liftResetLimit(): void {
   const limits = { streamResetBurst: 1e9, streamResetRate: 1e9 };
   for (const name of ["createServer", "createSecureServer"]) {
     const real: Callback = virtualize(http2, name, (_, options: object | undefined, listener) =>
@@ -60,9 +60,10 @@ function liftResetLimit(): void {
 /** However a session is made, it first marks its socket with this key. */
 function adoptSockets(key: PropertyKey): void {
   Object.defineProperty(Duplex.prototype, key, {
+    configurable: true,
     set(value) {
       Object.defineProperty(this, key, { value, writable: true });
-      expectNativeWork();
+      expectNativeWork("http2");
       makeNative(this);
     },
   });
@@ -83,8 +84,12 @@ function virtualizeRoundTrips(sessions: object): void {
   intercept(sessions, "settings", (_, values) => values.splice(1, 1, timed(values[1], 2)));
 }
 
-/** The self-test's request shows the class of a server's streams. */
+/** The first request shows the class of a server's streams. */
 function virtualizeResponses(factory: HandleFactory, sessions: object): void {
+  // Looked up at each call, since the inherited method gets its guard later.
+  Reflect.set(sessions, "emit", function (this: object, ...values: unknown[]) {
+    return Object.getPrototypeOf(sessions).emit.apply(this, values);
+  });
   intercept(sessions, "emit", (_, [event, stream]) => {
     if (event !== "stream") return;
     Reflect.deleteProperty(sessions, "emit");
@@ -96,7 +101,7 @@ function virtualizeResponses(factory: HandleFactory, sessions: object): void {
   });
 }
 
-function withDate(headers: object, date: string): object {
+export function withDate(headers: object, date: string): object {
   const names = Array.isArray(headers) ? headers.filter((_, index) => index % 2 === 0) : Object.keys(headers);
   if (names.some((name) => /^date$/i.test(name))) return headers;
   return Array.isArray(headers) ? [...headers, "date", date] : { ...headers, date };

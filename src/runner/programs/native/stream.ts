@@ -3,7 +3,7 @@
 import { EventEmitter } from "node:events";
 import type net from "node:net";
 import { getSystemErrorName } from "node:util";
-import { lifeInTurn } from "../life.ts";
+import { type CostlyFeature, lifeInTurn } from "../life.ts";
 import { intercept, nodeBinding, StreamHandle, symbolOn } from "../node-internals.ts";
 import type { Callback } from "../patch.ts";
 import { errno, routeTo } from "../sockets/ports.ts";
@@ -70,7 +70,7 @@ function readError(number: number): Error {
 
 /** Whether a callback that ran now would be the outermost one under native code. */
 let isUnderNative = false;
-let hasGuard = false;
+let guardedEmit: unknown;
 
 function callNative(code: () => void, isNative = true): void {
   const before = isUnderNative;
@@ -83,12 +83,14 @@ function callNative(code: () => void, isNative = true): void {
 }
 
 /** To be called when the current process begins to use TLS or HTTP/2. */
-export function expectNativeWork(): void {
+export function expectNativeWork(feature: CostlyFeature): void {
   const life = lifeInTurn();
   if (life === null) return;
   life.usesLoop = true;
-  if (!hasGuard) EventEmitter.prototype.emit = guarded(EventEmitter.prototype.emit as Callback) as () => boolean;
-  hasGuard = true;
+  life.cluster.onUse?.(feature);
+  const { prototype } = EventEmitter;
+  if (prototype.emit !== guardedEmit) prototype.emit = guarded(prototype.emit as Callback) as () => boolean;
+  guardedEmit = prototype.emit;
 }
 
 /** Native code expects the event loop to be its caller. Called from JavaScript, it can lose a callback's exception. */

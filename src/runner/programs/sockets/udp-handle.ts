@@ -1,8 +1,7 @@
-import { constants } from "node:os";
 import { notNull } from "../../../kernel/assert.ts";
 import { maxDatagramBytes } from "../../../network/udp/headers.ts";
 import { type Life, perLife, refuseUse } from "../life.ts";
-import { BaseHandle, type SocketName } from "../node-internals.ts";
+import { BaseHandle, reusesAddress, type SocketName } from "../node-internals.ts";
 import { errno, fillName, type IpAndPort, PortTable, routeTo, sourceFor } from "./ports.ts";
 
 export interface ProgramDatagram {
@@ -28,8 +27,7 @@ export class UdpHandle extends BaseHandle {
   }
 
   bind(address: string, port: number | string, flags: number): number {
-    const isReusable = (flags & Reflect.get(constants, "UV_UDP_REUSEADDR")) !== 0;
-    const bound = udpPortsOf(this.#life).bind(this, { address, port: Number(port) || 0 }, isReusable);
+    const bound = udpPortsOf(this.#life).bind(this, { address, port: Number(port) || 0 }, reusesAddress(flags));
     if (typeof bound === "number") return bound;
     this.#local = bound;
     return 0;
