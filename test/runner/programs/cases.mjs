@@ -70,7 +70,8 @@ async function exchangeOverHttp2(server, scheme) {
 /** Connects twice, the second time with the first's session. Returns for each whether it resumed, and its bytes. */
 export async function handshakes(curve, settings) {
   const options = { ...credentials(curve), ...settings };
-  const port = await listening(tls.createServer(options, (socket) => socket.on("data", () => socket.end("b"))));
+  const server = tls.createServer(options, (socket) => socket.on("data", () => socket.end("b")));
+  const port = await listening(server);
   let [bytes, session] = [0];
   const count = (socket) =>
     socket.on("data", (data) => {
@@ -92,6 +93,7 @@ export async function handshakes(curve, settings) {
     await once(near, "close");
     results.push({ isResumed, bytes });
   }
+  for (const each of [server, proxy]) each.close();
   return results;
 }
 

@@ -96,3 +96,23 @@ test("a session is found by its id, and its ticket's length ignores the random a
     undefined,
   ]);
 });
+
+test("only a record that may hold a signature up to 7 bytes short is padded", () => {
+  const record = (type, length, ...start) => [type, 3, 3, 0, length, ...start, ...Buffer.alloc(length - start.length)];
+  const added = (...records) => padSignatures(Buffer.from(records.flat())).length - records.flat().length;
+  expect([64, 65, 71, 72, 73].map((signature) => added(record(23, 25 + signature)))).toEqual([0, 7, 1, 0, 0]);
+  const [verify, exchange] = [record(22, 8 + 70, 15), record(22, 12 + 32 + 69, 12, 0, 0, 0, 3, 0, 29, 32)];
+  expect([added(verify), added(exchange), added(record(22, 80, 11), record(22, 78, 11))]).toEqual([2, 3, 0]);
+  expect([added(record(20, 1), verify, exchange), added(verify.slice(0, -1)), added(verify, [22, 3])]).toEqual([
+    0, 0, 2,
+  ]);
+});
+
+test("a ticket is 64 bytes and the padded session, in place of an id of 32; TLS 1.3 issues two", () => {
+  // 4 + 3 + 4 + 260 = 271 bytes, which CBC pads to 272.
+  const session = (minor) => Buffer.of(0x30, 0x82, 1, 11, 2, 1, 1, 2, 2, 3, minor, 4, 0x82, 1, 0, ...Buffer.alloc(256));
+  expect([3, 4].map(session).map(ticketSurplus)).toEqual([
+    { issued: 304, offered: 304 },
+    { issued: 608, offered: 304 - 79 },
+  ]);
+});

@@ -3,6 +3,7 @@ import { failureIn } from "../../../src/runner/code/loader.ts";
 import { broadcastChannelOf } from "../../../src/runner/programs/builtins/broadcast-channel.ts";
 import { exitProcess, sendSignal } from "../../../src/runner/programs/builtins/process.ts";
 import { blamingAddOn, installedPackages } from "../../../src/runner/programs/installed-packages.ts";
+import { bytesOfValue, PublishedValues } from "../../../src/runner/programs/published-values.ts";
 import { receivedError, sendableError } from "../../../src/runner/programs/sent-error.ts";
 import { errorForTest } from "../../../src/runner/stepping/test-error.ts";
 import { folderWith } from "../../cli/support.ts";
@@ -49,4 +50,44 @@ test("a node's error reaches the test with its frames, fields and circumstances"
   const error = receivedError(structuredClone(sendableError(described)));
   expect({ ...error }).toMatchObject({ code: "X", node: 2, time: 5, seed: 7, cause: { ids: [1], stack: cause.stack } });
   expect([error.cause instanceof TypeError, error.stack.split("\n")[1]]).toEqual([true, cause.stack.split("\n")[1]]);
+});
+
+test.each([
+  ["own.js", 1],
+  ["node_modules/index.js", 0],
+])("an add-on whose error %s catches gives %d failures", (importer, count) => {
+  const [{ life, log }, folder] = [loneLife(), folderWith({ "a.node": "" })];
+  life.turn(() =>
+    expect(() => installedPackages.resolve(`${folder}/a.node`, `${folder}/${importer}`, false)).toThrow(),
+  );
+  expect(log).toEqual(Array(count).fill("a native add-on (a.node) cannot be simulated"));
+});
+
+test("five million readings of the clock in one turn are the most", () => {
+  const { life, log } = loneLife();
+  life.turn(() => life.readClock());
+  life.turn(() => {
+    for (let count = 0; count < 5e6; count++) life.readClock();
+    log.push("allowed");
+    life.readClock();
+  });
+  expect(log).toEqual(["allowed", expect.stringContaining("busy waiting")]);
+});
+
+test("a turn waits while another process has the loop, and still has its effects and its first failure", () => {
+  const [{ life, log }, waiting] = [loneLife(), []];
+  life.cluster.loop = { mustWait: () => true, whenFree: (turn) => waiting.push(turn) };
+  life.turn(() => life.afterTurn(() => log.push("sent")));
+  life.turn(() => ["first", "second"].map((message) => life.fail({ message })));
+  expect([[...log], ...waiting.map((turn) => turn() ?? [...log])]).toEqual([[], ["sent"], ["sent", "first"]]);
+});
+
+test("an update's value begins with its version, and is recognized only whole", () => {
+  const [values, item] = [new PublishedValues(), { key: "a", version: 71, bytes: 20 }];
+  const value = values.valueOf(item);
+  expect(value).toMatch(/^1z\.[\w-]{17}$/);
+  const forms = [value, Uint8Array.from(Buffer.from(value)).buffer, value.slice(0, -1), "other"];
+  expect(forms.map((form) => values.itemOf(bytesOfValue(form)))).toEqual([item, item, undefined, undefined]);
+  expect(values.valueOf({ ...item, bytes: 2 })).toBe("1z");
+  expect(() => values.valueOf({ ...item, bytes: 1 })).toThrow("at least 2 B");
 });

@@ -45,14 +45,45 @@ test.each([
   });
 });
 
-test("a Node.js whose internals have changed is refused", async () => {
+const changedUndici = (from, to) => `const { binding } = process, name = "internal/deps/undici/undici";
+  process.binding = (id) => id === "natives" ? { [name]: binding(id)[name].replaceAll("${from}", "${to}") } : binding(id);`;
+const withoutSessions = 'require("tls").TLSSocket.prototype.getSession = () => {};';
+
+function runAfter(change, code) {
   const folder = folderWith({
     "p.yaml": scenario,
-    "node.cjs": "module.exports = () => {};",
-    "other.cjs": "process._tickCallback = () => {};",
+    "node.cjs": `module.exports = () => { ${code} };`,
+    "other.cjs": change,
   });
-  const { code, err } = await command(folder, "run p.yaml --allow-code", { NODE_OPTIONS: "--require ./other.cjs" });
-  expect([code, err]).toEqual([2, expect.stringContaining("failed the self-test (microtasks cannot be drained)")]);
+  return command(folder, "run p.yaml --allow-code --no-charts --no-html", { NODE_OPTIONS: "--require ./other.cjs" });
+}
+
+// self-test.test.ts breaks the other internals.
+test.each([
+  ["draining microtasks", "process._tickCallback = () => {};", ""],
+  ["waiting for immediates", "process.getActiveResourcesInfo = () => [];", ""],
+  ["fetch", changedUndici("globalThis", "(0, eval)('this')"), "new Headers()"],
+  ["fetch", changedUndici("node:net", "node:absent"), "new Headers()"],
+  ["resuming TLS 1.2", withoutSessions, 'new (require("tls").TLSSocket)()'],
+])("a Node.js is refused if %s has changed", async (name, change, use) => {
+  const { code, err } = await runAfter(change, use);
+  expect([code, err]).toEqual([2, expect.stringContaining(`failed the self-test (not working: ${name}`)]);
+});
+
+test("a program runs if only what it does not use has changed", async () => {
+  expect(await runAfter(withoutSessions + changedUndici("exports", "other"), "")).toMatchObject({ code: 0 });
+});
+
+test("the machine's time zone and locale do not reach a program", async () => {
+  const values =
+    'new Date(2025, 0, 2).getTime(), new Date(0).toLocaleString(), [1234.5].toLocaleString("zz"), "ä".localeCompare("z"), new Intl.ListFormat().format("ab")';
+  const folder = folderWith({ "p.yaml": scenario, "node.cjs": `module.exports = () => console.log(${values});` });
+  const real = await run(folder, "node", ["-e", 'require("./node.cjs")()'], { TZ: "UTC", LC_ALL: "en_US" });
+  const { err } = await command(folder, "run p.yaml --allow-code --no-charts --no-html", {
+    TZ: "Asia/Tokyo",
+    LC_ALL: "sv_SE",
+  });
+  expect([real.code, err]).toEqual([0, expect.stringContaining(real.out)]);
 });
 
 test("a run's key follows every file that the program loads, and simulate refuses to block on it", async () => {

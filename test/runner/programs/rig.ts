@@ -8,6 +8,7 @@ export function loneLife(disks = "") {
   const atOnce = (code) => code();
   const host = {
     id: 1,
+    nodes: 2,
     now: () => scheduler.now,
     after: (delay, code) => scheduler.schedule(delay, code),
     perform: atOnce,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { isBuiltin } from "node:module";
+import { createRequire, isBuiltin } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
@@ -175,21 +175,84 @@ test("a failure has its cause and circumstances, and leaves the other nodes and 
   await sim.stop();
 });
 
-test("groups run their own programs, with their own options", async () => {
-  const [server, client] = ["server", "client"].map((name) =>
-    written('import name from "./name.mjs"; export default (host) => ({ who: () => [name, host.options] });', {
-      "name.mjs": `export default "${name}";`,
-    }),
+/** Runs a program in a real process until the test ends. Returns what its method `ask` gives. */
+async function askReal(t, program, host = {}) {
+  const child = fork(here("real-host.mjs"), [program, JSON.stringify(host)], { execArgv: ["--no-warnings"] });
+  t.after(() => child.kill());
+  return (await Promise.race([once(child, "message"), once(child, "exit")]))[0];
+}
+
+test("groups with their own programs and options talk as real processes with those options do", async (t) => {
+  const [server, client] = Object.entries({
+    server: `const server = net.createServer((socket) => socket.pipe(socket).write(who)).listen(port, host.address);
+      await once(server, "listening"); return server.address().port;`,
+    client: "return text(net.connect(port, host.seeds[0]).end(who));",
+  }).map(([name, body]) =>
+    written(
+      `import net from "node:net"; import { once } from "node:events"; import { text } from "node:stream/consumers";
+      import name from "./name.mjs";
+      export default (host) => ({ async ask() { const { id, n, port } = host.options, who = JSON.stringify([name, id, n]); ${body} } });`,
+      { "name.mjs": `export default "${name}";` },
+    ),
   );
+  const port = await askReal(t, server, { address: "127.0.0.1", options: { id: "a1", n: 1, port: 0 } });
+  const real = await askReal(t, client, { seeds: ["127.0.0.1"], options: { id: "b2", n: 2, port } });
   const groups = [
     { name: "a", nodes: 1 },
     { name: "b", nodes: 1, protocol: { program: client, options: { n: 2 } } },
   ];
-  const protocol = { program: server, options: { id: "{group}{node}", n: 1 } };
+  const protocol = { program: server, options: { id: "{group}{node}", n: 1, port } };
   const sim = await simulationOf(server, 1, { protocol, cluster: { groups } });
-  assert.deepEqual(await sim.node(1).who(), ["server", { id: "a1", n: 1 }]);
-  assert.deepEqual(await sim.node(2).who(), ["client", { id: "b2", n: 2 }]);
+  assert.deepEqual([await sim.node(1).ask(), await sim.node(2).ask()], [port, real]);
+  assert.equal(real, '["server","a1",1]["client","b2",2]');
   await sim.stop();
+});
+
+/** The default export of each module, or its error as text: in a real process, and on simulated nodes. */
+async function importedBothWays(t, names, files) {
+  const source = `export default () => ({ ask: (names = ${JSON.stringify(names)}) =>
+    Promise.all(names.map((name) => import(name).then((module) => module.default, String))) });`;
+  const program = written(source, files);
+  const [sim, ours] = [await simulationOf(program, 1, { cluster: { nodes: names.length } }), []];
+  for (const [index, name] of names.entries())
+    ours.push(
+      await sim
+        .node(index + 1)
+        .ask([name])
+        .then(([value]) => value, String),
+    );
+  await sim.stop();
+  return { real: await askReal(t, program), ours };
+}
+
+test("TypeScript that is refused does not run in Node.js either", { skip: !process.features.typescript }, async (t) => {
+  const files = {
+    "./plain.mts": "namespace N { export type T = number; } export default (1 as N.T) satisfies number;",
+    "./decorator.mts": "const d = () => {}; class A { @d f() {} }",
+    "./accessor.mts": "class A { accessor a = 1; }",
+    "./namespace.mts": "namespace N { export const v = 1; }",
+    "./jsx.tsx": "export default <a />;",
+    "./paths.mts": 'export { default } from "@app/plain";',
+  };
+  const { real, ours } = await importedBothWays(t, Object.keys(files), files);
+  assert.deepEqual([real.shift(), ours.shift()], [1, 1]);
+  for (const error of real) assert.match(error, /^SyntaxError|ERR_UNKNOWN_FILE_EXTENSION|ERR_MODULE_NOT_FOUND/);
+  for (const error of ours) assert.match(error, /(compile the TypeScript|bundle the program) first/);
+});
+
+test("an add-on that works in a real process is refused by name, unless its package can do without", async (t) => {
+  const require = createRequire(import.meta.url);
+  require("snappy");
+  const use = 'module.exports = require("./a.node").compressSync("a").toString("hex")';
+  const binary = readFileSync(Object.keys(require.cache).find((file) => /snappy.*\.node$/.test(file)));
+  const { real, ours } = await importedBothWays(t, ["fast/optional.js", "fast/needed.js", "./own.cjs"], {
+    "node_modules/fast/optional.js": `try { ${use} } catch { module.exports = Buffer.of(1, 0, 97).toString("hex") }`,
+    "node_modules/fast/needed.js": use,
+    "node_modules/fast/a.node": binary,
+    "own.cjs": use.replace("./", "fast/"),
+  });
+  assert.deepEqual(real, Array(3).fill(ours.shift()));
+  for (const error of ours) assert.match(error, /a native add-on \(a.node\) cannot be simulated/);
 });
 
 test("TypeScript that needs a compiler, and a package that needs its add-on, say so", () =>

@@ -1,6 +1,9 @@
+import { realpathSync } from "node:fs";
+import { relative } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
 import { rewriteModule } from "../../../src/runner/code/rewrite.ts";
+import { installedPackages } from "../../../src/runner/programs/installed-packages.ts";
 import { pathFrom } from "../../../src/scenario/file-path.ts";
 import { programOfNode } from "../../../src/scenario/protocol/group-programs.ts";
 import { folderWith } from "../../cli/support.ts";
@@ -36,3 +39,38 @@ test.each([
   ["a/", "/b/", "/b/"],
   ["../", "", null],
 ])("the way from %j to %j is %j", (from, to, way) => expect(pathFrom(from, to)).toBe(way));
+
+test("files are found as Node.js finds them, and from TypeScript also as its compiler does", () => {
+  const folder = realpathSync(
+    folderWith({
+      "a.ts": "",
+      "b.mts": "",
+      "c.js": "",
+      "index.ts": "",
+      "d.tsx": "",
+      "package.json": '{ "imports": { "#x": { "import": "./a.ts", "require": "./c.js" } } }',
+    }),
+  );
+  const find = (name, from = "m.ts", isImport = true) =>
+    relative(folder, installedPackages.resolve(name, `${folder}/${from}`, isImport));
+  expect([find("#x", "m.js"), find("#x", "m.js", false), find("./b.mjs", "m.mts")]).toEqual(["a.ts", "c.js", "b.mts"]);
+  expect(["./a.js", "./a", "./c", "./d", "."].map((name) => find(name))).toEqual([
+    "a.ts",
+    "a.ts",
+    "c.js",
+    "d.tsx",
+    "index.ts",
+  ]);
+  expect(installedPackages.read(`${folder}/${find("gossipsim/gossip", "m.js")}`)).toContain("Gossip");
+  expect(() => find("./a", "m.ts.js")).toThrow("Cannot find");
+  expect(() => find("./absent")).toThrow(/m\.ts$/);
+  expect(() => find("a")).toThrow("`paths` of tsconfig.json");
+  expect(() => find("node:absent")).toThrow(/built-in module: node:absent$/);
+});
+
+test("snappy's substitute writes and reads its format", async () => {
+  const { compress, uncompress } = installedPackages.substitutes.get("snappy")();
+  // The length, the tag of a literal, and its byte.
+  const packed = Buffer.of(1, 0, 97);
+  expect([await compress("a"), String(await uncompress(packed))]).toEqual([packed, "a"]);
+});
