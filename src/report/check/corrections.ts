@@ -97,6 +97,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.4.0",
+    reason: "programs use UTC and en-US in place of the machine's time zone and locale",
+    changes: "events",
+    affects: ({ protocol }) => isProgram(protocol),
+  },
+  {
+    since: "0.4.0",
     reason: "programs get SIGTERM from a stop, their own global HTTP agent, and options with placeholders filled in",
     changes: "events",
     affects: ({ protocol }) => isProgram(protocol),

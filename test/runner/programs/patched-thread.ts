@@ -23,7 +23,7 @@ async function samples(): Promise<object[]> {
   const [stream] = await once(server, "stream");
   stream.respond({}, { endStream: true });
   session.close();
-  await once(server.close(), "close");
+  await new Promise((done) => server.close(done));
   const codecs = Object.keys(zlib).filter((name) => /^create(?:Deflate$|Brotli|Zstd)/.test(name));
   const handles = [...codecs.map((name) => zlib[name]()), new (require("node:dns").Resolver)()].map(
     (one) => one._handle,

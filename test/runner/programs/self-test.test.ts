@@ -193,15 +193,16 @@ test("this Node.js passes the checks that precede every run, and those of TLS an
   ).resolves.toBeUndefined();
 });
 
-test.each(changes)("the check of %s fails if %s", async (name, _, apply) => {
-  const broken = (spy) => {
-    apply();
-    return checks[name](spy);
-  };
-  await expect(onLoop(virtualizeBuiltins({ [name]: broken }))).rejects.toThrow(
-    `failed the self-test (not working: ${name})`,
-  );
-});
+for (const [name, what, apply] of changes)
+  test(`the check of ${name} fails if ${what}`, { tags: name in basicChecks ? [] : "slow" }, async () => {
+    const broken = (spy) => {
+      apply();
+      return checks[name](spy);
+    };
+    await expect(onLoop(virtualizeBuiltins({ [name]: broken }))).rejects.toThrow(
+      `failed the self-test (not working: ${name})`,
+    );
+  });
 
 test("every check is broken here, or in programs.long.test.ts if that must precede the runtime's loading", () => {
   const unbroken = Object.keys(checks).filter((name) => !changes.some(([broken]) => broken === name));
