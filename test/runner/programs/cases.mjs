@@ -241,6 +241,22 @@ export const cases = {
   },
   "HTTP/2": () => exchangeOverHttp2(http2.createServer(), "http"),
   "HTTP/2 over TLS": () => exchangeOverHttp2(http2.createSecureServer(credentials()), "https"),
+  async "an HTTP/2 response whose body is read after awaiting its headers"() {
+    let hasFinished = false;
+    const server = http2.createServer().on("stream", (stream) => {
+      stream.pipe(stream).respond();
+      stream.on("finish", () => {
+        hasFinished = true;
+      });
+    });
+    const session = http2.connect(`http://${host}:${await listening(server)}`);
+    await once(session, "connect");
+    const request = session.request({ ":method": "POST" }).end("body");
+    await once(request, "response");
+    const body = await text(request);
+    for (const each of [session, server]) each.close();
+    return [body, hasFinished];
+  },
   async "HTTPS with a large body, and a wrong name"() {
     const port = await listening(https.createServer(credentials(), (request, response) => request.pipe(response)));
     const options = { host, port, method: "PUT", ...credentials() };

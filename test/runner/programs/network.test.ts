@@ -58,6 +58,7 @@ for (const name of [
   "reset",
   "writing to a peer that is gone",
   "datagrams",
+  "an HTTP/2 response whose body is read after awaiting its headers",
   "TLS on a socket that was used, and its reset",
 ])
   asInNode(name, cases[name]);

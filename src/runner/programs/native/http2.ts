@@ -6,7 +6,7 @@ import { Duplex } from "node:stream";
 import { lifeInTurn, refuseUse } from "../life.ts";
 import { type HandleFactory, intercept, replaceIdleTimers } from "../node-internals.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
-import { expectNativeWork, guardCallbacks, makeNative, reportPlaintext } from "./stream.ts";
+import { drainBeforeData, expectNativeWork, guardCallbacks, makeNative, reportPlaintext } from "./stream.ts";
 
 const baseOf = (instance: object): object => Object.getPrototypeOf(Object.getPrototypeOf(instance));
 
@@ -20,6 +20,7 @@ export function virtualizeHttp2(factory: HandleFactory): void {
   replaceIdleTimers(factory, baseOf(session), "destroy");
   const streams = baseOf(session.request());
   replaceIdleTimers(factory, streams, "_destroy");
+  drainBeforeData(streams);
   guardCallbacks(streams, ["_write", "_writev"]);
   guardCallbacks(baseOf(session), ["ping", "settings"]);
   reportPlaintext(streams, (stream) => (stream as http2.Http2Stream).session?.socket);

@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import type net from "node:net";
 import { getSystemErrorName } from "node:util";
 import { type CostlyFeature, lifeInTurn } from "../life.ts";
-import { intercept, nodeBinding, StreamHandle, symbolOn } from "../node-internals.ts";
+import { drainMicrotasks, intercept, nodeBinding, StreamHandle, symbolOn } from "../node-internals.ts";
 import type { Callback } from "../patch.ts";
 import { errno, routeTo } from "../sockets/ports.ts";
 import { realImmediate } from "./event-loop.ts";
@@ -113,6 +113,19 @@ export function guardCallbacks(prototype: object, methods: readonly string[]): v
     intercept(prototype, name, (_, values) => {
       if (typeof values.at(-1) === "function") values.push(guarded(values.pop() as Callback));
     });
+}
+
+/**
+ * Native code runs the ticks between its callbacks only if the event loop has called it. Without them, a response that
+ * arrives in one read would be over before the code that awaits its headers can begin to read the body.
+ */
+export function drainBeforeData(streams: object): void {
+  const { push } = streams as net.Socket;
+  (streams as net.Socket).push = function (chunk, encoding) {
+    if (!isUnderNative || chunk === null) return push.call(this, chunk, encoding);
+    callNative(drainMicrotasks, false);
+    return this.destroyed || push.call(this, chunk, encoding);
+  };
 }
 
 /** Lets `verify` compare what is written to these streams, before it is encrypted. */

@@ -72,7 +72,12 @@ async function echoSession(): Promise<http2.ClientHttp2Session> {
 const post = (session: http2.ClientHttp2Session) => session.request({ ":method": "POST" });
 
 const http2Checks: InternalChecks = {
-  "HTTP/2": async () => (await text(post(await echoSession()).end("a"))) === "a",
+  async "HTTP/2"() {
+    const request = post(await echoSession()).end("a");
+    await once(request, "response");
+    // The ticks between the headers and the body have run.
+    return request.readableLength === 0 && (await text(request)) === "a";
+  },
   async "HTTP/2's date"() {
     const [{ date }] = await once(post(await echoSession()), "response");
     return date === "then";
