@@ -4,7 +4,7 @@ import { build } from "rolldown";
 import { root } from "./sources.mjs";
 
 /**
- * The engine's one use of Node.js is to load snappy, which the playground does without. Any other fails the build.
+ * Any use of Node.js fails the build.
  *
  * @type {import("rolldown").Plugin}
  */
@@ -13,13 +13,8 @@ const withoutNode = {
   resolveId: {
     filter: { id: /^node:/ },
     handler(id, importer) {
-      if (id !== "node:module") this.error(`${importer} imports ${id}, but the playground runs it in a browser`);
-      return "\0no-require";
+      this.error(`${importer} imports ${id}, but the playground runs it in a browser`);
     },
-  },
-  load: {
-    filter: { id: /no-require$/ },
-    handler: () => 'export function createRequire() { throw new Error("a browser loads no packages"); }',
   },
 };
 
@@ -34,7 +29,7 @@ export async function buildEngine() {
     input: "src/cli/commands/play/page/worker.ts",
     platform: "browser",
     write: false,
-    checks: { bundlerTimings: false, emptyImportMeta: false },
+    checks: { bundlerTimings: false },
     plugins: [withoutNode],
     output: { format: "iife", comments: false, strict: true, minify: false },
   });

@@ -16,14 +16,12 @@ workload:
   - { key: update, size: 50 B, from: 2, every: 1 s }
 `;
 
-test("play refuses code, snappy, and an --out that would overwrite a scenario", async () => {
+test("play refuses code, and an --out that would overwrite a scenario", async () => {
   const folder = folderWith({
     "code.yaml": `${small}  - module: ./a.mjs\n`,
     "a.mjs": "export default () => {};",
-    "snappy.yaml": small.replace("network: {", "network: { transport: { kind: grpc, compression: snappy },"),
   });
   expect((await gossipsim(folder, ["play", "code.yaml"])).err).toContain("the playground runs no code");
-  expect((await gossipsim(folder, ["play", "snappy.yaml"])).err).toContain("the playground has no snappy");
   expect((await gossipsim(folder, ["play", "--out", "code.yaml"])).code).toBe(2);
 });
 

@@ -1,11 +1,11 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import { closeCodeOf, closeTexts } from "../../gossip/peers/close-reason.ts";
-import { snappy } from "../compression/snappy.ts";
 import { afterReading } from "./after-reading.ts";
 import type { Log, OnLimit } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
 import { isGrpcType, RpcError, type Status, statusCode, statusHeaders, statusOf } from "./rpc-error.ts";
+import { snappy } from "./snappy.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 /** The server's end of a stream of messages. */

@@ -3,7 +3,7 @@ import { connect as connectTcp, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { closeTexts } from "../../gossip/peers/close-reason.ts";
-import { snappy } from "../compression/snappy.ts";
+import { snappy } from "./snappy.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
 import { afterReading } from "./after-reading.ts";
 import type { TlsIdentity } from "./credentials.ts";

@@ -1,6 +1,6 @@
 import crc32c from "crc-32/crc32c.js";
-import { snappy } from "../compression/snappy.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
+import { snappy } from "./snappy.ts";
 
 /**
  * Compresses a message as CockroachDB's gRPC does, by snappy's framing format:

@@ -60,6 +60,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.4.0",
+    reason: "library nodes compress, as real ones do (`network.transport: { compression: none }` turns that off)",
+    changes: "events",
+    affects: (scenario) => isLibraryCluster(scenario) && scenario.network.transport.compression === "snappy",
+  },
+  {
+    since: "0.4.0",
     reason: "with an application, membership is what `members()` lists",
     // The cold start ends, and steady rates begin, with full membership.
     changes: /^(?:membership|coldStart|steady|recovery)\./,

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { createRequire } from "node:module";
 import type { ReplayedWindow, ReplayJob } from "../../measure/event-window.ts";
 import { coversExpectations, expectedValues } from "../../measure/readings.ts";
 import { fileProblem } from "../../node/files/file-error.ts";
@@ -18,12 +17,10 @@ import { EntryStore } from "./entry-store.ts";
 declare const bundledSources: string | undefined;
 
 /** The build and platform are part of the key, so that a CI matrix really tests each of them. */
-function runtimeOf({ network }: Scenario): unknown[] {
+function runtime(): unknown[] {
   return [
     typeof bundledSources === "undefined" ? "" : bundledSources,
     ...[process.platform, process.arch, Number.parseInt(process.versions.node, 10)],
-    // The one package that affects results and is not bundled.
-    network.transport.compression === "snappy" && createRequire(import.meta.url)("snappy/package.json").version,
   ];
 }
 
@@ -119,7 +116,7 @@ export class RunCache {
     const keyOf = this.#keys.get(scenario) ?? runKeys({ ...scenario, expect: [] });
     this.#keys.set(scenario, keyOf);
     return createHash("sha256")
-      .update([...runtimeOf(scenario), keyOf(seed), wire, ...window].join(" "))
+      .update([...runtime(), keyOf(seed), wire, ...window].join(" "))
       .digest("hex");
   }
 

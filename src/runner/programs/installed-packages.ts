@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { moduleResolve } from "import-meta-resolve";
-import { snappy } from "../../node/compression/snappy.ts";
+import { snappy } from "../../node/grpc/snappy.ts";
 import type { PackageSource } from "../code/module-graph.ts";
 import { deepError, type Life, lifeInTurn, outsideTurn, refuseUse } from "./life.ts";
 

@@ -10,7 +10,14 @@ import type { ProtocolSettings } from "./settings.ts";
 import { baseRelease } from "./settings.ts";
 
 /** The mappings in which a library cluster has defaults of its own. */
-const mappings = [["protocol"], ["network"], ["network", "keepalive"], ["cluster", "start"], ["host"]];
+const mappings = [
+  ["protocol"],
+  ["network"],
+  ["network", "keepalive"],
+  ["network", "transport"],
+  ["cluster", "start"],
+  ["host"],
+];
 
 /** `Scenario.writtenFields`. `groups` are the names of `cluster.groups`, in order. */
 export function writtenFieldsOf(tree: WrittenMapping, groups: readonly string[]): string[] {
@@ -49,6 +56,8 @@ export function withLibraryDefaults(scenario: Scenario): Scenario {
   const { heartbeat } = { ...network.keepalive, ...unwritten({ heartbeat: timing.ping }, at) };
   const { silence } = { ...network.keepalive, ...unwritten({ silence: Math.max(timing.silence, 2 * heartbeat) }, at) };
   const keepalive = { heartbeat: Math.min(heartbeat, silence), silence };
+  const compression = network.transport.kind === "none" ? "none" : "snappy";
+  const transport = { ...network.transport, ...unwritten({ compression } as const, ["network", "transport"]) };
   const start = { ...cluster.start, ...unwritten({ ids: "at-start" as const }, ["cluster", "start"]) };
   // A real node has no `addressFile` by default. A cluster that starts as a restart needs one.
   const disk = unwritten({ persistAddresses: start.as !== "new" }, ["host"]);
@@ -56,7 +65,7 @@ export function withLibraryDefaults(scenario: Scenario): Scenario {
     ...scenario,
     host: { ...scenario.host, ...disk },
     cluster: { ...cluster, start },
-    network: { ...network, keepalive, ...unwritten({ connectTimeout }, ["network"]) },
+    network: { ...network, keepalive, transport, ...unwritten({ connectTimeout }, ["network"]) },
     protocol,
     groupReleases,
   };
@@ -70,6 +79,7 @@ export function libraryDefaultsAt(path: string, scenario: Scenario): { preset: s
     protocol,
     host: { persistAddresses: scenario.host.persistAddresses },
     "network.keepalive": network.keepalive,
+    "network.transport": { compression: network.transport.compression },
     "cluster.start": as === "new" ? { ids, listen } : { listen },
   };
   const options = byPath[path];

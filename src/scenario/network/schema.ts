@@ -28,7 +28,7 @@ const transportSchema = oneOf(
       kind: transportKind().prefault(defaults.transport).describe("gRPC over TCP, over TLS 1.3, or nothing at all."),
       compression: enumOf("none", "snappy")
         .prefault(defaults.compression)
-        .describe("How messages are compressed; CockroachDB uses `snappy`."),
+        .describe("How messages are compressed; CockroachDB uses `snappy`, and library nodes default to it."),
       headers: boolean()
         .prefault(defaults.counted)
         .describe("Whether TCP/IP headers are counted, including packets without payload."),

@@ -14,11 +14,6 @@ export function readPlayable(source: ScenarioSource): { readonly tree: WrittenMa
   };
   const tree = readLayers({ ...source, read });
   const scenario = completeScenario(tree, read);
-  if (scenario.network.transport.compression === "snappy")
-    throw new ScenarioError(
-      placeOf(tree, ["network", "transport", "compression"]),
-      "the playground has no snappy; set network.transport.compression to none",
-    );
   if (scenario.cluster.nodes.length > maxRecordedNodes)
     throw new ScenarioError(
       placeOf(tree, ["cluster"]),

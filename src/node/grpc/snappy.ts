@@ -2,9 +2,6 @@ import { createRequire } from "node:module";
 
 type Snappy = typeof import("snappy");
 
-/** Declared here because this file is also compiled without the types of Node.js. It only locates the library. */
-declare const process: { readonly argv: readonly string[] };
-
 let library: Snappy | null | undefined;
 
 /**
