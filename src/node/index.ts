@@ -41,11 +41,19 @@ export interface Gossip extends GossipNode {
 export interface FullGossip extends Gossip, Omit<FullGossipNode, keyof GossipNode> {
   run(app: FullApp): void;
   run<Options = AppOptions>(app: FullApp<Options>, options: Options): void;
+  /**
+   * As in `EventTarget`, which is how the types of `once` and `on` of `node:events` accept a node. The listener gets a
+   * `CustomEvent`, whose `detail` lists the arguments that `on` passes.
+   */
+  addEventListener(type: string, listener: object | null, options?: boolean | object): void;
+  removeEventListener(type: string, listener: object | null, options?: boolean | object): void;
+  /** Calls the listeners of `addEventListener`. */
+  dispatchEvent(event: { readonly type: string }): boolean;
   /** Calls `stop`, for `await using node = await Gossip.start()`. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export const Gossip = {
+export const Gossip: {
   /**
    * Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot
    * listen.
@@ -54,6 +62,14 @@ export const Gossip = {
    * const node = await Gossip.start({ listen: "127.0.0.1:7947", join: ["127.0.0.1:7946"] });
    * await node.ready();
    */
+  start<Node extends FullGossip = FullGossip>(options?: StartOptions): Promise<FullGossip & Node>;
+  /**
+   * The signature for mocks, which may return a plain `Gossip`. Mocking libraries read the last overload, and an
+   * assignment ignores the first one's result because it has a type parameter. Both need that, or a mock's `options`
+   * would get no type.
+   */
+  start<_Node extends FullGossip = FullGossip>(options?: StartOptions): Promise<Gossip>;
+} = {
   async start(options: StartOptions = {}): Promise<FullGossip> {
     return RealNode.start(settingsFrom(options));
   },

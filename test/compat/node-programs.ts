@@ -29,6 +29,11 @@ export const releasedDoubles = `
   const first = <Node>(of: Simulation<Node>): SimulatedNode<Node> => of.node(1);
   node = real = await Gossip.start();
   (await Gossip.start()).run(app);
+
+  const double: Gossip = real;
+  Gossip.start = async () => double;
+  const mocked: typeof Gossip = { start: async (options) => ({ ...double, id: options?.id ?? 1 }) };
+  const resolved: Awaited<ReturnType<typeof Gossip.start>> = double;
 `;
 
 /** Uses the methods that 0.3.0 lacks, wherever the library hands out a node. */
@@ -52,4 +57,16 @@ export const addedMethods = `
   await sim.node(1).removeListener("join", () => {});
   // @ts-expect-error: other protocols have no such method
   (await Simulation.start<PublishingNode>(scenario)).node(1).metrics();
+`;
+
+export const nodeEvents = `
+  /// <reference types="node" />
+  import { on, once } from "node:events";
+  import { Gossip } from "./node/index.js";
+
+  const node = await Gossip.start();
+  const [member] = await once(node, "join", { signal: AbortSignal.timeout(1) });
+  for await (const [, reason] of on(node, "leave")) node.on("join", () => {})();
+  const { metrics } = await Gossip.start();
+  metrics().gauges.members satisfies number;
 `;

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { packageVersion } from "../../src/report/package-folder.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";
 import { folderWith, repository } from "../cli/support.ts";
-import { addedMethods, releasedDoubles } from "./node-programs.ts";
+import { addedMethods, nodeEvents, releasedDoubles } from "./node-programs.ts";
 import { releases, samples } from "./samples.ts";
 import { type TypeGraph, typeBreaks, typeGraph } from "./type-graph.ts";
 
@@ -66,7 +66,7 @@ test("released types keep their fields, and the unions that programs receive sta
 });
 
 test("test doubles written for 0.3.0 compile, and the library's own nodes have all methods", { tags: "slow" }, () => {
-  const sources = { "doubles.ts": releasedDoubles, "methods.ts": addedMethods };
+  const sources = { "doubles.ts": releasedDoubles, "methods.ts": addedMethods, "events.ts": nodeEvents };
   const folder = withDeclarations(projectOf(Object.keys(sources), sources));
   const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", folder, "--noEmit"], { encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });

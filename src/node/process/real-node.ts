@@ -17,6 +17,7 @@ import { NetworkNode, type NetworkNodeSettings } from "../grpc/network-node.ts";
 import { AddressFile } from "./address-file.ts";
 import { credentialsWatch } from "./certificates.ts";
 import { withHint } from "./dial-hints.ts";
+import { NodeEventTarget } from "./node-event-target.ts";
 import { ProcessPlatform } from "./process-platform.ts";
 import { credentialsFrom, type RealNodeSettings } from "./settings.ts";
 import type { StartOptions } from "./start-options.ts";
@@ -25,6 +26,7 @@ import type { StartOptions } from "./start-options.ts";
 export class RealNode extends AppNode {
   readonly platform: ProcessPlatform;
   readonly listensAt: HostPort;
+  readonly #target = new NodeEventTarget(this);
   readonly #network: NetworkNode;
   readonly #settings: RealNodeSettings;
 
@@ -95,6 +97,18 @@ export class RealNode extends AppNode {
     this.mustRun("setTls");
     if (credentials === null || certsDir !== undefined) throw new Error("setTls: the node was not started with tls");
     this.#network.setCredentials(credentialsFrom(tls));
+  }
+
+  addEventListener(type: string, listener: object | null, options?: boolean | object): void {
+    this.#target.addEventListener(type, listener as () => void, options);
+  }
+
+  removeEventListener(type: string, listener: object | null, options?: boolean | object): void {
+    this.#target.removeEventListener(type, listener as () => void, options);
+  }
+
+  dispatchEvent(event: Event): boolean {
+    return this.#target.dispatchEvent(event);
   }
 
   override async ready(options: ReadyOptions = {}): Promise<void> {

@@ -40,7 +40,7 @@ test("metrics agree with the status, and do not walk the store", async () => {
 
 test("node:events hears a node join, and leave at the end of its `await using` block", async () => {
   const first = await start();
-  const [joined, leaves, removed] = [once(first as never, "join"), on(first as never, "leave"), vi.fn()];
+  const [joined, leaves, removed] = [once(first, "join"), on(first, "leave"), vi.fn()];
   first.on("join", removed);
   first.removeListener("join", removed);
   {
@@ -49,6 +49,18 @@ test("node:events hears a node join, and leave at the end of its `await using` b
   }
   expect((await leaves.next()).value[1]).toBe("left");
   expect(removed).not.toHaveBeenCalled();
+});
+
+test("a node is an EventTarget, and an error is a warning again once its listeners have gone", async () => {
+  const node = (await start()) as RealNode;
+  const unhandled = vi.spyOn(node.platform, "unhandled").mockReturnValue();
+  const [heard, removed, first, second] = [vi.fn(), vi.fn(), new Error("first"), new Error("second")];
+  node.addEventListener("error", heard, { once: true });
+  node.addEventListener("error", removed);
+  node.removeEventListener("error", removed);
+  for (const error of [first, second]) node.listeners.report(error);
+  expect(heard.mock.calls.map(([{ detail }]) => detail)).toEqual([[first]]);
+  expect([removed.mock.calls, unhandled.mock.calls]).toEqual([[], [[second, false]]]);
 });
 
 test("ready rejects with the reason of its signal, and leaves no listener on it", async () => {
