@@ -132,7 +132,8 @@ export class GossipClient implements ClientStream, GrpcSink {
   #end(reason: string | null): void {
     if (this.#closed) return;
     this.close();
-    if (!this.#hasReceived) this.#options.handshake?.failed(this.#address, reason ?? closeTexts.lost, this.#wasReached);
+    const contact = !this.#wasReached ? "none" : this.#connection.hasReply ? "replied" : "silent";
+    if (!this.#hasReceived) this.#options.handshake?.failed(this.#address, reason ?? closeTexts.lost, contact);
     this.#handler.closed(reason);
   }
 }

@@ -1,6 +1,9 @@
 /** The text of a ping that a library node answers with its introduction. Other programs, and 0.3.0, echo it. */
 export const introductionQuestion = "introduction?";
 
+/** How far a failed dial got: to no connection, to one without a byte from the other end, or to a reply. */
+export type Contact = "none" | "silent" | "replied";
+
 /** What a library node asks of a server before it opens a stream there, and what it learns from the attempt. */
 export interface Handshake {
   /** This node's answer to `introductionQuestion`. */
@@ -14,5 +17,5 @@ export interface Handshake {
   /** It has sent gossip. */
   served(address: string): void;
   /** The dial has ended without any gossip. */
-  failed(address: string, reason: string, wasReached: boolean): void;
+  failed(address: string, reason: string, contact: Contact): void;
 }

@@ -3,7 +3,6 @@ import { connect as connectTcp, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { closeTexts } from "../../gossip/peers/close-reason.ts";
-import { snappy } from "./snappy.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
 import { afterReading } from "./after-reading.ts";
 import type { TlsIdentity } from "./credentials.ts";
@@ -12,6 +11,7 @@ import type { OnLimit } from "./log.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { MessageStream } from "./message-stream.ts";
 import { readResponse, readStatus, type Status, statusCode, statusOf } from "./rpc-error.ts";
+import { snappy } from "./snappy.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
 
 export interface ClientOptions {
@@ -65,6 +65,7 @@ export class RpcClient {
   #session: ClientHttp2Session | null = null;
   #socket: Socket | null = null;
   readonly #streams: ClientStreamOfMessages[] = [];
+  #hasTlsReply = false;
   #closed = false;
 
   constructor(address: string, options: ClientOptions, handler: ClientHandler) {
@@ -77,6 +78,11 @@ export class RpcClient {
     } catch (error) {
       setImmediate(() => this.#fail((error as Error).message));
     }
+  }
+
+  /** Whether the other end has sent anything at all, in whatever protocol. */
+  get hasReply(): boolean {
+    return this.#hasTlsReply || (this.#socket?.bytesRead ?? 0) > 0;
   }
 
   #connect(): void {
@@ -92,6 +98,12 @@ export class RpcClient {
     // A reset right after the TCP handshake can take the place of that event.
     socket?.once("error", ({ code, syscall }: NodeJS.ErrnoException) => {
       if (code === "ECONNRESET" && syscall === "connect") reached();
+      // OpenSSL has read an alert, or something that it does not accept.
+      if (syscall === undefined && code !== undefined && !/^(?:ECONNRESET|ERR_HTTP2)/.test(code))
+        this.#hasTlsReply = true;
+    });
+    socket?.once("secureConnect", () => {
+      this.#hasTlsReply = true;
     });
     const createConnection = dial ?? (() => socket as Socket);
     const session = connect(`${scheme}://${formatAddress(target)}`, { ...sessionOptions, settings, createConnection });

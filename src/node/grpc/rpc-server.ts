@@ -5,7 +5,7 @@ import {
   type Http2Server,
   type ServerHttp2Session,
 } from "node:http2";
-import type { AddressInfo, Socket } from "node:net";
+import { type AddressInfo, createServer as createTcpServer, type Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { TLSSocket } from "node:tls";
 import { formatAddress, type HostPort } from "./address.ts";
@@ -52,6 +52,8 @@ export class RpcServer {
   readonly #options: ServerOptions;
   readonly #calls: CallOptions;
   readonly #server: Http2Server;
+  /** Apart from `#server`, so that a caller can be turned away before TLS or HTTP/2 take its socket. */
+  readonly #listener = createTcpServer((socket) => this.#admit(socket));
   readonly #sockets = new Set<Socket>();
   readonly #sessions = new Set<ServerHttp2Session>();
   readonly #open = new Set<OpenCall>();
@@ -68,7 +70,6 @@ export class RpcServer {
       credentials === null
         ? createServer(shared)
         : createSecureServer({ ...shared, ...credentials.server, requestCert: true, handshakeTimeout: timeoutMs });
-    this.#server.on("connection", (socket: Socket) => this.#admit(socket));
     this.#server.on("session", (session) => this.#begin(session));
     this.#server.on("stream", (stream, headers) => {
       const call = answerCall(stream, headers, peerOf(stream.session?.socket), this.#calls);
@@ -87,15 +88,15 @@ export class RpcServer {
   /** Resolves to where it listens: for port 0 the system chooses one. Rejects with the error of the system. */
   listen({ host, port }: HostPort): Promise<HostPort> {
     return new Promise((resolve, reject) => {
-      this.#server.once("error", reject);
-      this.#server.listen({ host, port }, () => {
-        this.#server.off("error", reject);
+      this.#listener.once("error", reject);
+      this.#listener.listen({ host, port }, () => {
+        this.#listener.off("error", reject);
         // Such as EMFILE from accept.
-        this.#server.on("error", ({ message }) => {
+        this.#listener.on("error", ({ message }) => {
           this.#options.log("warning", "cannot accept", { reason: message });
           this.#options.onLimit?.(message, "unknown");
         });
-        resolve({ host, port: (this.#server.address() as AddressInfo).port });
+        resolve({ host, port: (this.#listener.address() as AddressInfo).port });
       });
     });
   }
@@ -111,7 +112,7 @@ export class RpcServer {
     for (const session of this.#sessions) if (!session.destroyed) session.goaway();
     await nextTurn();
     const closed = new Promise<void>((resolve) => {
-      this.#server.close(() => resolve());
+      this.#listener.close(() => resolve());
     });
     for (const call of this.#open) call.shutDown();
     for (const session of this.#sessions) session.close();
@@ -135,6 +136,7 @@ export class RpcServer {
     }
     this.#sockets.add(socket);
     socket.on("close", () => this.#sockets.delete(socket));
+    this.#server.emit("connection", socket);
   }
 
   #begin(session: ServerHttp2Session): void {
@@ -174,10 +176,16 @@ export class RpcServer {
         this.#refused = 0;
       }, floodInterval).unref();
     }
-    // A starting node would take an orderly close for a proxy without a backend.
-    socket.resetAndDestroy();
+    // A starting node would take a silent hang-up for a proxy without a backend, and found a cluster.
+    socket.on("error", () => {}).write(this.#options.credentials === null ? overloadFrames : overloadAlert);
+    socket.destroySoon();
   }
 }
+
+/** HTTP/2: empty SETTINGS, and GOAWAY with ENHANCE_YOUR_CALM. */
+const overloadFrames = Buffer.from("000000040000000000" + "000008070000000000" + "000000000000000b", "hex");
+/** TLS: the fatal alert internal_error. */
+const overloadAlert = Buffer.from("15030300020250", "hex");
 
 /** Streams of one connection: a node of CockroachDB opens one, and pings. */
 const maxConcurrentStreams = 16;

@@ -3,19 +3,23 @@ import { resolve } from "node:path";
 import { fileProblem } from "../files/file-error.ts";
 import { readTextFile } from "../files/read-file.ts";
 import { parseAddress } from "../grpc/address.ts";
+import type { StoredLineage } from "./lineage.ts";
 
 const format = "gossipsim-addresses/1";
+const lineageFormat = "gossipsim-lineage/1";
+const lineageSuffix = ".lineage";
 
 /** Bytes. */
 const maxSize = 1024 * 1024;
 
 /**
  * The bootstrap addresses that a node keeps for its next life: `{ "format": "gossipsim-addresses/1", "addresses":
- * ["10.0.0.7:7946"] }`.
+ * ["10.0.0.7:7946"] }`. Their lineage is in a second file, so that earlier versions can still open the first.
  */
 export class AddressFile {
   /** What the file had at the start. */
   readonly addresses: readonly string[];
+  readonly lineage: StoredLineage | undefined;
   readonly #name: string;
   readonly #path: string;
 
@@ -23,33 +27,50 @@ export class AddressFile {
   constructor(name: string) {
     this.#name = name;
     this.#path = resolve(name);
-    this.addresses = existsSync(this.#path) ? this.#read() : [];
+    this.addresses = this.#read("", addressesIn) ?? [];
+    const lineage = this.#read(lineageSuffix, lineageIn);
+    // Deleting the address file makes the node forget its cluster.
+    this.lineage = this.addresses.length > 0 ? lineage : undefined;
     this.write(this.addresses);
   }
 
-  /** Replaces the file as a whole. */
-  write(addresses: readonly string[]): void {
+  write(addresses: readonly string[], lineage?: StoredLineage): void {
+    this.#replace("", { format, addresses });
+    if (lineage !== undefined) this.#replace(lineageSuffix, { format: lineageFormat, ...lineage });
+  }
+
+  #replace(suffix: string, content: object): void {
     const temporary = `${this.#path}.tmp`;
     try {
-      writeFileSync(temporary, `${JSON.stringify({ format, addresses }, null, 2)}\n`);
-      renameSync(temporary, this.#path);
+      writeFileSync(temporary, `${JSON.stringify(content, null, 2)}\n`);
+      renameSync(temporary, this.#path + suffix);
     } catch (cause) {
-      throw new Error(`addressFile: cannot write ${this.#name}: ${fileProblem(cause)}`, { cause });
+      throw new Error(`addressFile: cannot write ${this.#name}${suffix}: ${fileProblem(cause)}`, { cause });
     }
   }
 
-  #read(): readonly string[] {
+  /** Undefined for a missing file, or an empty one, which is what `touch` or a loss of power leaves. */
+  #read<Content>(suffix: string, parse: (text: string) => Content): Content | undefined {
+    const path = this.#path + suffix;
     try {
-      return addressesIn(readTextFile(this.#path, maxSize).trim());
+      const text = existsSync(path) ? readTextFile(path, maxSize).trim() : "";
+      return text === "" ? undefined : parse(text);
     } catch (cause) {
-      throw new Error(`addressFile: cannot read ${this.#name}: ${(cause as Error).message}`, { cause });
+      throw new Error(`addressFile: cannot read ${this.#name}${suffix}: ${(cause as Error).message}`, { cause });
     }
   }
 }
 
-/** An empty file is what `touch`, or a loss of power, leaves. */
+function lineageIn(text: string): StoredLineage {
+  const { format: found, foundedAt, joinHashes } = Object(parsed(text)) as StoredLineage & { format?: unknown };
+  const hasTimes = Array.isArray(foundedAt) && foundedAt.every(Number.isFinite);
+  const isMapping = typeof joinHashes === "object" && joinHashes !== null && !Array.isArray(joinHashes);
+  const hasHashes = isMapping && Object.values(joinHashes).every((hash) => typeof hash === "string");
+  if (found === lineageFormat && hasTimes && hasHashes) return { foundedAt, joinHashes };
+  throw new Error(`expected JSON with "format": "${lineageFormat}", "foundedAt" and "joinHashes"; delete the file`);
+}
+
 function addressesIn(text: string): readonly string[] {
-  if (text === "") return [];
   const { format: found, addresses } = Object(parsed(text)) as { format?: unknown; addresses?: unknown };
   if (found !== format && String(found).startsWith("gossipsim-addresses/")) {
     throw new Error(`a newer gossipsim has written it (${found})`);

@@ -2,7 +2,7 @@ import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { parseAddress } from "../grpc/address.ts";
 
-/** A TCP proxy without a backend closes in an orderly way. A server that turns the caller away resets. */
+/** A TCP proxy without a backend usually closes in an orderly way. A reset may also come from a server in trouble. */
 export type HangUp = "close" | "reset";
 
 // Milliseconds.

@@ -4,20 +4,22 @@ import { memberPrefix } from "../app/keys.ts";
 import { parseMemberRecord } from "../app/member-record.ts";
 import type { Platform } from "../app/platform.ts";
 import { isKnownCluster } from "../grpc/cluster-guard.ts";
-import type { Handshake } from "../grpc/handshake.ts";
+import type { Contact, Handshake } from "../grpc/handshake.ts";
 import { withHint } from "./dial-hints.ts";
 import type { HangUp } from "./hang-up.ts";
 import type { JoinList } from "./join-list.ts";
-import { type Ancestry, Lineage } from "./lineage.ts";
+import { type Ancestry, Lineage, type StoredLineage } from "./lineage.ts";
 
 /** Travels as JSON. */
 interface Introduction extends Ancestry {
   /** The node has not started, because a lookup or a refusal leaves open whether its cluster exists. */
   readonly isWaiting: boolean;
+  readonly joinHash: string | undefined;
 }
 
 interface IntroducedNode extends Platform {
   readonly joinList: JoinList;
+  readonly joinHash: string;
   readonly isAdmitted: boolean;
   /** The addresses of present and former members. */
   readonly knownAddresses: readonly string[];
@@ -26,39 +28,50 @@ interface IntroducedNode extends Platform {
 
 /** Decides from its dials whether a real node may gossip with a server, and whether it may found a cluster. */
 export class Introductions implements Handshake {
+  readonly lineage = new Lineage();
   readonly #node: IntroducedNode;
-  readonly #lineage = new Lineage();
+  /** The founding times of the cluster that the address file describes. */
+  readonly #past: readonly number[];
+  /** The join addresses whose last dial ended without a byte. */
+  readonly #silent = new Set<string>();
+  /** The join addresses and remembered ones that have been reported as another cluster's. */
+  readonly #reported = new Set<string>();
   /** By join address at which something listens: why no gossip has come from there. */
   readonly #refusals = new Map<string, string>();
   /** The join addresses that listen, but have no node behind them. A redial alone does not change that. */
   readonly #empty = new Set<string>();
   /** By join address that does nothing but reset: since when, as `Platform.elapsed`. */
   readonly #resets = new Map<string, { readonly since: number; isReported: boolean }>();
-  /** The join addresses of nodes that are waiting themselves. */
-  readonly #waiting = new Set<string>();
+  /** The join addresses of nodes that are waiting themselves, and when each was last asked. */
+  readonly #waiting = new Map<string, number>();
   /** The address file is trusted like the join list, until the starting node has found a cluster. */
   #remembered: readonly string[];
 
-  constructor(node: IntroducedNode, hasJoinList: boolean) {
+  constructor(node: IntroducedNode, hasJoinList: boolean, stored?: StoredLineage) {
     this.#node = node;
     this.#remembered = node.remembered;
-    if (!hasJoinList) this.#lineage.inherit({ founders: [node.address] });
+    this.#past = stored?.foundedAt ?? [];
+    for (const [address, hash] of Object.entries(stored?.joinHashes ?? {})) this.lineage.sawJoinHash(address, hash);
+    // A join list may move the node to another cluster, which must not inherit the past of this one.
+    if (!hasJoinList) this.lineage.inherit({ founders: [node.address], foundedAt: this.#past });
     node.gossip.registerCallback(new RegExp(`^${memberPrefix}`), (_, rawBytes) => {
       const record = parseMemberRecord(rawBytes);
-      if (record !== null) this.#lineage.saw(record);
+      if (record !== null) this.lineage.saw(record);
     });
   }
 
   /** As `Platform.doubt`. */
   doubt(): string | null {
     const waiting = this.#node.join.find((address) => this.#waiting.has(address));
+    if (waiting !== undefined) this.#askAgain(waiting);
     return this.#ownDoubt() ?? (waiting === undefined ? null : `${waiting} is still looking for the cluster`);
   }
 
   introduction(): string {
     // Only first-hand doubts are passed on, or two nodes would keep each other waiting.
     const isWaiting = !this.#node.isAdmitted && this.#ownDoubt() !== null;
-    return JSON.stringify({ ...this.#lineage.ancestry(this.#seeds()), isWaiting } satisfies Introduction);
+    const { joinHash } = this.#node;
+    return JSON.stringify({ ...this.lineage.ancestry(this.#seeds()), isWaiting, joinHash } satisfies Introduction);
   }
 
   asks(isFirst: boolean): boolean {
@@ -69,11 +82,11 @@ export class Introductions implements Handshake {
   introduced(address: string, answer: string, isFirst: boolean): void {
     const theirs = parseIntroduction(answer);
     if (theirs === null) return;
-    if (isFirst && !this.#mayGossip(address, theirs)) throw new Error("the address now belongs to another cluster");
-    this.#lineage.inherit(theirs);
+    if (isFirst && !this.#mayGossip(address, theirs)) this.#refuse(address);
+    this.lineage.inherit(theirs);
     if (this.#node.isAdmitted) return;
     if (theirs.foundedAt.length > 0) this.#remembered = [];
-    if (theirs.isWaiting) this.#waiting.add(address);
+    if (theirs.isWaiting) this.#waiting.set(address, this.#node.elapsed());
     else this.#waiting.delete(address);
   }
 
@@ -84,17 +97,34 @@ export class Introductions implements Handshake {
 
   served(address: string): void {
     this.#refusals.delete(address);
+    this.#silent.delete(address);
     this.#noteHangUp(address, null);
   }
 
-  failed(address: string, reason: string, wasReached: boolean): void {
+  failed(address: string, reason: string, contact: Contact): void {
+    this.#silent.delete(address);
     this.#waiting.delete(address);
     this.#refusals.delete(address);
     if (!this.#matters(address)) return;
-    if (wasReached) this.#refusals.set(address, withHint(reason));
-    if (wasReached && ["lost", "other"].includes(closeCodeOf(reason)))
-      void this.#node.probeHangUp(address).then((hangUp) => this.#noteHangUp(address, hangUp));
+    if (contact !== "none") this.#refusals.set(address, withHint(reason));
+    if (contact === "silent" && ["lost", "other"].includes(closeCodeOf(reason))) void this.#probe(address);
     else this.#noteHangUp(address, null);
+  }
+
+  /** Each ping repeats the question, but the link may have been closed, as one of two in opposite directions is. */
+  #askAgain(address: string): void {
+    const node = this.#node;
+    if (node.elapsed() - (this.#waiting.get(address) ?? 0) < node.timing.ping) return;
+    this.#waiting.set(address, node.elapsed());
+    if (node.gossip.server.isConnected(address)) node.gossip.connect(address);
+    else node.dial(address);
+  }
+
+  async #probe(address: string): Promise<void> {
+    this.#silent.add(address);
+    const hangUp = await this.#node.probeHangUp(address);
+    // A later dial may have had a reply meanwhile.
+    if (this.#silent.has(address)) this.#noteHangUp(address, hangUp);
   }
 
   #noteHangUp(address: string, hangUp: HangUp | null): void {
@@ -135,12 +165,23 @@ export class Introductions implements Handshake {
     return [...this.#node.join, ...this.#remembered];
   }
 
-  #mayGossip(address: string, theirs: Ancestry): boolean {
+  #mayGossip(address: string, theirs: Introduction): boolean {
     const node = this.#node;
-    if (isKnownCluster(node.clusterId) || this.#seeds().includes(address)) return true;
+    if (isKnownCluster(node.clusterId) || this.#matters(address)) return true;
+    const isSeed = this.#seeds().includes(address);
+    if (isSeed && !this.lineage.isReplaced(address, theirs.joinHash)) return true;
+    if (isSeed && theirs.foundedAt.some((time) => this.#past.includes(time))) return true;
     // A member that restarts may have only former members in its join list.
-    const former = theirs.foundedAt.length === 0 ? node.knownAddresses : [];
-    return this.#lineage.isRelated(theirs, [node.address, ...node.join, ...former]);
+    const former = isSeed || theirs.foundedAt.length === 0 ? [...node.knownAddresses, ...this.#remembered] : [];
+    return this.lineage.isRelated(theirs, [node.address, ...node.join, ...former]);
+  }
+
+  #refuse(address: string): never {
+    if (this.#seeds().includes(address) && !this.#reported.has(address)) {
+      this.#reported.add(address);
+      this.#node.advise?.(`${address} now belongs to another cluster, so this node does not gossip there`);
+    }
+    throw new Error("the address now belongs to another cluster");
   }
 }
 
@@ -149,9 +190,9 @@ function parseIntroduction(text: string): Introduction | null {
   const isListOf = (type: string, list: unknown) => Array.isArray(list) && list.every((one) => typeof one === type);
   if (text.length > 16_384) return null;
   try {
-    const { foundedAt, founders, seeds, isWaiting } = JSON.parse(text) as Introduction;
+    const { foundedAt, founders, seeds, isWaiting, joinHash } = JSON.parse(text) as Introduction;
     const isValid = isListOf("number", foundedAt) && isListOf("string", founders) && isListOf("string", seeds);
-    return isValid ? { foundedAt, founders, seeds, isWaiting: isWaiting === true } : null;
+    return isValid ? { foundedAt, founders, seeds, isWaiting: isWaiting === true, joinHash } : null;
   } catch {
     return null;
   }

@@ -1,4 +1,5 @@
 import type { MemberRecord } from "../app/member-record.ts";
+import { hashJoinList } from "./own-descriptor.ts";
 
 /** What a node tells a caller about where it comes from. */
 export interface Ancestry {
@@ -10,8 +11,16 @@ export interface Ancestry {
   readonly seeds: readonly string[];
 }
 
+/** What a node keeps beside its address file, to recognize its cluster after a restart. */
+export interface StoredLineage {
+  readonly foundedAt: readonly number[];
+  /** By address: the hash of the join list that the member there was started with. */
+  readonly joinHashes: Readonly<Record<string, string>>;
+}
+
 /** Of each list. */
 const maxEntries = 16;
+const maxJoinHashes = 10_000;
 
 /**
  * Tells the parts of one unnamed cluster from an unrelated cluster that has taken over an address. A random cluster id
@@ -22,6 +31,29 @@ export class Lineage {
   #founders: readonly string[] = [];
   /** The address of the oldest member. It is usually a founder, which a peer of 0.3.0 or a starting one cannot tell. */
   #oldest = "";
+  /** As in `StoredLineage`, oldest first. */
+  readonly #joinHashes = new Map<string, string>();
+
+  /** Notes how the member at an address was started. Returns whether that is news. */
+  sawJoinHash(address: string, hash: string | undefined): boolean {
+    const hashes = this.#joinHashes;
+    const before = hashes.get(address);
+    hashes.delete(address);
+    if (hash !== undefined) hashes.set(address, hash);
+    if (hashes.size > maxJoinHashes) hashes.delete(hashes.keys().next().value ?? "");
+    return hash !== before;
+  }
+
+  /** Whether a member with another join list had that address. A member that merely restarts keeps its list. */
+  isReplaced(address: string, hash: string | undefined): boolean {
+    return (this.#joinHashes.get(address) ?? hash) !== hash;
+  }
+
+  stored(addresses: readonly string[]): StoredLineage {
+    const known = [...this.#joinHashes].filter(([address]) => addresses.includes(address));
+    // The next process needs room for the times that it sees itself.
+    return { foundedAt: this.#foundedAt.slice(0, maxEntries / 2), joinHashes: Object.fromEntries(known) };
+  }
 
   saw({ address, startedAt, foundedAt }: MemberRecord): void {
     this.inherit({ foundedAt: [foundedAt ?? startedAt] });
@@ -39,9 +71,10 @@ export class Lineage {
 
   /** Whether a node shares this cluster's past, or would dial one of its `addresses` anyway. */
   isRelated({ foundedAt, founders, seeds }: Ancestry, addresses: readonly string[]): boolean {
+    const presumed = this.isReplaced(this.#oldest, hashJoinList([])) ? [] : [this.#oldest];
     return (
       overlap(foundedAt, this.#foundedAt) ||
-      overlap(founders, [...this.#founders, this.#oldest]) ||
+      overlap(founders, [...this.#founders, ...presumed]) ||
       overlap(seeds, addresses)
     );
   }

@@ -14,7 +14,7 @@ import type { AddressFile } from "./address-file.ts";
 import { type HangUp, probeHangUp } from "./hang-up.ts";
 import { Introductions } from "./introductions.ts";
 import { JoinList } from "./join-list.ts";
-import { isForeignNode, ownDescriptor } from "./own-descriptor.ts";
+import { hashJoinList, isForeignNode, joinHashOf, ownDescriptor } from "./own-descriptor.ts";
 import { hashedId, noLog, type RealNodeSettings } from "./settings.ts";
 
 export interface ProcessParts {
@@ -34,6 +34,7 @@ export class ProcessPlatform implements Platform {
   id: number;
   readonly address: string;
   readonly joinList: JoinList;
+  readonly joinHash: string;
   readonly remembered: readonly string[];
   readonly isLegacy: boolean;
   readonly hasFixedOverlay = false;
@@ -61,6 +62,7 @@ export class ProcessPlatform implements Platform {
     this.gossip = gossip;
     this.address = address;
     this.joinList = new JoinList(join, parts.network, (hasChanged) => this.#lookedUp(hasChanged));
+    this.joinHash = hashJoinList(join);
     this.remembered = parts.file?.addresses ?? [];
     this.isLegacy = settings.isLegacy;
     this.timing = settings.timing;
@@ -71,7 +73,7 @@ export class ProcessPlatform implements Platform {
     // A given id may be a live node's. The core uses its id at once, so it dials without one until that is known.
     if (id === null) gossip.assignId(this.id);
     gossip.registerCallback(/^node:/, (_, rawBytes) => this.#learn(rawBytes));
-    this.#introductions = new Introductions(this, join.length > 0);
+    this.#introductions = new Introductions(this, join.length > 0, parts.file?.lineage);
     parts.network.handshake = this.#introductions;
     // Remembered addresses may be stale, so they wait for the join names.
     gossip.start(this.joinList.isResolving ? this.join : this.#seeds());
@@ -110,7 +112,9 @@ export class ProcessPlatform implements Platform {
   }
 
   doubt(): string | null {
-    return this.#introductions.doubt();
+    const doubt = this.#introductions.doubt();
+    if (doubt !== null || this.#settings.mayFound !== false || this.isAdmitted) return doubt;
+    return `${this.lastFailure() ?? "no cluster has been found"}, and mayFound is false`;
   }
 
   lastFailure(): string | null {
@@ -139,7 +143,8 @@ export class ProcessPlatform implements Platform {
   get descriptor(): NodeDescriptor {
     const { release, locality } = this.#settings;
     const { address, id } = this;
-    return ownDescriptor(release, { nodeId: id, address, locality, startedAt: this.#startedAt });
+    const joinHash = this.isLegacy || this.#isGuest ? undefined : this.joinHash;
+    return ownDescriptor(release, { nodeId: id, address, locality, startedAt: this.#startedAt }, joinHash);
   }
 
   wallTime(): Stamp {
@@ -191,7 +196,7 @@ export class ProcessPlatform implements Platform {
   remember(addresses: readonly string[]): void {
     this.knownAddresses = addresses;
     try {
-      this.#parts.file?.write(addresses);
+      this.#parts.file?.write(addresses, this.#introductions.lineage.stored(addresses));
     } catch (error) {
       this.#parts.report(error);
     }
@@ -213,7 +218,10 @@ export class ProcessPlatform implements Platform {
 
   #learn(rawBytes: Uint8Array): void {
     const descriptor = parseNode(rawBytes);
-    this.#isGuest ||= descriptor !== null && isForeignNode(descriptor);
+    if (descriptor === null) return;
+    this.#isGuest ||= isForeignNode(descriptor);
+    const isNews = this.#introductions.lineage.sawJoinHash(descriptor.address, joinHashOf(descriptor));
+    if (isNews && this.knownAddresses.includes(descriptor.address)) this.remember(this.knownAddresses);
   }
 }
 

@@ -24,6 +24,7 @@ export interface RealNodeSettings {
   /** Null: the listening address. */
   readonly advertise: HostPort | null;
   readonly join: readonly string[];
+  readonly mayFound?: boolean;
   /** As `Platform.isLegacy`. Such a node founds a cluster only if `join` is empty. */
   readonly isLegacy: boolean;
   /** Null: a hash of the address. A function chooses it when the node has its first peer's infos. */
@@ -48,15 +49,16 @@ export interface RealNodeSettings {
 export const noLog: Log = () => {};
 
 const names = [
-  ...["listen", "advertise", "join", "id", "cluster", "addressFile", "failureTimeout", "preset"],
+  ...["listen", "advertise", "join", "mayFound", "id", "cluster", "addressFile", "failureTimeout", "preset"],
   ...["protocol", "policy", "policyOptions", "locality", "tls", "certsDir", "tlsServerName", "insecure", "log"],
 ];
 
 /** Checks the options and fills in the defaults. Each error begins with the name of its option. */
 export function settingsFrom(given: StartOptions): RealNodeSettings {
   const options = optionsOf("Gossip.start", given, names);
-  const { join = [], failureTimeout, addressFile, log } = options;
+  const { join = [], mayFound = true, failureTimeout, addressFile, log } = options;
   if (!Array.isArray(join)) throw new TypeError(`join: expected a list of addresses, found ${quoted(join)}`);
+  if (typeof mayFound !== "boolean") throw new TypeError(`mayFound: expected true or false, found ${quoted(mayFound)}`);
   const release = releaseOf(options.preset ?? libraryPreset);
   const timing = timingOf(
     failureTimeout === undefined
@@ -68,6 +70,7 @@ export function settingsFrom(given: StartOptions): RealNodeSettings {
   return {
     ...placeOf(options, credentials !== null),
     join: [...new Set(join.map((address) => formatAddress(hostPortOf("join", address, 1))))],
+    mayFound,
     isLegacy: false,
     id: idOf(options.id),
     clusterId: clusterIdFrom(options.cluster),

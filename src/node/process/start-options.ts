@@ -16,11 +16,13 @@ export interface StartOptions {
    * lookup fails for the time being, or a listed peer refuses it.
    */
   readonly join?: readonly string[];
+  /** With `false` the node never founds a cluster, and `ready` waits until it has joined one. By default `true`. */
+  readonly mayFound?: boolean;
   /** From 1 to 2147483647. By default a hash of the advertised address, above a million. */
   readonly id?: number;
   /** Nodes with different cluster names refuse each other. A node without one takes the first name that it meets. */
   readonly cluster?: string;
-  /** A file in which the node keeps the addresses of its peers, to find them again after a restart. */
+  /** A file in which the node keeps the addresses of its peers, to find them after a restart. It also writes `FILE.lineage`. */
   readonly addressFile?: string;
   /**
    * All notice a failure within this time; by default 12 s. All other intervals are parts of it, so give all nodes the

@@ -128,6 +128,8 @@ test("a node finds its cluster again by its address file, and never overwrites a
     await expect(start({ addressFile: other })).rejects.toThrow(message);
     expect(readFileSync(other, "utf8")).toBe(text);
   }
+  writeFileSync(join(folder, "new.json.lineage"), "my notes");
+  await expect(start({ addressFile: join(folder, "new.json") })).rejects.toThrow("new.json.lineage: expected JSON");
 });
 
 test("with mutual TLS a node lets in those with a certificate of its CA, and no others", { tags: "slow" }, async () => {

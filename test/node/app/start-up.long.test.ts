@@ -1,13 +1,16 @@
 import dns from "node:dns";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer as createHttp2Server } from "node:http2";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import { createServer as createTlsServer } from "node:tls";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { parseAddress } from "../../../src/node/grpc/address.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultLimits } from "../../../src/node/grpc/rpc-server.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
+import { folderWith } from "../../cli/support.ts";
 import { listeningNode, until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { freePort, start, throttlingProxy } from "./proxy.ts";
@@ -58,12 +61,16 @@ describe("a node founds no cluster", () => {
 
   const pem = (name: string) => readFileSync(new URL(`../grpc/certs/${name}`, import.meta.url));
   const tls = { ca: pem("ca.crt"), cert: pem("node.crt"), key: pem("node.key") };
+  const foreign = { ca: pem("split/ca.crt"), cert: pem("split/node.crt"), key: pem("split/node.key") };
 
   test.each([
     ["has no cluster name", {}, { cluster: "shop" }],
     ["has another cluster name", { cluster: "other" }, { cluster: "shop" }],
     ["needs TLS", { tls }, {}],
     ["has no TLS", {}, { tls }],
+    ["has a certificate for another name", { tls }, { tls, tlsServerName: "other.test" }],
+    ["has another CA", { tls }, { tls: foreign }],
+    ["refuses its certificate", { tls }, { tls: { ...foreign, ca: Buffer.concat([tls.ca, foreign.ca]) } }],
   ])("while a listed peer %s, but does once that has gone", async (_, theirs, own) => {
     const old = await start(theirs);
     const node = await startListed(old.address, own);
@@ -98,7 +105,50 @@ describe("a node founds no cluster", () => {
     vi.spyOn(defaultLimits, "maxConnections", "get").mockReturnValue(0);
     const old = await start(options);
     old.on("error", () => {});
-    await expectWaiting(await startListed(old.address, { ...patient, ...options }), old.address);
+    const proxy = await serving((socket) => pipeline(socket, connect(parseAddress(old.address)!), socket, () => {}));
+    await Promise.all([old.address, proxy].map((address) => expectNoFounding(address, options)));
+  });
+
+  /** Waits for several failure timeouts, and for longer than a probe takes. */
+  async function expectNoFounding(address: string, options: StartOptions = {}): Promise<void> {
+    const node = await startListed(address, { failureTimeout: "600 ms", ...options });
+    await expect(node.ready({ timeout: "2.5 s" }), address).rejects.toThrow("not ready");
+  }
+
+  test("while a listed server replies with an error, even if it hangs up on a probe", async () => {
+    const answering = (headers: object) => {
+      const server = createHttp2Server().on("stream", (stream) => {
+        stream.on("error", () => {}).respond({ ...headers }, { endStream: true });
+      });
+      return (socket: Socket) => server.emit("connection", socket);
+    };
+    const http1 = (socket: Socket) =>
+      socket.once("data", (data) => socket.end(data.includes("HTTP") ? "HTTP/1.1 503 Unavailable\r\n\r\n" : ""));
+    const grpc = answering({ "content-type": "application/grpc", "grpc-status": "14" });
+    const plain = await Promise.all([http1, answering({ ":status": 503 }), grpc].map(serving));
+    const secure = createTlsServer(tls, (socket) => socket.destroy());
+    const onlyH2 = await serving((socket) =>
+      socket.once("data", (hello) => {
+        if (!hello.includes("\x02h2")) return void socket.end();
+        socket.pause().unshift(hello);
+        secure.emit("connection", socket);
+      }),
+    );
+    await Promise.all([
+      ...plain.map((address) => expectNoFounding(address)),
+      ...[tls, foreign].map((own) => expectNoFounding(onlyH2, { tls: own })),
+    ]);
+  });
+
+  test("with mayFound: false, even among others like it, until a node that may has founded one", async () => {
+    const join = [...(await Promise.all([1, 2, 3].map(freeAddress))), await serving((socket) => socket.end())];
+    const nodes = await Promise.all(
+      join.slice(0, 2).map((listen) => start({ ...quick, listen, join, mayFound: false })),
+    );
+    await Promise.all(nodes.map((node) => expectWaiting(node, "mayFound is false")));
+    await start({ ...quick, listen: join[2]!, join });
+    await Promise.all(nodes.map((node) => node.ready()));
+    await expect(start({ mayFound: "no" as never })).rejects.toThrow("mayFound: expected true or false");
   });
 });
 
@@ -195,6 +245,51 @@ describe("the address of a former member", () => {
       await expect.poll(() => again.getInfo("k")).toBe(1);
     },
   );
+});
+
+describe.each(["join", "addressFile"])("an address in %s", (option) => {
+  /** Returns a node that has lost its only peer, once `replace` has started another at that address. */
+  async function afterReplacing(replace: (listen: string) => Promise<Gossip>) {
+    const [listen, log] = [await freeAddress(), vi.fn()];
+    const seed = await start({ ...quick, listen, join: [listen] });
+    const own = { ...quick, log, addressFile: `${folderWith()}/peers.json` };
+    const first = await start({ ...own, join: [listen] });
+    await first.ready();
+    if (option === "addressFile") await first.stop();
+    await seed.stop();
+    const next = await replace(listen);
+    next.addInfo("database", "next");
+    await next.ready();
+    return { node: option === "join" ? first : await start(own), log };
+  }
+
+  test.each(["founder", "member"])("that another cluster's %s has taken is left alone", async (role) => {
+    const join = role === "member" ? [(await start(quick)).address] : [];
+    const { node, log } = await afterReplacing((listen) => start({ ...quick, listen, join }));
+    await node.ready();
+    await until(() => node.members().length > 1 || JSON.stringify(log.mock.calls).includes("does not gossip there"));
+    expect([node.members().length, node.getInfo("database")]).toEqual([1, undefined]);
+    await node.stop();
+  });
+
+  test("whose node has restarted and founded a cluster is joined again", async () => {
+    const { node } = await afterReplacing((listen) => start({ ...quick, listen, join: [listen] }));
+    await expect.poll(() => node.getInfo("database")).toBe("next");
+    await node.stop();
+  });
+});
+
+test("a cluster restarts from its address files alone", async () => {
+  const [a, b] = ["a", "b"].map((name) => ({ ...quick, addressFile: `${folderWith()}/${name}.json` }));
+  const first = await start(a);
+  const second = await start({ ...b, join: [first.address] });
+  await until(() => first.members().length === 2);
+  for (const node of [first, second]) await node.stop();
+  const again = await start({ ...b, listen: second.address });
+  again.addInfo("k", 1);
+  const moved = await start(a);
+  await expect.poll(() => moved.getInfo("k")).toBe(1);
+  await Promise.all([again.stop(), moved.stop()]);
 });
 
 test("a peer that sends GOAWAY with a stream open, and falls silent, is dropped", async () => {

@@ -52,6 +52,8 @@ describe("introductions", () => {
       {
         ...addresses,
         gossip,
+        elapsed: () => 0,
+        timing: { ping: 2 },
         probeHangUp: async () => null,
         joinList: { doubt: null },
         clusterId: new Uint8Array(16),
@@ -83,10 +85,10 @@ describe("introductions", () => {
 
   test("only a refusal at a join address is a doubt, until it serves or nothing listens there", () => {
     const introductions = starting();
-    introductions.failed("stored", "no", true);
+    introductions.failed("stored", "no", "replied");
     expect(introductions.doubt()).toBeNull();
-    for (const clear of [() => introductions.served("seed"), () => introductions.failed("seed", "down", false)]) {
-      introductions.failed("seed", "no", true);
+    for (const clear of [() => introductions.served("seed"), () => introductions.failed("seed", "down", "none")]) {
+      introductions.failed("seed", "no", "replied");
       introductions.reached("seed");
       expect([introductions.doubt(), JSON.parse(introductions.introduction()).isWaiting]).toEqual(["seed: no", true]);
       clear();
@@ -96,12 +98,34 @@ describe("introductions", () => {
 
   test("an empty proxy is no doubt while it is dialled again, until something answers there", async () => {
     const introductions = starting({ probeHangUp: async () => "close" });
-    introductions.failed("seed", "connection lost", true);
+    introductions.failed("seed", "connection lost", "silent");
     await new Promise(setImmediate);
     introductions.reached("seed");
     expect(introductions.doubt()).toBeNull();
-    introductions.failed("seed", "cluster id mismatch", true);
+    introductions.failed("seed", "cluster id mismatch", "replied");
     expect(introductions.doubt()).toContain("mismatch");
+  });
+
+  test("a reply outweighs a probe that began before it", async () => {
+    const introductions = starting({ probeHangUp: async () => "close" });
+    introductions.failed("seed", "connection lost", "silent");
+    introductions.failed("seed", "HTTP 503", "replied");
+    await new Promise(setImmediate);
+    expect(introductions.doubt()).toBe("seed: HTTP 503");
+  });
+
+  test.each([
+    ["the same join list", { joinHash: "old" }, true],
+    ["another list that names a member", { seeds: ["former"] }, true],
+    ["another list, and the same past", { foundedAt: [100] }, true],
+    ["another list", { seeds: ["stranger"] }, false],
+  ])("a member gossips with a seed that comes back with %s", (_, fields, may) => {
+    const introductions = starting({ isAdmitted: true });
+    introductions.lineage.inherit({ foundedAt: [100] });
+    introductions.lineage.sawJoinHash("seed", "old");
+    const text = answer({ foundedAt: [200], joinHash: "new", ...fields });
+    const meet = expect(() => introductions.introduced("seed", text, true));
+    (may ? meet.not : meet).toThrow("belongs to another cluster");
   });
 
   test("resets are a doubt until they have lasted a failure timeout, which is reported once", async () => {
@@ -111,12 +135,24 @@ describe("introductions", () => {
     for (const second of [0, 5, 6, 17, 18, 19]) {
       elapsed.mockReturnValue(second * 1e9);
       probeHangUp.mockResolvedValue(second === 5 ? null : "reset");
-      introductions.failed("seed", "read ECONNRESET", true);
+      introductions.failed("seed", "read ECONNRESET", "silent");
       await new Promise(setImmediate);
       if (introductions.doubt() !== null) doubted.push(second);
     }
     expect(doubted).toEqual([0, 5, 6, 17]);
     expect(advise.mock.calls).toEqual([["seed has reset connections for 12 s, and now counts as having no cluster"]]);
+  });
+
+  test("a waiting seed is dialled again when its answer is a ping interval old", () => {
+    const [elapsed, dial] = [vi.fn(() => 0), vi.fn()];
+    const introductions = starting({ elapsed, dial });
+    introductions.introduced("seed", answer({ isWaiting: true }), true);
+    const dials = [1, 2, 3, 4].map((now) => {
+      elapsed.mockReturnValue(now);
+      introductions.doubt();
+      return dial.mock.calls.length;
+    });
+    expect(dials).toEqual([0, 1, 1, 2]);
   });
 
   test("a seed's doubt is shared, but not passed on", () => {
