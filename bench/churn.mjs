@@ -33,9 +33,11 @@ const kB = (bytes) => `${(bytes / 1000).toLocaleString("en", { maximumFractionDi
 
 /** Unlike a workload, it does not write again after a restart. @param {Write[]} writes @returns {import("#built/node/app/interface").App} */
 const writing = (writes) => (node, host) => {
+  // Like a workload's values, it does not compress.
+  const noise = () => Uint8Array.from({ length: 100 }, () => 256 * host.random());
   for (const { key, from, at } of writes) {
     const wait = epoch + 1000 * at - host.now();
-    if (from === node.id && wait > 1) host.after(wait, () => node.addInfo(key, new Uint8Array(100)));
+    if (from === node.id && wait > 1) host.after(wait, () => node.addInfo(key, noise()));
   }
 };
 

@@ -1,14 +1,16 @@
 import { defineScenario, type ScenarioDefinition, simulate } from "../../../src/index.ts";
 import type { FullApp, FullGossipNode } from "../../../src/node/app/interface.ts";
 
+/** Without compression, so that a value of zeros takes its full size on the wire. */
 export function cluster(more: object = {}) {
+  const { network = { sites: { latency: "1 ms" } } } = more as { network?: object };
   return defineScenario({
     name: "app",
     duration: "10 s",
     cluster: { nodes: 5 },
-    network: { sites: { latency: "1 ms" } },
     workload: [],
     ...more,
+    network: { transport: { compression: "none" }, ...network },
   } as ScenarioDefinition);
 }
 

@@ -94,7 +94,11 @@ function scenarioOf(history: History, more: object = {}) {
     seed: history.seed,
     duration: ms(2000),
     cluster: { groups, join: { first: seeds } },
-    network: { sites: { names: ["west", "east"], latency: "30 ms", within: "2 ms" } },
+    // Large values are padding, which compression would remove.
+    network: {
+      sites: { names: ["west", "east"], latency: "30 ms", within: "2 ms" },
+      transport: { compression: "none" },
+    },
     // The seeds have no join list, so they need an address file to find the cluster during a rolling restart.
     host: { persistAddresses: true },
     protocol: {

@@ -36,6 +36,7 @@ test("nodes agree after faults in the middle of more writes than their links car
       cluster: { groups, join: { first: 3 } },
       protocol: { policy },
       network: {
+        transport: { compression: "none" },
         sites: { names: ["a", "b"], latency: "20 ms", within: "1 ms" },
         host: { up: "5 Mbit/s" },
         links: [{ between: ["a", "b"], rate: "2 Mbit/s" }],
