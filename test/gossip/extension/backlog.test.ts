@@ -2,10 +2,9 @@ import { expect, test } from "vitest";
 import { DeltaBacklog } from "../../../src/gossip/extension/backlog.ts";
 import { info, infosOf, madeAt, makeStore } from "../support.ts";
 
-/** Each info costs 10. */
-function setUp() {
+function setUp(cost = 10) {
   const { store, records } = makeStore();
-  const backlog = new DeltaBacklog(store, records.infos, () => 10);
+  const backlog = new DeltaBacklog(store, records.infos, () => cost);
   let time = 0;
   const write = (key: string, value = "v", nodeId = 2) => {
     store.combineList([info({ key, nodeId, value: madeAt(key, value, ++time), originStamp: time })], 2);
@@ -49,4 +48,50 @@ test("a delta, which is in key order, also leaves in stamp order", () => {
   backlog.clear();
   backlog.add(store.deltaOf(store.held().map(({ keyIndex }) => keyIndex)));
   expect([take(), take(), take()]).toEqual(["b1", "c2", "a3"]);
+});
+
+test("a part has each key once, in key order, and may overflow by one info if allowed", () => {
+  const { backlog, write, take } = setUp();
+  for (const key of "cb") write(key);
+  take(0);
+  for (const key of "badef") write(key);
+  expect([take(40), backlog.take(11, true).length, take()]).toEqual(["a4,b3,c1", 2, "f7"]);
+});
+
+test("a marked key stays marked when it is replaced, and an evicted one is dropped", () => {
+  const { store, backlog, write, take } = setUp();
+  for (const key of "ab") write(key);
+  backlog.mark();
+  write("a");
+  store.evict([store.get("b")!]);
+  expect([take(0), backlog.hasMarked, take(), backlog.hasMarked]).toEqual(["", true, "a3", false]);
+});
+
+test("an origin with over 8 KiB waiting lets others go first", () => {
+  const { write, take } = setUp(4096);
+  for (const key of "abc") write(key);
+  for (const key of "xy") write(key, "v", 3);
+  expect([take(4096), take(4096), take(4096)]).toEqual(["x4", "y5", "a1"]);
+  write("z", "v", 3);
+  expect(take(4096)).toBe("b2");
+});
+
+test("only an info that does not fit is split, and it holds up only its own origin", () => {
+  const { backlog, write, take } = setUp();
+  const fragment = (room: number) => {
+    const taken = backlog.takeFragment(room);
+    return taken && [Buffer.from(taken.info.value.bytes.subarray(-2)).toString(), taken.isLast];
+  };
+  write("a", "123456");
+  write("b");
+  write("x", "v", 3);
+  // The value has a header of 5 bytes.
+  expect([fragment(10), fragment(7), take(30), fragment(2), fragment(2), take(30)]).toEqual([
+    null,
+    ["12", false],
+    "x3",
+    ["34", false],
+    ["56", true],
+    "b2",
+  ]);
 });

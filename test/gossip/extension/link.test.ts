@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { Reassembly } from "../../../src/gossip/extension/fragments.ts";
 import { addressOf, info, second, TestNode } from "../support.ts";
 
@@ -96,4 +96,63 @@ test("a first delta that fits into one message completes the joiner", () => {
   const { client, exchange } = setUp(new Uint8Array(1));
   exchange();
   expect(client.extension.phase).toBe("complete");
+});
+
+test("a link learns the peer's id, its response time, and how much it has confirmed", () => {
+  const { server, client, exchange } = setUp(new Uint8Array(1));
+  expect(server.link().responseTime).toBe(Infinity);
+  server.environment.advance(5e6);
+  client.write("own");
+  exchange(3);
+  const confirmed = server.gossip.store.highWater.get(1);
+  expect(server.link()).toMatchObject({
+    peerId: 2,
+    dialled: null,
+    responseTime: 5e6,
+    confirmed,
+    isPaced: true,
+    keyCount: 0,
+  });
+  expect(new Set(server.hooks.heard!.mock.calls.map(([origin]) => origin))).toEqual(new Set([1, 2]));
+});
+
+test.each([
+  [large, true],
+  [Uint8Array.of(1), false],
+])("only a split delta counts as a transfer afterwards (%#)", (value, isBusy) => {
+  const { server, client, exchange } = setUp(value);
+  exchange(6);
+  expect([server, client].map(({ extension }) => extension.isBusySince(0))).toEqual([isBusy, isBusy]);
+});
+
+test("a leaving node stays so when values arrive, and a closed link is reported once", () => {
+  const { client, exchange } = setUp();
+  client.extension.phase = "leaving";
+  exchange(6);
+  const link = client.link();
+  for (const _ of [1, 2]) link.hangUp("keepalive timed out");
+  client.environment.settle();
+  expect([client.extension.phase, client.hooks.closed!.mock.calls.length, client.extension.links.size]).toEqual([
+    "leaving",
+    1,
+    0,
+  ]);
+});
+
+test.each([
+  [0, 0],
+  [1, 1],
+])("incomplete values of 256 MiB and %i bytes end %i links, whose share is freed", (excess, refusals) => {
+  const { client, exchange } = setUp();
+  // As if the two fragments had been decoded.
+  const add = vi.spyOn(Reassembly.prototype, "add").mockImplementation(function (this: Reassembly) {
+    this.weight += 100;
+    return null;
+  });
+  onTestFinished(() => add.mockRestore());
+  const others = 256 * 2 ** 20 - 200 + excess;
+  client.extension.incompleteBytes = others;
+  exchange();
+  expect(client.hooks.reachedLimit).toHaveBeenCalledTimes(refusals);
+  expect(client.extension.incompleteBytes - others).toBe(refusals === 0 ? 200 : 0);
 });

@@ -42,3 +42,26 @@ test("small messages share a receipt", () => {
   const window = new SendWindow(250 * ms);
   expect([3, 3, 3, 3].map((size) => window.sent(0, size * KiB, false))).toEqual([false, false, true, false]);
 });
+
+test.each([
+  [4, 4],
+  [5, 0],
+])("with 8 and %i KiB in flight, %i KiB may follow: half a part or nothing", (sent, room) => {
+  const window = new SendWindow(250 * ms);
+  expect([8, sent].map((size) => window.sent(0, size * KiB, false))).toEqual([true, false]);
+  expect(window.room(0)).toBe(room * KiB);
+});
+
+test.each([
+  [49, 17],
+  [50, 16],
+  [249, 16],
+  [250, 8],
+])("a KiB that queues for %i ms leaves parts of %i / 2 KiB", (queueing, size) => {
+  const window = new SendWindow(250 * ms);
+  window.sent(0, 0, true);
+  window.confirmed(10 * ms, 1);
+  window.sent(10 * ms, KiB, true);
+  window.confirmed((20 + queueing) * ms, 1);
+  expect(window.room((270 + queueing) * ms)).toBe((size / 2) * KiB);
+});

@@ -131,3 +131,81 @@ test("a challenged record makes no member", () => {
   rig.receiveRecord(5, {}, { time: second });
   expect(rig.roster.has(5)).toBe(false);
 });
+
+test.each([
+  ["an older", 0, []],
+  ["a newer", 102e9, ["gossip-suspect:2"]],
+])("with %s link to a lost child, it is suspected or not", (_, since, keys) => {
+  const { rig, lose } = setUp();
+  lose(2);
+  rig.link(2, { since });
+  expect(rig.wait(5) ?? rig.published()).toEqual(keys);
+});
+
+test.each([
+  ["a brief visit", 0.5, 1, "reset", false],
+  ["a brief visit that brought its record", 0.5, 0, "reset", true],
+  ["a visit of a second", 1, 1, "reset", true],
+  ["a forward", 5, 1, "forwarded", false],
+  ["a timeout", 0.5, 1, "keepaliveTimeout", true],
+] as const)("whether an unwatched member is suspected after %s", (_, seconds, hops, code, isSuspected) => {
+  const { rig, detector } = setUp();
+  rig.receiveRecord(5, {}, { hops });
+  const link = rig.link(5, { since: rig.now - seconds * second });
+  link.hangUp("");
+  detector.lost(link, code);
+  expect(rig.wait(5) ?? detector.isChallenged(5)).toBe(isSuspected);
+});
+
+test.each<[string, (rig: Rig) => unknown]>([
+  ["another node has done so", (rig) => rig.receive(suspectKey(2), empty)],
+  ["it has restarted", (rig) => rig.receiveRecord(2, { startedAt: unixTimeAt(100) })],
+])("a lost child is not suspected if %s", (_, happen) => {
+  const { rig, lose } = setUp();
+  lose(2);
+  happen(rig);
+  expect(rig.wait(4.9) ?? rig.published("gossip-suspect")).toEqual([]);
+});
+
+test("a record from another address is another member, and the oldest founding time counts", () => {
+  const { rig } = setUp();
+  rig.receiveRecord(2, { address: "moved:1", foundedAt: 7 });
+  rig.receiveRecord(3, { foundedAt: 9 });
+  expect([rig.leaves, rig.roster.get(2)?.address, rig.roster.foundedAt]).toEqual([["2 failed"], "moved:1", 7]);
+});
+
+test.each([
+  [1, 8],
+  [10, 10],
+  [20, 20],
+])("a renewed heartbeat with %i s left counts for %i s", (left, seconds) => {
+  const { rig } = setUp();
+  for (const _ of [1, 2]) rig.receiveRecord(5, { foundedAt: null }, { ttlStamp: rig.now + left * second });
+  rig.receive(suspectKey(5), empty);
+  expect([seconds - 0.1, 0.2].map((span) => rig.wait(span) ?? rig.roster.has(5))).toEqual([true, false]);
+});
+
+test("beside a legacy member, all must send heartbeats", () => {
+  const { rig, answer } = setUp();
+  for (const _ of [1, 2]) rig.receiveRecord(5, { foundedAt: null }, { ttlStamp: rig.now + 60 * second });
+  expect(answer).toHaveBeenCalledOnce();
+  expect([11.9, 0.2].map((seconds) => rig.wait(seconds) ?? rig.roster.size)).toEqual([4, 1]);
+});
+
+test("when the last legacy member goes, a roll call replaces the heartbeats' deadlines", () => {
+  const { rig, goodbye } = setUp();
+  rig.receiveRecord(5, { foundedAt: null });
+  rig.wait(10);
+  goodbye(5);
+  rig.wait(5);
+  expect([rig.leaves, rig.published()]).toEqual([["5 left"], [rollCallKey]]);
+});
+
+test("an expired record makes a member only where no heartbeats are needed", () => {
+  const { rig } = setUp();
+  rig.receiveRecord(5, { foundedAt: null }, { ttlStamp: 1 });
+  rig.receiveRecord(6, {}, { ttlStamp: 1 });
+  rig.receiveRecord(7, { foundedAt: null });
+  rig.receiveRecord(8, {}, { ttlStamp: 1 });
+  expect([5, 6, 7, 8].filter((id) => rig.roster.has(id))).toEqual([6, 7]);
+});

@@ -61,3 +61,20 @@ test("what a node publishes during its handover has to be confirmed too", () => 
   rig.wait(1);
   expect(done).not.toHaveBeenCalled();
 });
+
+test("a transfer extends the wait to five minutes", () => {
+  const { rig, done, link } = setUp();
+  link.isTransferring = true;
+  expect([299.9, 0.2].map((seconds) => rig.wait(seconds) ?? done.mock.calls.flat())).toEqual([[], [true]]);
+});
+
+test("a node that everybody refuses dials eight members and eight join addresses", () => {
+  const ids = Array.from({ length: 20 }, (_, at) => at + 2);
+  const [rig, done, dial] = [new Rig().withMembers(Object.fromEntries(ids.map((id) => [id, 1]))), vi.fn(), vi.fn()];
+  Object.assign(rig.platform, { dial, join: ids.map(addressOf) });
+  // Neither a caller without an id nor the node itself can take over.
+  for (const id of [0, 1]) rig.link(id);
+  handOver(rig, done);
+  rig.wait(0.5);
+  expect([dial.mock.calls.length, done.mock.calls]).toEqual([16, [[false]]]);
+});

@@ -32,3 +32,40 @@ test.each([
   for (let times = 0; times < 3; times++) guard.contest(rivalRenews);
   expect(stops).toEqual([expected]);
 });
+
+test("an owner that nobody misses for two failure timeouts is alive", () => {
+  const { rig, guard, stops } = setUp();
+  const states = [0, 24, 0.1].map((seconds) => rig.wait(seconds) ?? [guard.isFree(false), stops.length]);
+  expect(states).toEqual([
+    [false, 0],
+    [false, 0],
+    [false, 1],
+  ]);
+});
+
+test.each(["a neighbour", "a node of CockroachDB"])("%s with the same id is a collision at once", (owner) => {
+  const { rig, guard, stops } = setUp();
+  if (owner === "a neighbour") rig.link(1);
+  else rig.platform.foreignOwner = () => "roach:1";
+  expect([guard.isFree(true), stops]).toEqual([false, [true]]);
+});
+
+test("the id of a legacy member is free after one and a half heartbeats", () => {
+  const { rig, guard } = setUp({ foundedAt: null });
+  expect([5.999, 0.001, 30].map((seconds) => rig.wait(seconds) ?? guard.isFree(false))).toEqual([false, true, true]);
+});
+
+test.each([
+  ["a:1", true],
+  ["z:1", false],
+])("of two that started together, the higher address stops: rival at %s", (address, expected) => {
+  const { guard, stops, rivalRenews } = setUp({ address, startedAt: unixTimeAt(100) });
+  expect([1, 2].map(() => guard.contest(rivalRenews) ?? [...stops])).toEqual([[], [expected]]);
+});
+
+test.each([{ address: "third:1" }, { startedAt: 5 }])("a record of yet another process is no renewal: %j", (other) => {
+  const { rig, guard, stops } = setUp();
+  guard.isFree(true);
+  rig.receiveRecord(1, { address: "elsewhere:1", ...other });
+  expect([guard.isFree(true), stops]).toEqual([false, []]);
+});

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { PeerSearch } from "../../../../src/node/app/membership/peer-search.ts";
 import { addressOf, second } from "../../../gossip/support.ts";
 import { Rig } from "../rig.ts";
@@ -24,4 +24,76 @@ test("the holder redials a failed member, backing off to once a minute, until it
 
 test("other members leave that to the holder", () => {
   expect(setUp(false).dialsIn(60)).toBe(0);
+});
+
+function searching(platform: object = {}) {
+  const [rig, remember] = [new Rig(), vi.fn()];
+  Object.assign(rig.platform, { remember, ...platform });
+  const search = new PeerSearch(rig);
+  const dialsAfter = (seconds: number, isHolder = true) =>
+    rig.wait(seconds) ?? search.tick(isHolder) ?? rig.dialled.splice(0);
+  return { rig, search, remember, dialsAfter };
+}
+
+test.each([
+  ["left", 599, [2]],
+  ["left", 600, []],
+  ["failed", 86_399, [2]],
+  ["failed", 86_400, []],
+] as const)("for a member that %s %i s ago, the holder dials %j", (reason, seconds, dials) => {
+  const { search, dialsAfter } = searching();
+  search.left(member, reason);
+  expect(dialsAfter(seconds)).toEqual(dials);
+});
+
+test("a join address is redialled for ever, and for ten minutes once its name has lost it", () => {
+  const { rig, dialsAfter } = searching({ join: [addressOf(2)] });
+  expect([0, 2, 100_000].map((seconds) => dialsAfter(seconds))).toEqual([[], [2], [2]]);
+  Object.assign(rig.platform, { join: [] });
+  expect([0, 500, 100].map((seconds) => dialsAfter(seconds))).toEqual([[], [2], []]);
+});
+
+test("every node tries each first join address once, unless a member is there under any name", () => {
+  const { rig, dialsAfter } = searching({ join: [1, 2, 3, 4, 5].map(addressOf) });
+  rig.withMembers({ 2: 1, 9: 1 }).link(9, { dialled: addressOf(4) });
+  expect([1, 1, 1, 1].map(() => dialsAfter(1, false))).toEqual([[3], [], [5], []]);
+  Object.assign(rig.platform, { join: [6, 7].map(addressOf) });
+  expect(dialsAfter(1, false)).toEqual([]);
+});
+
+test("absent members take turns, and hearing of one again does not postpone it", () => {
+  const { search, dialsAfter } = searching({ remembered: [3, 2, 1].map(addressOf) });
+  expect([10, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 3]);
+  for (const id of [2, 4]) search.heardOf(addressOf(id));
+  expect([0, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 4]);
+});
+
+test("an address at which a member has appeared is not dialled", () => {
+  const { rig, dialsAfter } = searching({ remembered: [addressOf(2)] });
+  rig.withMembers({ 2: 1, 3: 1 });
+  expect(dialsAfter(5)).toEqual([]);
+});
+
+test("the first member is stored at once, and later changes once a tick", () => {
+  const { rig, search, remember, dialsAfter } = searching();
+  for (const id of [2, 3]) search.joined(rig.withMembers({ [id]: 1 }).roster.get(id)!);
+  expect(remember).toHaveBeenCalledExactlyOnceWith([addressOf(2)]);
+  for (const seconds of [1, 1]) dialsAfter(seconds);
+  expect(remember.mock.calls.slice(1)).toEqual([[[2, 3].map(addressOf)]]);
+});
+
+test("the core gets the members, the last 100 former ones and the join list; the file gets 100 of them", () => {
+  const { rig, search, remember } = searching({ join: [addressOf(3)] });
+  const given = vi.spyOn(rig.withMembers({ 2: 1 }).platform.gossip, "setBootstrapAddresses");
+  search.share();
+  for (let id = 10; id <= 120; id++) search.left({ ...member, address: addressOf(id) }, "left");
+  search.share();
+  const expected = [2, ...Array.from({ length: 100 }, (_, at) => 120 - at), 3].map(addressOf);
+  expect([given.mock.lastCall, remember.mock.lastCall]).toEqual([[expected], [expected.slice(0, 100)]]);
+});
+
+test("a guest leaves the search to the core", () => {
+  const { search, remember, dialsAfter } = searching({ isGuest: () => true, join: [2, 3].map(addressOf) });
+  search.share();
+  expect([dialsAfter(5), remember.mock.calls]).toEqual([[], []]);
 });

@@ -28,3 +28,66 @@ test("a joiner waits for as many keys as its peer has announced", () => {
   rig.receive("k", text("v"));
   expect(isSettledAfter(0)).toBe(true);
 });
+
+test("join addresses go before remembered ones, 0.3 s apart, or at once after a refusal", () => {
+  const { rig } = setUp({ join: [addressOf(2)], remembered: [3, 4, 5].map(addressOf) });
+  expect(rig.wait(0.3) ?? rig.dialled).toEqual([2]);
+  expect(rig.wait(0.1) ?? rig.dialled).toHaveLength(2);
+  rig.extension.links.clear();
+  expect(rig.wait(0.1) ?? rig.dialled).toHaveLength(3);
+});
+
+test("an address that the core has dialled is not dialled again, and an answer ends the wait", () => {
+  const { rig, isSettledAfter } = setUp({ join: [addressOf(2)] });
+  const link = rig.link(0, { dialled: addressOf(2) });
+  rig.link(0);
+  expect(isSettledAfter(1)).toBe(false);
+  link.peerId = 2;
+  expect([isSettledAfter(0), rig.dialled]).toEqual([true, []]);
+});
+
+test.each([
+  [7, false],
+  [8, true],
+])("with %i starting peers, the search is over: %s", (peers, isOver) => {
+  const { rig, isSettledAfter } = setUp();
+  // The first two are a caller without an id, and the node itself.
+  for (let id = 0; id < peers + 2; id++) rig.link(id);
+  expect(isSettledAfter(0)).toBe(isOver);
+});
+
+test("a long list is tried for 6 s, and a changed one anew", () => {
+  const { rig } = setUp({ join: Array.from({ length: 100 }, (_, at) => addressOf(at + 2)) });
+  expect(rig.wait(8) ?? rig.dialled.splice(0)).toHaveLength(61);
+  Object.assign(rig.platform, { join: [addressOf(200)] });
+  expect(rig.wait(1) ?? rig.dialled).toEqual([200]);
+});
+
+test.each([null, "a refusal"])("joiners that wait for each other start after 2 s, unless in doubt (%s)", (doubt) => {
+  const { rig, isSettledAfter } = setUp({ founds: false, join: [], doubt: () => doubt });
+  rig.link(2);
+  expect([0, 2, 0.1].map(isSettledAfter)).toEqual([false, false, doubt === null]);
+});
+
+test("an interrupted transfer holds up founding for a failure timeout", () => {
+  const { rig, isSettledAfter } = setUp({ join: [] });
+  rig.extension.transferredAt = rig.now;
+  expect([12, 0.1].map(isSettledAfter)).toEqual([false, true]);
+});
+
+test.each([
+  [false, 12],
+  [true, 120],
+])("missing keys (in transfer: %s) are awaited %i s beyond the last new one", (isTransferring, seconds) => {
+  const { rig, isSettledAfter } = setUp();
+  rig.extension.phase = "complete";
+  rig.link(2, { keyCount: 2, isTransferring });
+  rig.link(3, { keyCount: 0 });
+  rig.wait(5);
+  rig.receive("k", text("v"));
+  expect([0, seconds - 0.1, 0.1].map(isSettledAfter)).toEqual([false, false, true]);
+});
+
+test.each([true, false])("among CockroachDB's nodes, only a founder (%s) starts at once", (founds) => {
+  expect(setUp({ founds, isGuest: () => true }).isSettledAfter(0)).toBe(founds);
+});

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { rollCallKey } from "../../../../src/node/app/keys.ts";
 import { RollCall } from "../../../../src/node/app/membership/roll-call.ts";
 import { Sentinel } from "../../../../src/node/app/membership/sentinel.ts";
 import { Rig } from "../rig.ts";
@@ -78,4 +79,48 @@ test("a sentinel counts for 3 s, whatever the wall clock does", () => {
   hear();
   rig.clockOffset = 3600;
   expect([2.9, 0.2].map((seconds) => rig.wait(seconds) ?? sentinel.isPresent)).toEqual([true, false]);
+});
+
+test.each([
+  [2, 2.25],
+  [4, 6.25],
+  [6, 7.25],
+])("in a fixed overlay with 3 and 5, node %i succeeds node 1 after %d s, and dials it", (id, seconds) => {
+  const rig = new Rig(id).withMembers({ 1: 0, 3: 1, 5: 1 });
+  Object.assign(rig.platform, { hasFixedOverlay: true, founds: true });
+  const sentinel = new Sentinel(rig, new RollCall(rig));
+  sentinel.holder = 1;
+  sentinel.start();
+  expect([seconds - 0.01, 0.01].map((span) => rig.wait(span) ?? sentinel.isHeld)).toEqual([false, true]);
+  expect([rig.dialled, rig.wait(15) ?? rig.published("gossip")]).toEqual([[1], [rollCallKey]]);
+});
+
+test("in a fixed overlay nothing is pruned or dialled, and the lowest id succeeds a holder that leaves", () => {
+  const { rig, sentinel, hear } = setUp();
+  Object.assign(rig.platform, { hasFixedOverlay: true });
+  hear(true, 3);
+  sentinel.repeated(rig.link(3));
+  sentinel.memberLeft(2);
+  sentinel.start();
+  rig.wait(0);
+  expect([rig.extension.isLinked(3), rig.dialled]).toEqual([true, []]);
+  expect([3, 2].map((id) => sentinel.memberLeft(id) ?? sentinel.isHeld)).toEqual([false, true]);
+});
+
+test("a holder does not dial a rival that is its neighbour, and only prunings measure depth", () => {
+  const { rig, sentinel, hear } = setUp();
+  sentinel.takeOver();
+  rig.wait(1);
+  for (const hops of [1, 3]) hear(false, hops);
+  expect([sentinel.holder, rig.dialled]).toEqual([2, []]);
+});
+
+test("a second copy does not renew the sentinel, and a leaving node does not miss it", () => {
+  const { rig, sentinel, hear } = setUp();
+  const copy = hear();
+  rig.wait(4);
+  sentinel.arrived(copy);
+  expect(sentinel.isPresent).toBe(false);
+  rig.extension.phase = "leaving";
+  expect(sentinel.isPresent).toBe(true);
 });

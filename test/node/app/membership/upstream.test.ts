@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { memberKey } from "../../../../src/node/app/keys.ts";
 import { Upstream } from "../../../../src/node/app/membership/upstream.ts";
+import { addressOf } from "../../../gossip/support.ts";
 import { empty, Rig } from "../rig.ts";
 
 /** Node 9 hangs under node 2. The succession is 1 to 6, 9, 10. */
@@ -85,4 +86,33 @@ test("a node bypasses its parent only while it hears the root through another li
   expect([2, 0, 3].map((id) => upstream.heardFrom(id) ?? upstream.bypasses(2))).toEqual([false, true, true]);
   other.hangUp("");
   expect(upstream.bypasses(2)).toBe(false);
+});
+
+test("losing another link, or one of two to the parent, starts no search", () => {
+  const { rig, close, parent } = setUp();
+  for (const id of [0, 2, 3]) close(rig.link(id));
+  expect([rig.wait(5) ?? rig.dialled, vi.mocked(parent.ping).mock.calls]).toEqual([[], []]);
+});
+
+test("a caller is no answer to a search, and a second search does not start beside the first", () => {
+  const { rig, upstream, close } = setUp();
+  close();
+  upstream.search();
+  upstream.answered(rig.link(10));
+  expect([upstream.parent, rig.wait(0.5) ?? rig.dialled]).toEqual([2, [1, 2]]);
+});
+
+test("outside a search, a dialled server replaces only a parent that is gone", () => {
+  const { rig, upstream, parent } = setUp();
+  const server = rig.link(3, { dialled: addressOf(3) });
+  expect(upstream.answered(server) ?? upstream.bypasses(2)).toBe(false);
+  parent.hangUp("");
+  expect([rig.link(4), server].map((link) => upstream.answered(link) ?? upstream.parent)).toEqual([2, 3]);
+});
+
+test("a new root names its former parent for as long as that link lasts", () => {
+  const { upstream, parent } = setUp();
+  expect(upstream.heardFrom(0) ?? upstream.parent).toBe(2);
+  parent.hangUp("");
+  expect(upstream.parent).toBe(0);
 });

@@ -1,5 +1,10 @@
 import { expect, test, vi } from "vitest";
+import { valueData } from "../../../../src/gossip/wire/checksum.ts";
+import { auditKey, rollCallKey } from "../../../../src/node/app/keys.ts";
 import { AntiEntropy } from "../../../../src/node/app/store/anti-entropy.ts";
+import { keyHash } from "../../../../src/node/app/store/checkpoint.ts";
+import { bucketOf, decodeInventory } from "../../../../src/node/app/store/digest.ts";
+import { dataOf } from "../../../../src/node/app/values.ts";
 import { second } from "../../../gossip/support.ts";
 import { Rig, text } from "../rig.ts";
 
@@ -52,4 +57,64 @@ test.each([true, false])("a failure starts an audit only after recent writes (%s
   one.audits.memberFailed();
   wait(3);
   expect(mock.calls).toHaveLength(Number(hasWrites));
+});
+
+test("equal stores are compared after 2 s, then after 15 and 60 s, and from the start when reopened", () => {
+  const { one, other, wait } = setUp();
+  const times: number[] = [];
+  one.link.sendInAdvance = (sent) => {
+    if (sent.key === auditKey) times.push(one.rig.now / second - 100);
+    other.audits.received(sent, other.link);
+  };
+  wait(80);
+  one.audits.reopen();
+  wait(20);
+  expect(times).toEqual([2, 17, 77, 82, 97]);
+});
+
+test.each([
+  ["without values", false, "gossip-roll-call", {}],
+  ["before it has entered", true, "k", {}],
+  ["of another program", false, "k", { isPaced: false }],
+  ["during a transfer", false, "k", { isTransferring: true }],
+])("a node asks for no inventory %s", (_, isHolding, key, fields) => {
+  const rig = new Rig(1, { isHolding });
+  const [audits, link] = [new AntiEntropy(rig), rig.link(2, fields)];
+  rig.receive(key, text("v"));
+  for (const _ of [1, 2, 3]) audits.tick();
+  expect(link.sendInAdvance).not.toHaveBeenCalled();
+});
+
+function inventoryOf(rig: Rig, wanted: number) {
+  const link = rig.link(2);
+  new AntiEntropy(rig).received(rig.platform.gossip.store.newInfo(auditKey, dataOf("", wanted), 0), link);
+  rig.wait(0);
+  const [answer] = vi.mocked(link.sendInAdvance).mock.lastCall ?? [];
+  return answer && decodeInventory(valueData(answer.value.bytes));
+}
+
+test("an inventory lists the application's keys in the wanted buckets, once the node has caught up", () => {
+  const rig = new Rig();
+  for (const key of ["k", rollCallKey]) rig.receive(key, text("v"), { time: 5 });
+  expect(inventoryOf(rig, -1)!.times).toEqual(new Map([[keyHash("k"), 5]]));
+  expect([0, 5].map((wanted) => inventoryOf(rig, wanted)!.listed)).toEqual([0, 5]);
+  rig.extension.phase = "catching up";
+  expect(inventoryOf(rig, -1)).toBeUndefined();
+});
+
+test("an inventory ends with the bucket that reaches 1,000 keys", () => {
+  const rig = new Rig();
+  for (let at = 0; at < 1150; at++) rig.replica.write(`k${at}`, text("v"), 0);
+  expect(Math.floor(inventoryOf(rig, -1)!.times.size / 100)).toBe(10);
+});
+
+test("in a bucket that differs, equal versions and recent writes are left alone", () => {
+  const { one, wait } = setUp();
+  const keys = Array.from({ length: 300 }, (_, at) => `k:${at}`);
+  const [missing, recent] = keys.filter((key) => bucketOf(key) === bucketOf("k:same"));
+  one.write(missing!, 1000);
+  wait(5);
+  one.write(recent!, 2000);
+  wait(3);
+  expect(one.rig.published("k:")).toEqual([missing]);
 });

@@ -38,3 +38,24 @@ test("a node that leaves publishes its own marker, which covers its last write a
   peer.wait(5);
   expect(peer.published()).toEqual([]);
 });
+
+test("beyond 5,000 lifespans, the oldest become one for all origins", () => {
+  const spans = Array.from({ length: 5003 }, (_, at) => ({ origin: at + 1, from: 0, to: at + 1, life: 1 }));
+  const merged = new Lifespans(new Rig()).mergedWith(spans);
+  expect(merged.slice(4999)).toMatchObject([{ origin: 4 }, { origin: 0, to: 3, life: null }]);
+});
+
+test.each([
+  [null, null, 30],
+  [1, 10, 10],
+])("only a legacy process (founded at %s) is credited with stamps of any life", (foundedAt, life, to) => {
+  const rig = new Rig();
+  const lifespans = new Lifespans(rig);
+  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  for (const originStamp of [10, 30, 20]) rig.receiveRecord(2, { foundedAt }, { originStamp });
+  expect(rig.wait(1) ?? rig.published()).toEqual([]);
+  for (const id of [2, 3]) lifespans.ended(id);
+  rig.receive("k:3:1:1", text("v"), { nodeId: 3 });
+  rig.wait(1);
+  expect(new Lifespans(rig).mergedWith([])).toEqual([{ origin: 2, from: 0, to, life }]);
+});

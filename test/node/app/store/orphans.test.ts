@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { stampOfLife } from "../../../../src/gossip/extension/life.ts";
-import { Orphans } from "../../../../src/node/app/store/orphans.ts";
-import { second } from "../../../gossip/support.ts";
-import { Rig, text, unixTimeAt } from "../rig.ts";
+import { Orphans, randomWait } from "../../../../src/node/app/store/orphans.ts";
+import { info, madeAt, second } from "../../../gossip/support.ts";
+import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
 const stampAt = (seconds: number, life: number) => stampOfLife(seconds * second, life);
 
@@ -75,4 +75,74 @@ test("a node that has stopped still adopts what its successor's stamps hide", ()
   orphans.heard(2, stampAt(30, 2));
   orphans.flushIfHidden();
   expect(rig.published("k")).toEqual(["k10", "k20"]);
+});
+
+test.each([
+  [0, 0.1],
+  [4, 1.1],
+  [30, 5.1],
+])("with %i other members, the mean wait is %d s", (size, seconds) => {
+  expect(randomWait({ ...new Rig(), roster: { size } } as never)).toBe(Math.round(seconds * second));
+});
+
+test("another node's resend marker makes orphans up to its time", () => {
+  const { rig, adopted, ownWereHidden } = setUp();
+  rig.receive("gossip-resend:2", empty, { nodeId: 3, time: Number(stampAt(10, 1)) });
+  expect([adopted(), ownWereHidden.mock.calls]).toEqual([["k10"], []]);
+  rig.receive("gossip-resend:1", empty, { nodeId: 3 });
+  expect(ownWereHidden).toHaveBeenCalledOnce();
+});
+
+test("the stamps of a legacy member, or of a node without a record, never clash", () => {
+  const { rig, orphans, start } = setUp();
+  start(1, 1, { foundedAt: null });
+  rig.receive("k", text("v"), { nodeId: 3 });
+  for (const id of [2, 3]) orphans.heard(id, stampAt(15, 2));
+  expect(rig.wait(5) ?? rig.published()).toEqual([]);
+});
+
+test.each([
+  [0.5, false, 0],
+  [0.9, false, 2],
+  [0.9, true, 0],
+])(
+  "during a transfer, with a draw of %d (another node adopts: %s), %i values are adopted",
+  (draw, isAdoption, count) => {
+    const { rig, start, adopted } = setUp();
+    const link = rig.link(3, { isTransferring: true });
+    rig.platform.random = () => draw;
+    if (isAdoption) rig.receive("gossip-origin:a", empty, { nodeId: 3 });
+    start(30, 2);
+    expect(adopted()).toHaveLength(count);
+    link.isTransferring = false;
+    expect(adopted()).toHaveLength(2);
+  },
+);
+
+test.each([
+  [false, 50],
+  [true, undefined],
+])("a process (legacy: %s) inherits the stamp %s", (isLegacy, inherited) => {
+  const rig = new Rig(1, { isHolding: true });
+  Object.assign(rig.platform, { isLegacy });
+  const orphans = new Orphans(rig, () => {});
+  expect(orphans.inherit() ?? orphans.inherited).toBeUndefined();
+  rig.receive("k", text("v"), { nodeId: 1, originStamp: 50 });
+  expect(orphans.inherit() ?? orphans.inherited).toBe(inherited);
+});
+
+test("beyond 2,000 former writers, their values are adopted, and no member's", () => {
+  const rig = new Rig().withMembers({ 2: 1 });
+  const orphans = new Orphans(rig, () => {});
+  const value = madeAt("k", "\x06", 1);
+  const infos = Array.from({ length: 2002 }, (_, at) => info({ key: "k", nodeId: at + 2, value }));
+  const { store } = rig.platform.gossip;
+  vi.spyOn(store, "held").mockReturnValue(infos);
+  vi.spyOn(store.highWater, "entries").mockReturnValue(infos.map(({ nodeId }) => [nodeId, 2]) as never);
+  let adoptions = 0;
+  rig.replica.republish = () => void adoptions++;
+  for (const one of infos.slice(0, -1)) orphans.arrived(one);
+  expect(rig.wait(601) ?? adoptions).toBe(0);
+  orphans.arrived(infos.at(-1)!);
+  expect(rig.wait(601) ?? adoptions).toBe(2001);
 });

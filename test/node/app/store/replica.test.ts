@@ -1,6 +1,12 @@
-import { expect, test } from "vitest";
-import { second } from "../../../gossip/support.ts";
-import { Rig, text } from "../rig.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { never } from "../../../../src/gossip/stamp.ts";
+import { rollCallKey } from "../../../../src/node/app/keys.ts";
+import { limits } from "../../../../src/node/app/limits.ts";
+import { expiryOf } from "../../../../src/node/app/store/expiries.ts";
+import { provenanceKey } from "../../../../src/node/app/store/provenance.ts";
+import { isRetained, isShared } from "../../../../src/node/app/store/retention.ts";
+import { info, madeAt, second } from "../../../gossip/support.ts";
+import { empty, Rig, text } from "../rig.ts";
 
 test("a write beats the version that it replaces, even one from a fast clock", () => {
   const rig = new Rig();
@@ -75,4 +81,114 @@ test("a key cannot grow beyond the cluster's capacity", () => {
   const rig = new Rig();
   rig.replica.write("k", text("v"), 0);
   expect(() => rig.replica.checkRoom("k", { length: 48 * 2 ** 20 } as Uint8Array)).toThrow("no room");
+});
+
+test.each([
+  [1, 12],
+  [60, 60],
+  [9000, 3600],
+  [0, 3600],
+])("the tombstone of a value with a ttl of %i s lasts %i s", (ttl, seconds) => {
+  const { replica } = new Rig();
+  replica.write("k", text("v"), ttl * second);
+  replica.remove("k");
+  expect(Number(replica.stored("k")!.ttlStamp) / second - 100).toBeCloseTo(seconds);
+});
+
+test("nodes that replace the same future version with the same value choose different times", () => {
+  const times = [1, 3].map((id) => {
+    const rig = new Rig(id);
+    Object.assign(rig.platform, { tieBreaker: 0 });
+    rig.replica.write("k", text("v"), 0, 9000 * second);
+    return Math.floor((Number(rig.replica.stored("k")!.value.time) - 9000 * second) / 128);
+  });
+  expect(times).toEqual([2, 4]);
+});
+
+test("only a live value of the application gets a provenance, which a later write does not inherit", () => {
+  const rig = new Rig();
+  for (const [key, data] of [
+    ["k", text("v")],
+    ["gone", empty],
+    [rollCallKey, text("v")],
+  ] as const)
+    rig.replica.republish(rig.receive(key, data));
+  expect(rig.published("gossip-origin")).toEqual([provenanceKey("k")]);
+  expect(rig.replica.originalOf(rig.receive("k", text("new"), { nodeId: 3 })).nodeId).toBe(3);
+});
+
+function limitTo(lower: object): void {
+  const before = { ...limits };
+  Object.assign(limits, lower);
+  onTestFinished(() => void Object.assign(limits, before));
+}
+
+test.each([true, false])("at the limit of keys, only existing ones can be written (holding: %s)", (isHolding) => {
+  limitTo({ keys: 2 });
+  const rig = new Rig(1, { isHolding });
+  const check = (key: string) => () => rig.replica.checkRoom(key, text("a longer value"));
+  rig.receive("expired", text("v"), { ttlStamp: 2 });
+  for (const key of ["a", "a", "removed", rollCallKey]) rig.replica.write(key, text("v"), 0);
+  rig.replica.remove("removed");
+  expect(check("b")).not.toThrow();
+  rig.replica.write("b", text("v"), 0);
+  expect(check("a")).not.toThrow();
+  expect(check("c")).toThrow("at most 2 keys");
+});
+
+test("at the limit of bytes, a value can still be renewed", () => {
+  limitTo({ totalBytes: 1000 });
+  const { replica } = new Rig(1, { isHolding: true });
+  const check = (key: string, size: number) => () => replica.checkRoom(key, new Uint8Array(size));
+  // It counts with 3 bytes for each character of its key, a header of 5, and 80 more.
+  replica.write("ab", new Uint8Array(809), 0);
+  expect(check("c", 100)).not.toThrow();
+  expect(check("c", 101)).toThrow("at most 1000 bytes");
+  expect(check("ab", 809)).not.toThrow();
+});
+
+test("an expiry is odd exactly if the value's time lies over 50 ms ahead", () => {
+  expect([
+    expiryOf(0, 50e6, 10),
+    expiryOf(0, 50e6, 11),
+    expiryOf(0, 51e6, 10),
+    expiryOf(0, 51e6, 11),
+    expiryOf(0, 0, 0),
+  ]).toEqual([10, 10, 9, 11, never]);
+});
+
+test.each([
+  [2, false],
+  [128, true],
+])("after a clock step back, a version %i ns later starts the ttl again: %s", (lead, isLive) => {
+  const rig = new Rig();
+  const [time, ttlStamp] = [rig.now, rig.now + 10 * second];
+  rig.receive("k", text("v"), { time, ttlStamp });
+  rig.clockOffset = -60;
+  rig.receive("k", text("v"), { time: time + lead, ttlStamp });
+  const overdue = [9, 0.998, 0].map((seconds) => rig.wait(seconds) ?? rig.replica.expiries.takeOverdue().length);
+  expect([rig.replica.live("k") !== undefined, overdue]).toEqual([isLive, [0, Number(!isLive), 0]]);
+});
+
+test("a value that expires by the wall clock needs no retraction", () => {
+  const rig = new Rig();
+  rig.receive("k", text("v"), { ttlStamp: rig.now + second });
+  rig.clockOffset = -0.04;
+  rig.replica.expiries.clockStepped();
+  expect(rig.wait(1) ?? rig.replica.expiries.takeOverdue()).toEqual([]);
+});
+
+test.each([
+  ["k", "\x06text", never, true, true],
+  ["k", "", 5, true, true],
+  ["k", "", never, false, false],
+  ["store:1", "\x08", 5, false, false],
+  ["node:1", "\x06", 5, false, false],
+  ["sentinel", "", 5, false, true],
+  ["gossip-suspect:1", "", 5, true, true],
+  ["gossip-member:1", "\x061 a:1 1", 5, false, true],
+  ["gossip-member:1", "\x061 a:1", 5, false, false],
+])("%s with %j until %d is shared: %s, and retained: %s", (key, data, ttlStamp, shared, retained) => {
+  const { record } = info({ key, value: madeAt(key, data, 1), ttlStamp });
+  expect([isShared(record), isRetained(record)]).toEqual([shared, retained]);
 });

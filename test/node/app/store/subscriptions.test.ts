@@ -38,3 +38,32 @@ test("a step of the clock hides a value, and its correction shows it until it ex
   });
   expect([...told, toldIn(7.2)]).toEqual([["+k"], ["-k"], ["+k"], ["-k"]]);
 });
+
+test("renewing one of two keys that expire together leaves the other's timer", () => {
+  const { write, toldIn } = setUp();
+  for (const key of ["k1", "k2", "other"]) write(key, 1);
+  write("k1", 5);
+  expect(toldIn(1.2)).toEqual(["+k1", "+k2", "-k2"]);
+});
+
+test("a subscription is not called before its turn, or after it is cancelled", () => {
+  const { rig, subscriptions, write } = setUp();
+  const [inner, cancelled] = [vi.fn(), vi.fn()];
+  write("k", 10);
+  subscriptions.add("k", cancelled)();
+  subscriptions.add("k", () => subscriptions.add("k", inner));
+  subscriptions.changed("k");
+  expect(inner).not.toHaveBeenCalled();
+  rig.wait(0);
+  expect([inner.mock.calls.length, cancelled.mock.calls.length]).toEqual([1, 0]);
+});
+
+test("a clock has stepped when it is 250 ms off, either way", () => {
+  const [rig, stepped] = [new Rig(), vi.fn()];
+  const subscriptions = new Subscriptions(rig.replica, rig.platform, rig.timers, stepped);
+  const counts = [0.125, 0.25, 0.25, 0].map((offset) => {
+    rig.clockOffset = offset;
+    return subscriptions.checkClock() ?? rig.wait(1) ?? stepped.mock.calls.length;
+  });
+  expect(counts).toEqual([0, 1, 1, 2]);
+});

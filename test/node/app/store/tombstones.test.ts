@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
-import { encodeCheckpoint, keyHash } from "../../../../src/node/app/store/checkpoint.ts";
+import { memberKey, rollCallKey } from "../../../../src/node/app/keys.ts";
+import { encodeCheckpoint, keyHash, parseCheckpoint } from "../../../../src/node/app/store/checkpoint.ts";
 import { Lifespans } from "../../../../src/node/app/store/lifespans.ts";
+import { provenanceKey } from "../../../../src/node/app/store/provenance.ts";
 import { Tombstones } from "../../../../src/node/app/store/tombstones.ts";
+import { dataOf } from "../../../../src/node/app/values.ts";
 import { second } from "../../../gossip/support.ts";
-import { Rig, text } from "../rig.ts";
+import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
 const hours = 3600;
 
@@ -57,4 +60,96 @@ test.each([
     for (const step of order) step(rig);
     expect(rig.replica.live("k") !== undefined).toBe(survives);
   }
+});
+
+const ownCheckpoint = (rig: Rig) =>
+  parseCheckpoint(rig.replica.stored(`gossip-checkpoint:1:${unixTimeAt(100)}`)!.value.bytes)!;
+
+test("a checkpoint keeps tombstones under an hour old, and leaves the last half hour uncovered", () => {
+  const rig = setUp();
+  rig.replica.remove("k:old");
+  rig.wait(7000);
+  rig.receive("k:young", empty, { ttlStamp: rig.now });
+  rig.receive("k:live", text("v"), { nodeId: 3, originStamp: 50 });
+  rig.wait(801);
+  const { covered } = ownCheckpoint(rig);
+  expect(rig.replica.keys("k:")).toEqual(["k:live", "k:young"]);
+  expect([covered.get(2), covered.get(3)]).toEqual([(100 + 7800 - 1800) * second, 50]);
+});
+
+test.each([
+  ["the first member", 1, false, 2, []],
+  ["another member", 4, false, 5, []],
+  ["a node that has not entered", 1, true, 9, ["k"]],
+])("how long %s keeps a tombstone", (_, id, isHolding, wait, left) => {
+  const rig = new Rig(id, { isHolding }).withMembers({ 2: 1 });
+  const tombstones = new Tombstones(rig, new Lifespans(rig));
+  rig.onArrival = (arrived) => tombstones.arrived(arrived);
+  rig.receive("k", empty, { ttlStamp: rig.now + hours * second });
+  expect([wait * hours, 600].map((seconds) => rig.wait(seconds) ?? rig.replica.keys("k"))).toEqual([["k"], left]);
+});
+
+test.each([
+  [23, ["k"]],
+  [25, []],
+])("with a lifespan %i s before it, a review leaves %j", (seconds, left) => {
+  const rig = setUp();
+  rig.replica.remove("k");
+  rig.wait(7800 - seconds);
+  rig.receive("gossip-lifespan:2:1:1", empty);
+  expect(rig.wait(60) ?? rig.replica.keys("k")).toEqual(left);
+});
+
+test("beyond 8 MiB, expired values go at once", () => {
+  const rig = setUp();
+  const data = dataOf("", new Uint8Array(2 ** 20));
+  const counts = [1, 2, 3, 4, 5, 6, 7, 8].map((at) => {
+    rig.receive(`k${at}`, data, { nodeId: 2 + (at % 2), ttlStamp: 2 });
+    return rig.replica.keys("k").length;
+  });
+  expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 0]);
+});
+
+test("expired records stay while they are in use", () => {
+  const rig = setUp();
+  const ttlStamp = rig.now + second;
+  for (const id of [2, 9]) rig.receiveRecord(id, {}, { ttlStamp });
+  for (const key of ["sentinel", rollCallKey]) rig.receive(key, empty, { ttlStamp });
+  for (const key of ["kept", "replaced"]) rig.replica.republish(rig.receive(key, text("v")));
+  rig.receive("replaced", text("new"));
+  rig.wait(3 * hours);
+  expect(
+    ["gossip-member", "gossip-origin", "sentinel", rollCallKey].flatMap((prefix) => rig.replica.keys(prefix)),
+  ).toEqual([memberKey(2), provenanceKey("kept"), "sentinel", rollCallKey]);
+});
+
+test("a checkpoint includes and retracts earlier ones, keeping the latest 5,000 former origins", () => {
+  const rig = setUp();
+  const covered = new Map(Array.from({ length: 5001 }, (_, at) => [10 + at, 10 + at]));
+  const lifespans = [{ origin: 20, from: 0, to: 70, life: null }];
+  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint({ from: 0, covered, lifespans, keys: new Set() }));
+  rig.replica.remove("k");
+  rig.wait(7801);
+  const own = ownCheckpoint(rig);
+  expect([10, 11, 20, 5010].map((id) => own.covered.get(id))).toEqual([undefined, 11, 70, 5010]);
+  expect([own.lifespans, rig.replica.live("gossip-checkpoint:2:1")]).toEqual([lifespans, undefined]);
+});
+
+test.each([
+  [2, 50, false],
+  [0, 50, false],
+  [3, 50, true],
+  [2, 51, true],
+])("under a lifespan of origin %i from %i, node 2's stamp 50 survives: %s", (origin, from, survives) => {
+  const rig = setUp();
+  const lifespans = [
+    { origin, from, to: 60, life: null },
+    { origin: 9, from: 0, to: 60, life: 0 },
+  ];
+  const checkpoint = { from: 50, covered: new Map([[2, 60]]), lifespans, keys: new Set<number>() };
+  rig.receive("gossip-checkpoint:3:1", encodeCheckpoint(checkpoint), { nodeId: 3 });
+  rig.receive("gossip-checkpoint:3:2", encodeCheckpoint({ ...checkpoint, covered: new Map() }), { nodeId: 3 });
+  rig.receive("k", text("v"), { originStamp: 50 });
+  rig.receive("foreign", Uint8Array.of(8), { originStamp: 55 });
+  expect(["k", "foreign"].map((key) => rig.replica.live(key) !== undefined)).toEqual([survives, true]);
 });

@@ -1,0 +1,155 @@
+import { expect, test } from "vitest";
+import { Extension } from "../../../src/gossip/extension/extension.ts";
+import { flags, needsStamps } from "../../../src/gossip/extension/flags.ts";
+import { PacedSender } from "../../../src/gossip/extension/paced-sender.ts";
+import { emptyDelta } from "../../../src/gossip/store/records/info-table.ts";
+import { info, infosOf, madeAt, makeStore } from "../support.ts";
+
+const { moreFollows, incomplete, paces, wantsReceipt, inAdvance, fragment, lastFragment, goodbye, receipt } = flags;
+
+/** A sender whose peer is the test. A message is logged as its keys and its flags. */
+function setUp(peerFlags: number | null = paces, resend = "ratchet") {
+  const { store, records } = makeStore();
+  const extension = new Extension();
+  extension.phase = "complete";
+  extension.pacing = { targetDelay: 1e9, isUrgent: ({ key }) => key.text === "urgent", advanceCopies: () => [] };
+  const log: [string, unknown][] = [];
+  let [time, isSignalled] = [0, false];
+  const environment = {
+    elapsed: () => 0,
+    activity: () => ({
+      signal() {
+        isSignalled = true;
+      },
+    }),
+  };
+  const send = (delta = emptyDelta) => {
+    log.push([
+      infosOf(delta, records)
+        .map(({ key }) => key)
+        .join(),
+      sender.takeFlags(delta)?.at(-1)?.[1],
+    ]);
+  };
+  const sender = new PacedSender(
+    { store, records, environment, options: { resend } } as never,
+    extension,
+    {} as never,
+    send,
+  );
+  const sent = () => {
+    while (isSignalled) {
+      isSignalled = false;
+      sender.pass();
+    }
+    return log.splice(0);
+  };
+  const write = (keys: string[], size = 1) => {
+    store.combineList(
+      keys.map((key) => info({ key, nodeId: 2, value: madeAt(key, "v".repeat(size), ++time) })),
+      2,
+    );
+    const part = sender.firstPart(store.deltaOf(keys.map((key) => store.keyTable.find(key)!.index)));
+    if (part !== null) send(part);
+    return sent();
+  };
+  if (peerFlags !== null) sender.heard(peerFlags);
+  return { sender, extension, write, sent };
+}
+
+test("small writes leave at once, and only the first has flags", () => {
+  const { write } = setUp();
+  expect([...write(["a"]), ...write(["urgent"])]).toEqual([
+    ["a", paces],
+    ["urgent", undefined],
+  ]);
+});
+
+test("values and advance copies wait until the peer has spoken", () => {
+  const { sender, write, sent } = setUp(null);
+  expect([...write(["a"]), ...write(["urgent"])]).toEqual([["", paces + moreFollows + incomplete]]);
+  sender.heard(paces);
+  expect(sent()).toEqual([
+    ["urgent", inAdvance + moreFollows + incomplete],
+    ["a,urgent", wantsReceipt],
+  ]);
+});
+
+test("a first delta is being sent until its last fragment has a receipt", () => {
+  const { sender, write, sent } = setUp();
+  const part = ["a", fragment + wantsReceipt + moreFollows + incomplete];
+  expect(write(["a"], 20_000)).toEqual([["", paces + moreFollows + incomplete], part, part]);
+  sender.confirmed(1);
+  expect(sent()).toEqual([["a", fragment + lastFragment + wantsReceipt]]);
+  expect([1, 1].map((count) => sender.confirmed(count) ?? sender.isSending)).toEqual([true, false]);
+});
+
+test("a later transfer counts as being sent only once the node leaves", () => {
+  const { sender, extension, write } = setUp();
+  write(["a"]);
+  expect([write(["b"], 20_000)[0], sender.isSending]).toEqual([["", moreFollows], false]);
+  extension.phase = "leaving";
+  expect(sender.isSending).toBe(true);
+});
+
+test("another program gets whole values without receipts, and no advance copies", () => {
+  const { write } = setUp(0);
+  expect(write(["a", "b", "urgent"], 140_000)).toEqual([
+    ["", paces + moreFollows + incomplete],
+    ["a", moreFollows + incomplete],
+    ["b", moreFollows + incomplete],
+    ["urgent", undefined],
+  ]);
+});
+
+test("a release that repeats unconfirmed infos does not split", () => {
+  expect(setUp(paces, "replace").write(["a", "b"], 20_000)).toEqual([["a,b", paces + wantsReceipt]]);
+});
+
+test("a promise of more is withdrawn when the peer has got the rest elsewhere", () => {
+  const { sender, write, sent } = setUp(null);
+  write(["a"]);
+  sender.backlog.cover(2, 100);
+  sender.heard(paces);
+  expect(sent()).toEqual([["", undefined]]);
+});
+
+test.each([
+  ["empty", 0],
+  ["complete", incomplete],
+] as const)("a node that is %s adds up its receipts, and says if a first delta is to come", (phase, bits) => {
+  const { sender, extension, sent } = setUp();
+  extension.phase = phase;
+  for (const _ of [1, 2]) sender.oweReceipt();
+  expect(sent()).toEqual([["", paces + 2 * receipt + bits]]);
+});
+
+test.each([
+  ["leaving", paces, goodbye + wantsReceipt],
+  ["leaving", 0, goodbye + wantsReceipt],
+  ["complete", paces + goodbye, goodbye],
+  ["catching up", paces, incomplete],
+] as const)("a node that is %s, and has heard the flags %i, sets %i", (phase, heard, bits) => {
+  const { extension, write } = setUp(heard);
+  extension.phase = phase;
+  expect(write(["a"])).toEqual([["a", paces + bits]]);
+});
+
+test("the first message has the number of keys", () => {
+  const { sender, extension, write } = setUp();
+  extension.hooks = { keyCount: () => 3 } as never;
+  expect(sender.takeFlags(emptyDelta)).toEqual([
+    [-2, 3],
+    [-1, paces + incomplete],
+  ]);
+  expect(write(["a"])).toEqual([["a", undefined]]);
+});
+
+test("all flags but routine receipts need the changed stamps", () => {
+  const needs = (bits: number) =>
+    needsStamps([
+      [-2, 3],
+      [-1, bits],
+    ]);
+  expect([receipt, wantsReceipt, -1, moreFollows, goodbye].map(needs)).toEqual([false, false, false, true, true]);
+});
