@@ -2,7 +2,7 @@
 name: outage
 duration: 30 s
 cluster: { nodes: 8 }
-network: { sites: { names: [a, b], latency: 10 ms, within: 0.5 ms } }
+network: { sites: { names: [a, b], latency: 10 ms, within: 0.5 ms }, transport: { compression: none } }
 workload:
   - module: ./app.mjs
 faults: [{ at: 6 s, powerOff: 8 }]
