@@ -39,6 +39,8 @@ interface Featured {
   readonly prefixOf: (key: string) => string;
   /** How many versions to spare, of the first measured key of each prefix. */
   readonly versions: number;
+  /** How many prefixes keep their first key. */
+  readonly prefixes: number;
 }
 
 /**
@@ -133,9 +135,8 @@ export class ArrivalLog {
     const prefix = this.#featured.prefixOf(key.text);
     const isFeatured = !this.#featuredPrefixes.has(prefix) && this.#featured.isMeasured(key.text);
     if (isFeatured) this.#featuredPrefixes.add(prefix);
-    // Thinning never drops the first key of a prefix, so all but the first few prefixes are counted as one.
-    const counted =
-      this.#keysOfPrefix.has(prefix) || this.#keysOfPrefix.size <= this.#featured.versions ? prefix : null;
+    // Thinning never drops the first key of a prefix, so any further prefixes are counted as one.
+    const counted = this.#keysOfPrefix.has(prefix) || this.#keysOfPrefix.size < this.#featured.prefixes ? prefix : null;
     const index = this.#keysOfPrefix.get(counted) ?? 0;
     this.#keysOfPrefix.set(counted, index + 1);
     const recorded = {

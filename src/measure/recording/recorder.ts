@@ -25,7 +25,7 @@ import { TrafficLog } from "./traffic-log.ts";
 export const maxRecordedNodes = 20_000;
 /** Larger clusters do not record whom each node knows, since there are too many pairs. */
 const maxKnowledgeNodes = 1024;
-// As many rows as leave the page small, and the memory of a long run.
+// Row limits, which bound the page's size and a long run's memory.
 const maxArrivals = 200_000;
 const maxLinks = 100_000;
 const maxKnowledgeChanges = 250_000;
@@ -53,6 +53,7 @@ export function recorder(
   const arrivals = new ArrivalLog(maxArrivals, {
     ...keyClassesOf(scenario),
     versions: Math.floor(maxArrivals / 8 / nodes),
+    prefixes: Math.floor(maxArrivals / 4 / nodes),
   });
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);

@@ -4,7 +4,7 @@ import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { plain, relayed, us, version } from "../rig.ts";
 
 const logOf = (capacity: number, more = {}) =>
-  new ArrivalLog(capacity, { isMeasured: () => false, prefixOf: groupOf, versions: 2, ...more });
+  new ArrivalLog(capacity, { isMeasured: () => false, prefixOf: groupOf, versions: 0, prefixes: 3, ...more });
 
 /** Node 1 publishes the keys at the times 0, 1, 2 and so on. */
 function publish(log: ArrivalLog, keys: string[]) {

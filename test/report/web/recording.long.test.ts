@@ -91,7 +91,7 @@ describe("a recording", () => {
   });
 
   test("keeps complete versions, evenly spread, if there are too many arrivals", () => {
-    const arrivals = new ArrivalLog(200, { ...keyClassesOf(scenario), versions: 0 });
+    const arrivals = new ArrivalLog(200, { ...keyClassesOf(scenario), versions: 0, prefixes: 20 });
     run(scenario, { seed: 1, probes: [{ stored: (time, node, info) => arrivals.stored(time, node, info) }] });
     const { versionArrivals, versionOrigin, arrivalNode } = arrivals.columns();
     const { versions, keys } = arrivals.thinned;
@@ -113,7 +113,7 @@ test("thinning spares the updates of a measured key", () => {
   );
   const { scenario } = recordedRun(`${often}measure: { keys: ["hello:2"] }\n`);
   const keptWith = (versions: number) => {
-    const arrivals = new ArrivalLog(150, { ...keyClassesOf(scenario), versions });
+    const arrivals = new ArrivalLog(150, { ...keyClassesOf(scenario), versions, prefixes: 20 });
     run(scenario, { seed: 1, probes: [{ stored: (time, node, info) => arrivals.stored(time, node, info) }] });
     const { keys, versionKey } = arrivals.columns();
     return versionKey.filter((key) => keys[key] === "hello:2").length;
