@@ -50,7 +50,7 @@ export function programCode(scenario: Scenario, setup: ProgramSetup): ProtocolCo
       const described = failureIn(moduleOfNode(scenario, at?.node ?? 1))(error, at);
       // "fetch failed" says nothing without its cause.
       const [reason = ""] = String(Object(error).cause?.message ?? "").split("\n", 1);
-      if (described.message.includes(reason)) return described;
+      if (String(Object(error).message).includes(reason)) return described;
       const message = `${described.message}: ${reason}`;
       return Object.assign(described, { message, lines: [message] });
     },

@@ -86,7 +86,7 @@ describe("the host", () => {
 describe("starting", () => {
   test.each([
     ["export const a = 1;", /expected a program as the default export/],
-    ['export default () => { throw new Error("a", { cause: new Error("b\\nc") }); }', /a.mjs:1: .*: a: b \(seed/],
+    ['export default () => { throw new Error("a", { cause: new Error("mjs\\nc") }); }', /a.mjs:1: .*: a: mjs \(seed/],
     ['export default () => { throw new Error("a b", { cause: new Error("b") }); }', /: a b \(seed/],
   ])("%s fails", (source, message) => expect(running(source).advance("2 s")).rejects.toThrow(message));
 

@@ -1,5 +1,5 @@
-// Every node has the time zone UTC and the locale en-US, so that a baseline holds on any machine. `TZ` and `LANG` cannot do
-// that for one thread: they apply to the whole process, which may be a user's test.
+// Every node has the time zone UTC and the locale en-US, so that a baseline holds on any machine. `TZ` and `LANG`
+// cannot do that for one thread: they apply to the whole process, which may be a user's test.
 
 import { type Callback, virtualize } from "../patch.ts";
 
