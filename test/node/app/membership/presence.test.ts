@@ -4,7 +4,7 @@ import { memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/key
 import { parseMemberRecord } from "../../../../src/node/app/member-record.ts";
 import { timingOf } from "../../../../src/node/app/platform.ts";
 import { info, madeAt, second } from "../../../gossip/support.ts";
-import { empty, Rig, text } from "../rig.ts";
+import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
 /** A whole node on a manual clock. The test plays its peers. */
 function setUp(platform: object = {}) {
@@ -136,4 +136,24 @@ test("a node warns if no peer confirms its goodbye", () => {
   rig.link(2, { confirmed: 0 });
   node.stop();
   expect(rig.wait(6) ?? calls.warn.mock.calls).toEqual([["no peer has confirmed the last writes"]]);
+});
+
+test.each([
+  [50, true],
+  [150, false],
+])("a rival for its id that started at %i s is an error, and stops the node: %s", (start, stops) => {
+  const { rig, node, calls } = setUp();
+  rig.wait(1);
+  for (const _ of [1, 2])
+    rig.receiveRecord(1, { address: "rival:1", startedAt: unixTimeAt(start) }, { originStamp: 1 });
+  rig.wait(1);
+  expect(calls.unhandled.mock.calls).toMatchObject([[{ stops }, false]]);
+  expect([node.hasStopped, calls.exit.mock.calls.length]).toEqual([stops, Number(stops)]);
+});
+
+test("a prefix, a callback or a codec of the wrong kind is refused", () => {
+  const { node } = setUp();
+  expect(() => node.getInfos(1 as never)).toThrow("getInfos: expected a string, found 1");
+  expect(() => node.subscribe("", null as never)).toThrow("subscribe: expected a function, found null");
+  expect(() => node.addInfo("k", 1, { codec: { encode: String } as never })).toThrow("has to return a Uint8Array");
 });
