@@ -115,7 +115,9 @@ function mutate(ranges, vitestConfig) {
     }),
   );
   const stryker = join(tool, "node_modules/@stryker-mutator/core/bin/stryker.js");
-  const { status } = spawnSync(process.execPath, [stryker, "run", config], { cwd: root, stdio: "inherit" });
+  // A mutant of the programs' clean-up may empty the temporary folder, so it gets its own.
+  const env = { ...process.env, TMPDIR: mkdtempSync(join(scratch, "tmp-")) };
+  const { status } = spawnSync(process.execPath, [stryker, "run", config], { cwd: root, stdio: "inherit", env });
   if (status !== 0) process.exit(1);
   const { files } = JSON.parse(readFileSync(report, "utf8"));
   return Object.entries(files).flatMap(([file, { source, mutants }]) =>
