@@ -42,9 +42,12 @@ export async function storeAll(folder: string): Promise<Map<string, Buffer>> {
   // A few runs show the journal's shape.
   const journal = join(folder, "reports/tuned-tune.journal");
   writeFileSync(journal, `${readFileSync(journal, "utf8").split("\n", 3).join("\n")}\n`);
-  new AddressFile(join(folder, "addresses.json")).write(["127.0.0.1:7946"]);
+  new AddressFile(join(folder, "addresses.json")).write(["127.0.0.1:7946"], {
+    foundedAt: [1],
+    joinHashes: { "127.0.0.1:7946": "0a1b2c3d" },
+  });
   const paths = [
-    ...["reports/tuned-tune.journal", "addresses.json"],
+    ...["reports/tuned-tune.journal", "addresses.json", "addresses.json.lineage"],
     ...["report.json", "recording.bin"].map((name) => `reports/crash/${name}`),
     ...["reports/sizes-sweep.journal", "reports/sizes-sweep/sweep.json", "verify.json", "short/table.txt"],
   ];
@@ -60,7 +63,7 @@ export function shapeOf(name: string, bytes: Buffer): { format: string; keys: st
 }
 
 function contentOf(name: string, text: string): unknown {
-  if (name.endsWith(".json")) return JSON.parse(text);
+  if (/\.(?:json|lineage)$/.test(name)) return JSON.parse(text);
   if (name.endsWith(".yaml")) return parse(text);
   if (name.endsWith(".journal")) return JSON.parse(text.split("\n")[1]!.slice(9));
   if (name.endsWith(".txt")) return { [/^scenario.* events/m.exec(text)![0].replace(/ +/g, " ")]: true };

@@ -81,6 +81,12 @@ describe.each(releases)("what %s stored", (release) => {
     for (const _ of ["first", "again"]) expect(new AddressFile(path).addresses).toEqual(addresses);
   });
 
+  test.runIf(has("addresses.json.lineage"))("an address file opens with its lineage", () => {
+    const path = join(projectWith(release), "stored/addresses.json");
+    const { format: _, ...lineage } = JSON.parse(textOf(`${path}.lineage`));
+    expect(new AddressFile(path).lineage).toEqual(lineage);
+  });
+
   test.runIf(has("tuned-tune.journal"))("a tuning journal opens with every run", async () => {
     const path = join(samples, release, "tuned-tune.journal");
     const lines = textOf(path).trim().split("\n").slice(1);
