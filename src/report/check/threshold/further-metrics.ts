@@ -12,6 +12,8 @@ import { finiteValue, isUnfinished } from "./outliers.ts";
 
 const fixedNames = [
   "steady.wirePerSecond",
+  // Test data often compresses far better than real data, which hides its growth on the wire.
+  "steady.bytesPerSecond",
   "steady.crossSiteWirePerSecond",
   "bytes.crossSite",
   "bytes.perNode.max",
