@@ -150,8 +150,11 @@ export function steadyRate({ traffic, unsteady }: SteadyState): number | undefin
   return unsteady === undefined ? traffic?.bytesPerSecond : undefined;
 }
 
-/** A duration that gives a steady rate, for a scenario without faults whose cluster settles in the usual time. */
-export function steadyDuration(scenario: Scenario, timing: Timing = protocolTiming(scenario)): Duration {
+/**
+ * A duration that gives a steady rate, for a scenario without faults whose cluster settles in the usual time. The second
+ * of the `periods` is a reserve: a node that gossip has missed at the start is found a period later.
+ */
+export function steadyDuration(scenario: Scenario, timing: Timing = protocolTiming(scenario), periods = 2): Duration {
   const { cluster, measure } = scenario;
   const { sources, disturbances } = rhythmOf(scenario, timing);
   const { join, delivery } = derivedDeadlines(scenario, timing);
@@ -161,8 +164,7 @@ export function steadyDuration(scenario: Scenario, timing: Timing = protocolTimi
     measure.from ?? 0,
     ...disturbances.map(({ over }) => over),
   );
-  // A node that gossip has missed at the start is found a period later.
-  return roundUp(regular + 2 * shortestFit(sources, minLength, measure.bin), 10 * second);
+  return roundUp(regular + periods * shortestFit(sources, minLength, measure.bin), 10 * second);
 }
 
 /**

@@ -16,6 +16,7 @@ const firstHeartbeat = 10 * second;
 const minDuration = 4 * minute;
 /** A minute for the rolling restart, and time for push/pulls to repair what its gossip missed. */
 const faultSpan = 150 * second;
+const minFaultSpan = 90 * second;
 /** The terminal lists them all. */
 const maxUnused = 100;
 
@@ -39,9 +40,11 @@ export function deploymentScenario(read: ReadConfiguration, name: string, source
         faultLines(deployment, faultAt),
       ].flatMap((lines) => ["", ...lines]),
     ]);
-  const steady = steadyDuration(parseScenario(lasting(minDuration, 0)));
-  // The steady duration has a period to spare, so a fault 90 s before its end still follows a steady rate.
-  return lasting(Math.max(minDuration, steady), Math.max(minDuration - faultSpan, steady - 90 * second));
+  const atRest = parseScenario(lasting(minDuration, 0));
+  const steady = steadyDuration(atRest);
+  // The fault follows at least one whole period, so that there is a steady rate to recover to.
+  const faultAt = Math.max(minDuration - faultSpan, steady - minFaultSpan, steadyDuration(atRest, undefined, 1));
+  return lasting(Math.max(minDuration, faultAt + minFaultSpan), faultAt);
 }
 
 /** Names that need no quotes, and that no two groups or zones share. */
