@@ -43,7 +43,9 @@ function project(text = gated, app = appWith()) {
 
 test("a threshold passes refactorings and improvements, and fails regressions, also in the library", async () => {
   const { cli, read, write, folder } = project();
-  expect((await cli("check --update")).out).toMatch(/recorded \d+0 seeds; reliably detects [\d.]+ % in bytes\.wire/);
+  expect((await cli("check --update")).out).toMatch(
+    /recorded \d+0 seeds; reliably detects a regression of [\d.]+ % in bytes\.wire/,
+  );
   const recorded = read(baseline);
   await cli("check --update --jobs 2");
   expect(read(baseline)).toBe(recorded);

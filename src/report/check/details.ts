@@ -2,6 +2,7 @@ import { exactPercent } from "../../kernel/units.ts";
 import { attribute } from "../compare/attribution.ts";
 import type { Change } from "../compare/comparison.ts";
 import { formatAttribution, formatFirstDifference, someNames, uncomparedLines } from "../compare/comparison-text.ts";
+import { countOf } from "../format.ts";
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
 import { mayBeNoise, usualThreshold } from "./threshold/gate.ts";
@@ -44,6 +45,7 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
   const compared = comparison === null ? nothing : comparisonDetails(comparison);
   return {
     ...compared,
+    notes: [...compared.notes, ...unsteadyNotes(checked)],
     problems: expectations
       .filter(({ met }) => !met)
       .map(({ label, words }) => ({ state: "violated", subject: label, text: words })),
@@ -54,6 +56,16 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
     events: divergence?.lines ?? [],
     advice: adviceOn(checked, recording),
   };
+}
+
+/** A provisional rate may differ from its baseline only because the run ended too soon. */
+function unsteadyNotes({ comparison, current }: CheckedScenario): string[] {
+  const judged = comparison?.gate?.metrics ?? [];
+  if (!judged.some(({ metric, result }) => metric.name.startsWith("steady.") && result !== "ok")) return [];
+  const count = current?.runs.filter(({ metrics }) => metrics["steady.needs"] !== 0).length ?? 0;
+  return count === 0
+    ? []
+    : [`traffic is not steady in ${countOf(count, "seed")}, so its rates are provisional; \`run\` says why`];
 }
 
 export function comparisonDetails(comparison: BaselineComparison): ComparisonDetails {

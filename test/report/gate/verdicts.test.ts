@@ -86,6 +86,11 @@ describe("the headline", () => {
 
   test.each([
     ["no regression beyond the threshold of 5 %", "different", fromHundred(101)],
+    [
+      "no regression beyond the threshold of 5 %; baseline.metrics gates no bytes",
+      "different",
+      gated({ [time]: [100, 100] }, { [time]: [101, 101] }),
+    ],
     ["better by more than 5 %: bytes.wire -20 %", "better", fromHundred(80)],
     ["cannot tell at a threshold of 5 %: bytes.wire +10 %", "different", noisy],
     ["worse: seed 1 far outside the baseline in bytes.wire", "worse", fromHundred(100, 900)],
@@ -141,7 +146,7 @@ describe("a recording", () => {
   const loud = (metric, seedsNeeded) => ({ ...quiet, metric, seedsNeeded, isTooNoisy: true });
 
   test.each([
-    [20, [quiet], ["^recorded 20 seeds; reliably detects 6 % in bytes.wire$"]],
+    [20, [quiet], ["^recorded 20 seeds; reliably detects a regression of 6 % in bytes.wire$"]],
     [19, [quiet], ["19 seeds", "so few seeds"]],
     [20, [{ ...quiet, detectable: null, unfinished: 3 }], ["20 seeds$", "no final value in 3 of 20"]],
     [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b;", "^set seeds: 1000"]],
@@ -231,3 +236,16 @@ test("a violation is followed by a change only if that fails too", () =>
   expect(
     [null, fromHundred(101), fromHundred(120)].map((comparison) => headline({ ...checks.violated, comparison })),
   ).toEqual(["violates x", "violates x", "violates x; worse by more than 5 %: bytes.wire +20 %"]));
+
+test.each([
+  ["steady.wirePerSecond", 120, [0, 9, null], true],
+  ["steady.wirePerSecond", 120, [0, 0, 0], false],
+  ["steady.wirePerSecond", 101, [0, 9, null], false],
+  [bytes, 120, [0, 9, null], false],
+])("%s at %i per cent, with steady.needs of %j, is called provisional: %s", (name, value, needs, isSaid) => {
+  const after = { [name]: seeds(3, value), "steady.needs": needs };
+  const checked = checkedWith(gated({ [name]: seeds(3, 100) }, after), { current: recordOf(after) });
+  expect(detailsOf(checked, "none").notes.filter((note) => note.includes("steady"))).toEqual(
+    isSaid ? [expect.stringContaining("not steady in 2 seeds")] : [],
+  );
+});

@@ -22,7 +22,9 @@ export function formatGate(gate: GateResult): string {
   const threshold = exactPercent(gate.threshold);
   const list = (some: readonly JudgedMetric[]) =>
     some.map((one) => `${one.metric.name} ${formatShift(one)}`).join(", ");
-  if (result === "ok") return `no regression beyond the threshold of ${threshold}`;
+  const gatesBytes = metrics.some(({ metric: { unit } }) => unit === "B" || unit === "B/s");
+  if (result === "ok")
+    return `no regression beyond the threshold of ${threshold}${gatesBytes ? "" : "; baseline.metrics gates no bytes"}`;
   if (result === "undecided") return `cannot tell at a threshold of ${threshold}: ${list(openMetrics(metrics))}`;
   const moved = metrics.filter((one) => one.result === result);
   const source = moved.some(({ metric }) => isTotal(metric)) ? mainSource(gate) : "";
@@ -106,7 +108,7 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
     detectable === null ? [] : `${formatPercent(detectable)} in ${metric}`,
   );
   const lines = [
-    `recorded ${countOf(seeds, "seed")}${sizes.length === 0 ? "" : `; reliably detects ${sizes.join(", ")}`}`,
+    `recorded ${countOf(seeds, "seed")}${sizes.length === 0 ? "" : `; reliably detects a regression of ${sizes.join(", ")}`}`,
   ];
   for (const { metric, unfinished } of all.filter((one) => one.unfinished > 0))
     lines.push(
@@ -115,7 +117,7 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
   const noisy = all.filter(({ isTooNoisy }) => isTooNoisy);
   if (noisy.length > 0)
     lines.push(`too noisy for the threshold: ${noisy.map(({ metric }) => metric).join(", ")}; checks may be undecided`);
-  if (seeds < minSeeds) lines.push(`so few seeds miss rare regressions; ${removeSeeds}`);
+  if (seeds < minSeeds) lines.push(`so few seeds can miss rare regressions; ${removeSeeds}`);
   else if (noisy.length > 0) lines.push(...noiseAdvice(noisy));
   return lines;
 }
