@@ -1,8 +1,10 @@
 import { exactDuration, parseDuration } from "../../kernel/units.ts";
+import { namedPatterns } from "../../measure/measured-keys.ts";
 import { completeScenario } from "../../scenario/parse.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
 import { type FieldPath, plainValue, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 import { without, withValue } from "./edits.ts";
 import { countAt, fewestWithLimits, lowLimits, nodeCounts, totalNodes, withLimits, withNodes } from "./fewer-nodes.ts";
@@ -34,10 +36,8 @@ export interface Shrunk {
  * Misherghi and Su 2006); then shorter and with rounder numbers. Repeats this until nothing more can be left out.
  */
 export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Promise<Shrunk> {
-  // Without its `protocol` a scenario runs CockroachDB's, whose problem would be another one.
-  const own = hostedIn(completeScenario(tree, options.read));
-  const shows = async (scenario: Scenario) => hostedIn(scenario) === own && options.shows(scenario);
-  const trials = new Trials({ ...options, shows });
+  const original = completeScenario(tree, options.read);
+  const trials = new Trials(original, options);
   let smallest = tree;
   const attempt = async (smaller: WrittenMapping): Promise<boolean> => {
     const isShown = await trials.shows(smaller);
@@ -48,7 +48,7 @@ export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Prom
   for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp; ) {
     before = smallest;
     for (const path of nodeCounts(smallest)) await reduceNodes(path, () => smallest, attempt);
-    for (const limits of own === null && totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
+    for (const limits of isCockroach(original.protocol) && totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
       for (const path of nodeCounts(smallest)) await reduceNodes(path, () => withLimits(smallest, limits), attempt);
     }
     await removeParts([], () => smallest, attempt);
@@ -71,14 +71,16 @@ export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Prom
 
 type Attempt = (smaller: WrittenMapping) => Promise<boolean>;
 
-/** Runs each scenario once. An invalid one reproduces nothing, and costs no run. */
+/** Runs each scenario once. One that is invalid, or has another subject, reproduces nothing, and costs no run. */
 class Trials {
   runs = 0;
   areUsedUp = false;
   readonly #options: ShrinkOptions;
   readonly #known = new Map<string, boolean>();
+  readonly #original: Scenario;
 
-  constructor(options: ShrinkOptions) {
+  constructor(original: Scenario, options: ShrinkOptions) {
+    this.#original = original;
     this.#options = options;
   }
 
@@ -103,7 +105,8 @@ class Trials {
 
   #complete(tree: WrittenMapping): Scenario | null {
     try {
-      return completeScenario(tree, this.#options.read);
+      const scenario = completeScenario(tree, this.#options.read);
+      return hasSameSubject(this.#original, scenario) ? scenario : null;
     } catch (error) {
       if (error instanceof ScenarioError) return null;
       throw error;
@@ -198,6 +201,16 @@ function roundTime(time: number): number {
   return Math.round(Number(time.toPrecision(1)));
 }
 
-function hostedIn({ protocol }: Scenario): string | null {
-  return isCockroach(protocol) ? null : protocol.preset;
+/** Otherwise the smaller scenario would show a problem of the default preset, or of its housekeeping. */
+function hasSameSubject(original: Scenario, smaller: Scenario): boolean {
+  // Without expectations only an invariant can fail, and those hold for any release and any keys.
+  if (original.expect.length === 0 && isCockroach(original.protocol)) return isCockroach(smaller.protocol);
+  const subjectOf = (scenario: Scenario) =>
+    JSON.stringify([
+      scenario.protocol.preset,
+      scenario.measure.keys,
+      namedPatterns(scenario).length > 0,
+      applicationOf(scenario) !== undefined,
+    ]);
+  return subjectOf(original) === subjectOf(smaller);
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { writeScenario } from "../../../src/scenario/write.ts";
+import { plainValue } from "../../../src/scenario/written.ts";
 import { type Shrunk, shrink } from "../../../src/studies/explore/shrink.ts";
 
 const text = `
@@ -28,6 +29,18 @@ async function smallest(shows: (scenario: Scenario) => boolean, maxRuns = 200): 
 }
 
 describe("shrinking", () => {
+  test("keeps the preset and a key of the user's, which an expectation is about", { tags: "slow" }, async () => {
+    const overrides = [
+      "protocol.preset=cockroach-25.4",
+      "workload=[{ key: a, from: 1, size: 1 B }, { key: b, from: 1, size: 1 B }]",
+      "expect={ dissemination.t99.p50: { max: 1 s } }",
+    ];
+    const tree = readLayers({ file: "large.yaml", text, read, overrides });
+    const shrunk = await shrink(tree, { shows: async () => true, read, maxRuns: 200 });
+    expect(plainValue(shrunk.tree)).toMatchObject({ protocol: { preset: "cockroach-25.4" }, workload: [{ from: 1 }] });
+    expect(shrunk.needed).toEqual([]);
+  });
+
   test("keeps only what is needed, and lists it", { tags: "slow" }, async () => {
     const { text, needed, isMinimal, runs } = await smallest(
       ({ faults, network }) => faults.some(({ kind }) => kind === "crash") && network.loss > 0,
