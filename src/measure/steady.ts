@@ -191,7 +191,7 @@ export function formatUnsteady(
 function whatIsMissing(sources: readonly TrafficSource[], { from, to }: Span, needed: Duration): string {
   const source = misfit(sources, Math.max(minLength, to - from));
   const purpose = source ? ` to average out ${source.name} (${formatDuration(source.period)})` : "";
-  return `the rate needs ${formatDuration(needed)} from ${formatDuration(from)} on${purpose}`;
+  return `measuring starts at ${formatDuration(from)} and needs ${formatDuration(needed)}${purpose}`;
 }
 
 function roundUp(time: Time, step: Duration): Time {

@@ -1,4 +1,5 @@
 import { meanBy, sumBy } from "../kernel/sum.ts";
+import type { Duration } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import { countOf } from "./format.ts";
@@ -18,13 +19,14 @@ export function deliveredLess(runs: Runs, others: Runs): boolean {
 
 /**
  * As in "787 of 902 updates did not reach every node", summed over the runs; null where all did, or it was not
- * recorded.
+ * recorded. With a `deadline` of the user's, the count includes updates that arrived late.
  */
-export function formatShortfall(runs: Runs): string | null {
+export function formatShortfall(runs: Runs, deadline?: Duration): string | null {
   const sum = (name: string) => sumBy(runs, ({ metrics }) => metrics[name] ?? 0);
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;
-  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "update")} did not reach every node`;
+  const inTime = deadline === undefined ? "" : " in time";
+  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "update")} did not reach every node${inTime}`;
 }
 
 /** More than the share of its versions that a healthy run leaves under way. */

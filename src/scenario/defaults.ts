@@ -91,7 +91,7 @@ export const defaults = {
   persistAddresses: true,
   /** The release that was compared with recordings. */
   preset: "cockroach-2.1",
-  /** From the start of the run. */
+  /** As early as possible. */
   publishAt: "0 s",
   /** From the start of the run. */
   replayAt: "0 s",

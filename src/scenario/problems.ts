@@ -23,9 +23,14 @@ export class Problems {
   }
 
   /** Reports that two mutually exclusive keys were both given. */
-  addBoth(parent: FieldPath, one: string, other: string, advice = ""): void {
+  addBoth(parent: FieldPath, one: string, other: string): void {
+    this.addConflict(parent, one, other, `expected either ${show(one)} or ${show(other)}, found both`);
+  }
+
+  /** Reports that `other` does not fit `one`, and how to remove whichever is inherited. */
+  addConflict(parent: FieldPath, one: string, other: string, problem: string): void {
     const hint = inheritedHint(this.#tree, parent, one) || inheritedHint(this.#tree, parent, other);
-    this.add([...parent, other], `expected either ${show(one)} or ${show(other)}, found both${hint || advice}`);
+    this.add([...parent, other], problem + hint);
   }
 
   /** A key that the mapping at `parent` does not know. */

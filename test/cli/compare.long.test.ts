@@ -14,7 +14,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: seed 1; .*\n {2}tiny had less .*\n {2}wire bytes: .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n\n {2}cluster\.nodes: 2 → 3\n/,
+      /^tiny → three: seed 1; .*\n {2}tiny had less .*\n {2}wire bytes: .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n.*median update\)\n\n {2}cluster\.nodes: 2 → 3\n/,
     );
     expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);

@@ -22,7 +22,7 @@ describe("explain", () => {
       /^four: seed 1; cockroach-2\.1, .*\nload:2, published at 2\.\d{6} s by node 2\n {2}reached +3 other nodes, the last one \(node \d\) after /,
     );
     expect(out).toMatch(/\n {2}hop +arrived +delay .*latency/);
-    expect(out).toMatch(/\n {2}because +the shortest path takes that long \(5\.13 ms, /);
+    expect(out).toMatch(/\n {2}because +unavoidable network latency \(5\.13 ms, /);
   });
 
   test("shows how it reached one node, as text, as JSON and as a chart", { tags: "slow" }, async () => {
@@ -48,6 +48,7 @@ describe("explain", () => {
     const { out } = await explain("--connection", "1,2");
     expect(out).toMatch(/node 2 +dials node 1: an address it was given or has learnt \(T1\)/);
     expect(out).toMatch(/\nConnected since \d\.\d{6} s: node 2 is the client, node 1 the server\.\n/);
+    expect(out).toContain("rules in docs/protocol.md");
     const { out: apart } = await explain("--connection", "2,3");
     expect(apart).toContain("\nNot connected at the end. Neither dialled the other");
   });

@@ -10,14 +10,16 @@ const hintOf = (fields: object) => rateWarnings(reportOf({ cluster, workload, ..
 describe("the hint beside a rate that is not steady", () => {
   test("asks for a whole bin where that is more than 4 s", () => {
     const fields = { workload: [], measure: { bin: "10 s", from: "10 s" } };
-    expect(hintOf({ ...fields, duration: "18 s" })).toBe("the rate needs 10 s from 10 s on; use `duration: 30 s`");
+    expect(hintOf({ ...fields, duration: "18 s" })).toBe(
+      "measuring starts at 10 s and needs 10 s; use `duration: 30 s`",
+    );
     expect(hintOf({ ...fields, duration: "20 s" })).toBeUndefined();
   });
 
   test("gives the length needed where one period fits the run but not the bins", () => {
     const measure = { bin: "1 s", from: "10 s" };
     expect(hintOf({ measure, duration: "18 s" })).toBe(
-      'the rate needs 9 s from 10 s on to average out the workload\'s "k" (4.5 s); use `duration: 20 s`',
+      'measuring starts at 10 s and needs 9 s to average out the workload\'s "k" (4.5 s); use `duration: 20 s`',
     );
     expect(hintOf({ measure, duration: "19 s" })).toBeUndefined();
   });

@@ -124,3 +124,8 @@ test("nodes without a sentinel never settle", { tags: "slow" }, () => {
   );
   expect(undecidedText(report, "settled.time", 1000)).toContain("no node publishes the sentinel");
 });
+
+test("updates that arrive after the user's deadline are called late, not lost", { tags: "slow" }, () => {
+  const report = reportOf(`${quiet}\ncluster: { nodes: 2 }\nmeasure: { deadline: 1 ms }`);
+  expect(briefSummary(report, 1000, [])).toMatch(/every node in time\n[\s\S]*cause .* every node in time: /);
+});

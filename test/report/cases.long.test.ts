@@ -139,7 +139,7 @@ test("explain ranks causes by their sums over all hops", async () => {
     "explain second.yaml --key k --set cluster.nodes=14 --set cluster.overlay=line --set protocol.batchDelay=50ms --set",
     "workload=[{ key: k, from: 1, at: 2 s, size: 9 B }]",
   );
-  expect(text).toMatch(/because +node \d+ had it and waited[^;]*on\s+12 more\s+hops/);
+  expect(text).toMatch(/because +node \d+ waited for its next batch[^;]*on\s+12\s+more\s+hops/);
 });
 
 describe("compare", () => {

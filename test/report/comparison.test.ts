@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { attribute } from "../../src/report/compare/attribution.ts";
 import { type Comparison, compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells, comparisonLines, formatAttribution } from "../../src/report/compare/comparison-text.ts";
+import { readableDifference } from "../../src/report/compare/settings-difference.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 type Metrics = Readonly<Record<string, number | null>>;
@@ -155,4 +156,10 @@ describe("the causes of a change", () => {
       "overlay: connections.refused +2",
     ]);
   });
+});
+
+it("does not show the automatic sentinel as something that the user set", () => {
+  const shown = (path: string) => readableDifference({ path, before: "true", after: "nothing" });
+  expect(shown("cluster.autoSentinel")).toMatchObject({ before: "on by default", after: "not used" });
+  expect(shown("protocol.zoneAwareRouting")).toMatchObject({ before: "true", after: "nothing" });
 });

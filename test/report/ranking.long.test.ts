@@ -34,9 +34,9 @@ test("compare says first that total and steady bytes disagree, and only if they 
   const before = side("before", "100 kB", "100 B");
   const verdict = (size) => formatRanking(sideBySide([before, side("after", size, "1 kB")]));
   expect(verdict("70 kB")[0]).toMatch(
-    /^total and steady bytes disagree: after has [\d.]+ × .* of before, but -[\d.]+ % in total$/,
+    /^total bytes hide a higher rate: after has [\d.]+ × .* of before, but -[\d.]+ % in total$/,
   );
-  expect(verdict("200 kB").join()).not.toContain("disagree");
+  expect(verdict("200 kB").join()).not.toContain("hide a higher rate");
 });
 
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.

@@ -43,7 +43,7 @@ describe("placement", () => {
     ["{}", 'scenarios/x.yaml:3:10: cluster: expected either "nodes" or "groups"'],
     [
       "{ nodes: 1, groups: [{ name: g, nodes: 2, site: a }] }",
-      `scenarios/x.yaml:3:30: cluster.groups: expected either "nodes" or "groups", found both; "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
+      `scenarios/x.yaml:3:30: cluster.groups: "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
     ],
     [
       "{ nodes: 3, placement: d }",

@@ -188,7 +188,7 @@ describe("expectations", () => {
     ],
     [
       "dissemination.t99: { max: 1 s }\n  dissemination.t99.max: { max: 2 s }",
-      "13:26: expect.dissemination.t99.max: dissemination.t99.max is expected twice over the same part of the run",
+      "13:26: expect.dissemination.t99.max: dissemination.t99.max is expected twice over the same part of the run, once as dissemination.t99; to override a limit, add .max or .min to the name as the file has it, as in --set expect.dissemination.t99.max.max=VALUE",
     ],
   ])("have parts of the run that there are: %s", (text, message) => {
     expect(refused(text)).toBe(`scenarios/x.yaml:${message}`);

@@ -45,7 +45,7 @@ describe("extends", () => {
 
   test("conflicting fields: the message says how to remove the other one", () => {
     expect(refusal("extends: base.yaml\ncluster: { nodes: 2 }\n", { files })).toBe(
-      'scenarios/base.yaml:5:5: cluster.groups: expected either "nodes" or "groups", found both; "groups" comes from scenarios/base.yaml:4, "groups: null" removes it',
+      'scenarios/base.yaml:5:5: cluster.groups: "nodes" can only grow the groups\' 9 nodes, so shrink a group\'s own "nodes" instead; "groups" comes from scenarios/base.yaml:4, "groups: null" removes it',
     );
     expect(refusal("extends: base.yaml\nnetwork: { sites: { rtt: m.csv } }\n", { files })).toBe(
       'scenarios/base.yaml:9:40: network.sites: unknown key "latency"; known: rtt, values, unit, decimal, layout, within, names, column; "latency" comes from scenarios/base.yaml:9, "latency: null" removes it',

@@ -91,7 +91,7 @@ function disseminationPanel(sides: readonly Side[]): Panel {
   return {
     title: "dissemination",
     x,
-    y: shareAxis("arrivals"),
+    y: shareAxis("deliveries"),
     curves: curvesOf(sides, (runs) => medianCurve(arrived(runs).map((run) => arrivalCurve(run, x)))),
   };
 }

@@ -43,7 +43,7 @@ export function convergencePicture(all: readonly ConvergenceSeries[], options: C
   const key = [
     ...(all.some(({ runs }) => runs.length > 1) ? ["lines: median of the seeds, bands: lowest to highest"] : []),
     ...(panels.some(({ curves }) => curves.some(isBound))
-      ? ["triangles: lower bound of the time to reach every node"]
+      ? ["triangles (staggered): lower bound of the time to reach every node"]
       : []),
   ];
   return {
@@ -87,7 +87,7 @@ function disseminationPanel(series: readonly Drawn[]): Panel {
   return {
     title: "dissemination",
     x,
-    y: { title: "nodes reached", quantity: "share", to: 1 },
+    y: { title: "deliveries done, of all updates", quantity: "share", to: 1 },
     curves: [...curves, ...bounds],
   };
 }

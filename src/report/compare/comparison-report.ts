@@ -17,7 +17,7 @@ import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
 import { formatRanking } from "./ranking.ts";
-import type { SettingsDifference } from "./settings-difference.ts";
+import { readableDifference, type SettingsDifference } from "./settings-difference.ts";
 import { figuresNote, formatCaveats, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
 
 /** Two to eight reports, and how they differ. */
@@ -82,12 +82,14 @@ export function comparisonText(
   const pair = onlyPair(compared);
   const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
   const answer = answerLines(compared).filter((line) => !shownRemarks.includes(line));
+  const isTimed = table.columns.some(({ metric }) => metric === "dissemination.t99.p50");
+  const key = isTimed ? ["(reached and bound are times of the median update)"] : [];
   const blocks = [
     [
       visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`),
       ...answer.flatMap((line) => hanging("  ", line, width)),
     ],
-    indented(alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table))),
+    indented([...alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table)), ...key]),
     billLines(table).flatMap((line) => hanging("  ", line, width)),
     indented(pair === null ? [] : differenceLines(pair, verbose)).concat(
       folder === null ? [] : `  comparison: ${folder}`,
@@ -107,7 +109,10 @@ function figureRows({ columns, sides }: SideBySide): string[][] {
 function differenceLines({ comparison, divergence, settings }: ComparedPair, verbose: boolean): string[] {
   const maxSettings = verbose ? 20 : 3;
   return [
-    ...settings.slice(0, maxSettings).map(({ path, before, after }) => `${path}: ${before} → ${after}`),
+    ...settings
+      .slice(0, maxSettings)
+      .map(readableDifference)
+      .map(({ path, before, after }) => `${path}: ${before} → ${after}`),
     ...(settings.length > maxSettings ? [`and ${countOf(settings.length - maxSettings, "more setting")}`] : []),
     ...(comparison.verdict === "same" || !verbose ? [] : comparisonLines(comparison, divergence)),
   ];

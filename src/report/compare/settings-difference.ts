@@ -33,6 +33,13 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
     .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
 }
 
+/** `autoSentinel` comes and goes with the overlay and the protocol, so "true" would read as something the user wrote. */
+export function readableDifference({ path, before, after }: SettingsDifference): SettingsDifference {
+  const readable = (value: string) =>
+    path !== "cluster.autoSentinel" ? value : value === "true" ? "on by default" : "not used";
+  return { path, before: readable(before), after: readable(after) };
+}
+
 function familyOf(scenario: ReportedScenario): string {
   return shippedIn(scenario)?.protocol.name ?? scenario.protocol.preset;
 }

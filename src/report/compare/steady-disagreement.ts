@@ -27,7 +27,7 @@ export function steadyDisagreement({ sides }: SideBySide): { words: string; fact
     const inTotal = formatRelative({ relative }) || "the same";
     return {
       factor,
-      words: `total and steady bytes disagree: ${side.name} has ${rate} of ${lowest.side.name}, but ${inTotal} in total`,
+      words: `total bytes hide a higher rate: ${side.name} has ${rate} of ${lowest.side.name}, but ${inTotal} in total`,
     };
   }
   return null;

@@ -18,9 +18,14 @@ export function connectionText([a, b]: readonly [number, number], { events, plac
     formatEvent(event, [a, b], node),
     event.type === "up" || event.type === "down" ? "" : shortPlaces(then),
   ]);
-  const table = rows.length === 0 ? [] : [...columns([["time", "", "", "in, out"], ...rows], "l"), ""];
+  const table = rows.length === 0 ? [] : [...columns([["time", "", "", "in, out"], ...rows], "l"), "", ...legend, ""];
   return `${[`Nodes ${a} and ${b}`, "", ...table, end, `${full}.`].join("\n")}\n`;
 }
+
+const legend = [
+  "  in, out: the node's connections and their limits. A node that looks for the cluster may dial more.",
+  "  T1, V4.1 and the like are rules in docs/protocol.md.",
+];
 
 interface Connected {
   readonly time: number;

@@ -112,7 +112,7 @@ function reasonsOf(path: readonly Arrival[], delay: number): string[] {
     const of = ({ delays }: Arrival) => delays[cause] ?? 0;
     const [worst, ...others] = path.filter((hop) => of(hop) > 0).sort((a, b) => of(b) - of(a));
     if (worst === undefined || cause === "latency") return [];
-    const also = others.length === 0 ? "" : `, and likewise on ${countOf(others.length, "more hop")}`;
+    const also = others.length === 0 ? "" : `, as on ${countOf(others.length, "more hop")}`;
     return {
       duration: sumBy(path, of),
       why: causeWords[cause].explain(`node ${worst.from}`, `node ${worst.node}`) + also,
@@ -121,7 +121,7 @@ function reasonsOf(path: readonly Arrival[], delay: number): string[] {
   const latency = sumBy(path, ({ delays }) => delays.latency ?? 0);
   const bound = path.at(-1)?.bound ?? 0;
   reasons.push(
-    { duration: Math.min(bound, latency), why: "the shortest path takes that long" },
+    { duration: Math.min(bound, latency), why: "unavoidable network latency" },
     { duration: latency - bound, why: `it took a detour over ${countOf(path.length, "hop")}` },
   );
   // Beside the time for which a node was down, everything else would look like nothing.
@@ -209,7 +209,7 @@ const causeWords: Readonly<Record<DelayCause, CauseWords>> = {
   },
   waiting: {
     short: "waiting",
-    explain: (from) => `${from} had it and waited before it sent: for its next round or batch, or for other work`,
+    explain: (from) => `${from} waited for its next batch, round or turn to send`,
   },
   senderQueue: { short: "sender busy", explain: (from) => `the processor of ${from} was busy` },
   senderWork: { short: "sending", explain: (from) => `${from} worked on the message that carried it` },

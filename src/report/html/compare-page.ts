@@ -13,6 +13,7 @@ import {
   verdictLines,
 } from "../compare/comparison-report.ts";
 import { winnersOf } from "../compare/ranking.ts";
+import { readableDifference } from "../compare/settings-difference.ts";
 import { figuresNote, formatCaveats, formatWarnings, type SideBySide } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
@@ -119,9 +120,9 @@ ${
 /** Few of them stand above the picture, where they explain it. */
 function settingsChanged(settings: ComparedPair["settings"]): Markup | null {
   if (settings.length === 0) return null;
-  const list = html`<ul class="settings-changed">${settings.map(
-    ({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`,
-  )}</ul>`;
+  const list = html`<ul class="settings-changed">${settings
+    .map(readableDifference)
+    .map(({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`)}</ul>`;
   if (settings.length <= 3) return list;
   return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
 }

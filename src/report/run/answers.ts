@@ -60,7 +60,9 @@ function dissemination(report: Report): string {
     median === absentMetric("")
       ? (whyUntimed(assertDefined(report.runs[0]).measurements.dissemination) ?? "no update reached 99 % of the nodes")
       : `99 % of nodes reached in ${median} (median update), ${tail} (p99)`;
-  const shortfall = report.interrupted?.isCutShort ? null : formatShortfall(report.runs);
+  const shortfall = report.interrupted?.isCutShort
+    ? null
+    : formatShortfall(report.runs, report.scenario.measure.deadline);
   if (shortfall === null) return times;
   const [mean, last] = ["mean", "max"].map((name) => formatTypical(report, `dissemination.arrival.${name}`));
   // Lower bounds alone say nothing of the nodes that were reached.

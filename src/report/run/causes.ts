@@ -38,7 +38,7 @@ function unconverged({ runs, scenario, interrupted }: Report): string[] {
     explain(({ membership }) => descriptors && !membership.complete, "Membership was not complete at the end");
   const hasMisses = (run: Measurements) =>
     run.dissemination.incomplete > 0 && (ofMembership === undefined || directCauseOf(run, scenario) !== null);
-  const ofDelivery = explain(hasMisses, formatShortfall(runs) ?? "", causeOfMisses);
+  const ofDelivery = explain(hasMisses, formatShortfall(runs, scenario.measure.deadline) ?? "", causeOfMisses);
   const main =
     ofMembership ??
     ofDelivery ??

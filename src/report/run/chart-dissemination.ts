@@ -22,15 +22,15 @@ export function disseminationPicture(report: Report): Picture | null {
     heading: headingOf(report, title),
     notes: [
       runConditions(report) + keysClause(formatKeys(report.runs)),
-      `${sum("published")} updates published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} never did, `}${sum("overtaken")} overtaken on the way`,
+      `${sum("published")} updates published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} did not, `}${sum("overtaken")} overtaken on the way`,
     ],
     panels: [
       {
         x,
-        y: shareAxis("cumulative share of arrivals"),
+        y: shareAxis("cumulative share of deliveries"),
         curves: seedCurves(
           runs.map((run) => arrivalCurve(run, x)),
-          "arrivals",
+          "deliveries",
         ),
         marks: [0.5, 0.9, 0.99].flatMap((share) =>
           markAt(

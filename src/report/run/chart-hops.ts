@@ -20,14 +20,14 @@ export function hopsPicture(report: Report): Picture | null {
     file: "hops",
     title,
     heading: headingOf(report, title),
-    notes: [runConditions(report), `${formatCount(arrivals)} arrivals${together}`],
+    notes: [runConditions(report), `${formatCount(arrivals)} deliveries${together}`],
     panels: [
       {
         x: namesAxis(
-          "hops, and their share of the arrivals",
+          "hops, and their share of the deliveries",
           points.map(({ x, y }) => [`${x}`, formatPercent(y)]),
         ),
-        y: { title: "share of arrivals", quantity: "share" },
+        y: { title: "share of deliveries", quantity: "share" },
         curves: [{ label: "", points, kind: "bars", look: { colour: colours.first }, width: 0 }],
       },
     ],

@@ -12,7 +12,7 @@ export function membershipPicture(report: Report): Picture | null {
   const title = "membership known over time";
   const notes = [
     ...(end < Math.max(...runs.map(({ endTime }) => endTime))
-      ? [`the share does not change after ${formatDuration(end)}`]
+      ? [`the chart ends at ${formatDuration(end)}; the rest of the run is flat`]
       : []),
     ...(!report.interrupted?.isCutShort && runs.every(({ membership }) => membership.time === null)
       ? ["membership was never complete"]

@@ -45,9 +45,10 @@ function formatDetection(all: readonly Struck[]): string {
     if (!hit.some(({ impact }) => impact.detection.severs)) return `not noticed (${sign})`;
     return `not noticed by all peers ${hit.every(({ to }) => to === null) ? "before the run ended" : "while it lasted"}`;
   }
-  const longest = formatDuration(times.reduce((a, b) => Math.max(a, b)));
+  const longest = times.reduce((a, b) => Math.max(a, b));
   const unnoticed = missed === 0 ? "" : ` (${missed} of ${hit.length} times not by all peers)`;
-  return `noticed ${times.length > 1 ? "within" : "after"} ${longest}${unnoticed}`;
+  if (longest === 0) return `noticed at once${unnoticed}`;
+  return `noticed ${times.length > 1 ? "within" : "after"} ${formatDuration(longest)}${unnoticed}`;
 }
 
 function formatCutOff(all: readonly Struck[]): string {

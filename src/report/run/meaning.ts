@@ -63,7 +63,7 @@ function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
 
 /** How fast infos spread; where most did not, the times of the few that did would mislead. */
 function formatSpread(report: Report): string[] {
-  const shortfall = formatShortfall(report.runs);
+  const shortfall = formatShortfall(report.runs, report.scenario.measure.deadline);
   // The cause of the shortfall states it, unless membership was incomplete as well.
   if (shortfall !== null) return whyUnconverged(report)?.includes(shortfall) ? [] : [`${shortfall}.`];
   const runs = measurementsOf(report);

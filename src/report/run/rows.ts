@@ -80,7 +80,7 @@ function accusedRows({ runs }: Report): Row[] {
   for (const { node, falseDeaths } of all) byNode.set(node, (byNode.get(node) ?? 0) + falseDeaths);
   const named = [...byNode]
     .sort(([, a], [, b]) => b - a)
-    .map(([node, count]) => `node ${node} (${formatCount(count)})`);
+    .map(([node, count]) => `node ${node} (${countOf(count, "time")})`);
   const healthy = countOf(
     sumBy(all, ({ whileHealthy }) => whileHealthy),
     "false death",

@@ -55,8 +55,8 @@ export function resolveNodes(declared: DeclaredCluster, sites: readonly string[]
   const written = writtenNodes(declared, sites, problems);
   const { nodes: total = written.length, scale = 1 } = declared;
   // Groups can grow to a number of nodes, but none of their nodes can go: ids refer to them.
-  const advice = `; "nodes" can only grow the groups' ${written.length} nodes, so shrink a group's own "nodes" instead`;
-  if (total < written.length) problems.addBoth(["cluster"], "nodes", "groups", advice);
+  const problem = `"nodes" can only grow the groups' ${written.length} nodes, so shrink a group's own "nodes" instead`;
+  if (total < written.length) problems.addConflict(["cluster"], "nodes", "groups", problem);
   const count = Math.round(total * scale);
   if (count > maxNodes) problems.add(["cluster", "scale"], `expected at most ${maxNodes} nodes, found ${count}`);
   return count > written.length && count <= maxNodes ? grown(written, count) : written;

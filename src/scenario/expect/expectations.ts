@@ -18,6 +18,14 @@ import type { Expectation, Scope } from "./settings.ts";
 type OfMetric = Exclude<DeclaredExpectations["bytes.total"], undefined>;
 type DeclaredExpectation = Exclude<OfMetric, readonly unknown[]>;
 
+/** A distribution's name alone means its worst value, so two spellings can name one metric. */
+function formatDuplicate(metric: string, spellings: readonly string[]): string {
+  const problem = `${metric} is expected twice over the same part of the run`;
+  const short = spellings.find((name) => name !== metric);
+  if (short === undefined || !spellings.includes(metric)) return problem;
+  return `${problem}, once as ${short}; to override a limit, add .max or .min to the name as the file has it, as in --set expect.${metric}.max=VALUE`;
+}
+
 /** The expectations of a scenario in the order of the list of metrics, each of which can be met and can be violated. */
 export function resolveExpectations(
   declared: DeclaredExpectations,
@@ -26,7 +34,7 @@ export function resolveExpectations(
   context: Context,
 ): Expectation[] {
   const keys = publishedKeys(scenario);
-  const seen = new Set<string>();
+  const seen = new Map<string, string>();
   return byMetric(declared).flatMap(([steps, expectations]) => {
     const path: FieldPath = ["expect", ...steps];
     const metric = expectedMetric(steps.join("."));
@@ -51,8 +59,9 @@ export function resolveExpectations(
       );
       const { over, min = null, max = null, share } = expectation;
       const id = JSON.stringify([metric.name, over, scope, share]);
-      if (seen.has(id)) context.problems.add(at, `${metric.name} is expected twice over the same part of the run`);
-      seen.add(id);
+      const [name, earlier] = [steps.join("."), seen.get(id)];
+      if (earlier !== undefined) context.problems.add(at, formatDuplicate(metric.name, [earlier, name]));
+      seen.set(id, name);
       return { metric: metric.name, scope, over, min, max, ...(share === undefined ? {} : { share }) };
     });
   });

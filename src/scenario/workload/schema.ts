@@ -40,7 +40,7 @@ const publishing = {
   at: duration()
     .prefault(defaults.publishAt)
     .describe(
-      "Time of the first update. If a node has not started or has no id by then, this is a delay from the moment it is ready.",
+      "Time of the first update, from the start of the run. A node that has not started or has no id by then waits this long once it is ready.",
     ),
   every: drawn(positiveDuration, "10 s")
     .exactOptional()

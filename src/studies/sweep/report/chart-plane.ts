@@ -74,7 +74,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
   return {
     file: "time-and-bytes",
     title,
-    heading: sweepHeading(statistics, title.length > 66 ? "traffic against time" : title),
+    heading: sweepHeading(statistics, title.length > 66 ? "trade-off between traffic and speed" : title),
     notes: sweepNotes(statistics, [
       spots.some(({ intervals }) => intervals.x !== null)
         ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they extend beyond the chart" : ""}`

@@ -176,6 +176,7 @@ function front({ recommended, present: usual, objectives }: TuningResult, text: 
 }
 
 function standing(one: TunedSettings, text: Text): void {
+  if (one.requirements.some(isExpected)) text.say("expectations, on the worst seed unless `over` says otherwise:");
   text.verdicts(one.requirements);
   impliedOnly(one, text);
   if (one.loss !== null) text.say(`beware: ${one.loss}`);
