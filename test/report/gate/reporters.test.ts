@@ -112,5 +112,8 @@ test("a comment that is one byte too long drops the next least important part", 
   ]) {
     text = comment(Buffer.byteLength(text) - 1);
     expect(text).toContain(omitted);
+    const hasSources = /other metrics|key metrics/.test(omitted);
+    expect(text.includes("first difference")).toBe(hasSources);
+    expect(text.includes("| metric")).toBe(hasSources || omitted === "come from._");
   }
 });

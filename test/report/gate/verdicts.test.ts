@@ -249,3 +249,15 @@ test.each([
     isSaid ? [expect.stringContaining("not steady in 2 seeds")] : [],
   );
 });
+
+test("a loss that the baseline had too is noted after the regression, or alone", () => {
+  const run = (size) => ({
+    ...{ [bytes]: [size, size], "dissemination.delivered": [0.5, 0.5], "dissemination.incomplete": [5, 5] },
+    ...{ "dissemination.published": [10, 10], "dissemination.complete": [5, 5] },
+  });
+  const note = (size) =>
+    overviewOf([checkedWith(gated(run(100), run(size), gateOn(bytes)), { current: recordOf(run(size)) })], "none")[0]
+      .note;
+  expect(note(101)).toContain("10 of 20 updates");
+  expect(note(120)).toBe(`worse by more than 5 %: bytes.wire +20 %; ${note(101)}`);
+});
