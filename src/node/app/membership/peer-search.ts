@@ -18,6 +18,7 @@ const maxAbsent = 100;
 
 // In ticks, which are seconds by default.
 const longestPause = 60;
+const unmetPause = 10;
 const redialFor = { left: 600, failed: 24 * 3600 } as const;
 
 /**
@@ -32,11 +33,14 @@ export class PeerSearch {
   readonly #absent = new Map<string, Absent>();
   /** Join addresses that this node has yet to try: they may be clusters of their own. */
   readonly #untried = new Set<string>();
+  /** Join addresses at which it has never known a member. The holder may have another list, and so not dial them. */
+  readonly #unmet = new Set<string>();
   /** The ids that answered at join addresses, which need not be the addresses that those nodes advertise. */
   readonly #ids = new Map<string, number>();
   readonly #links: ReadonlySet<Neighbour>;
   #join: readonly string[] = [];
   #hasChanged = false;
+  #ticks = 0;
 
   constructor({ platform, roster, extension }: NodeParts) {
     this.#platform = platform;
@@ -46,7 +50,9 @@ export class PeerSearch {
   }
 
   identify({ dialled, peerId }: Neighbour): void {
-    if (dialled !== null && peerId !== 0 && this.#platform.join.includes(dialled)) this.#ids.set(dialled, peerId);
+    if (dialled === null || peerId === 0 || !this.#platform.join.includes(dialled)) return;
+    this.#ids.set(dialled, peerId);
+    if (this.#roster.has(peerId)) this.#unmet.delete(dialled);
   }
 
   /** A node has a record, but is no member: it may have been cut off before this one joined. */
@@ -57,6 +63,7 @@ export class PeerSearch {
   joined({ address }: Member): void {
     this.#absent.delete(address);
     this.#untried.delete(address);
+    this.#unmet.delete(address);
     this.#hasChanged = true;
     // The first address is worth storing at once.
     if (this.#roster.size === 1) this.share();
@@ -77,7 +84,9 @@ export class PeerSearch {
       this.#untried.delete(untried);
       if (!this.#isMemberAt(untried)) this.#platform.dial(untried);
     } else if (holdsSentinel) {
-      this.#dialAbsent();
+      this.#dialAbsent([...this.#absent]);
+    } else if (this.#unmet.size > 0 && ++this.#ticks % unmetPause === 0) {
+      this.#dialAbsent([...this.#absent].filter(([address]) => this.#unmet.has(address)));
     }
   }
 
@@ -104,10 +113,12 @@ export class PeerSearch {
     for (const address of join) {
       if (before.delete(address) || live.has(address)) continue;
       this.#miss(address, "failed");
+      if (isFirst) this.#unmet.add(address);
       if (isFirst && join.length > 1) this.#untried.add(address);
     }
     for (const address of before) {
       this.#ids.delete(address);
+      this.#unmet.delete(address);
       if (this.#absent.has(address)) this.#miss(address, "left");
     }
   }
@@ -119,10 +130,10 @@ export class PeerSearch {
     );
   }
 
-  #dialAbsent(): void {
+  #dialAbsent(candidates: readonly [address: string, Absent][]): void {
     const now = this.#platform.elapsed();
     const { tick } = this.#platform.timing;
-    const due = [...this.#absent].filter(([, { nextDialAt, giveUpAt }]) => nextDialAt <= now && now < giveUpAt);
+    const due = candidates.filter(([, { nextDialAt, giveUpAt }]) => nextDialAt <= now && now < giveUpAt);
     const [first] = due.sort(([, a], [, b]) => a.nextDialAt - b.nextDialAt);
     if (first === undefined) return;
     const [address, absent] = first;

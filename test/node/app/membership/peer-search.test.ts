@@ -61,6 +61,15 @@ test("every node tries each first join address once, unless a member is there un
   expect(dialsAfter(1, false)).toEqual([]);
 });
 
+test("every node redials, each tenth tick, a join address at which it has never known a member", () => {
+  const { search, dialsAfter } = searching({ join: [addressOf(2)] });
+  const dialsIn = (length: number) => Array.from({ length }, () => dialsAfter(1, false)).flat();
+  expect([dialsIn(9), dialsIn(11)]).toEqual([[], [2, 2]]);
+  search.joined(member);
+  search.left(member, "failed");
+  expect(dialsIn(30)).toEqual([]);
+});
+
 test("absent members take turns, and hearing of one again does not postpone it", () => {
   const { search, dialsAfter } = searching({ remembered: [3, 2, 1].map(addressOf) });
   expect([10, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 3]);
