@@ -14,8 +14,12 @@ import { type Ancestry, Lineage, type StoredLineage } from "./lineage.ts";
 interface Introduction extends Ancestry {
   /** The node has not started, because a lookup or a refusal leaves open whether its cluster exists. */
   readonly isWaiting: boolean;
+  /** The nodes that this doubt comes from or has passed, so that none waits for its own. */
+  readonly waitingNodes: readonly string[];
   readonly joinHash: string | undefined;
 }
+
+const maxWaitingNodes = 16;
 
 interface IntroducedNode extends Platform {
   readonly joinList: JoinList;
@@ -42,8 +46,8 @@ export class Introductions implements Handshake {
   readonly #empty = new Set<string>();
   /** By join address that does nothing but reset: since when, as `Platform.elapsed`. */
   readonly #resets = new Map<string, { readonly since: number; isReported: boolean }>();
-  /** The join addresses of nodes that are waiting themselves, and when each was last asked. */
-  readonly #waiting = new Map<string, number>();
+  /** The join addresses of nodes that are waiting themselves. `askedAt` is `Platform.elapsed`. */
+  readonly #waiting = new Map<string, { askedAt: number; readonly nodes: readonly string[] }>();
   /** The address file is trusted like the join list, until the starting node has found a cluster. */
   #remembered: readonly string[];
 
@@ -68,10 +72,15 @@ export class Introductions implements Handshake {
   }
 
   introduction(): string {
-    // Only first-hand doubts are passed on, or two nodes would keep each other waiting.
-    const isWaiting = !this.#node.isAdmitted && this.#ownDoubt() !== null;
+    const waitingNodes = this.#waitingNodes();
+    const isWaiting = waitingNodes.length > 0;
     const { joinHash } = this.#node;
-    return JSON.stringify({ ...this.lineage.ancestry(this.#seeds()), isWaiting, joinHash } satisfies Introduction);
+    return JSON.stringify({
+      ...this.lineage.ancestry(this.#seeds()),
+      isWaiting,
+      waitingNodes,
+      joinHash,
+    } satisfies Introduction);
   }
 
   asks(isFirst: boolean): boolean {
@@ -86,12 +95,15 @@ export class Introductions implements Handshake {
     this.lineage.inherit(theirs);
     if (this.#node.isAdmitted) return;
     if (theirs.foundedAt.length > 0) this.#remembered = [];
-    if (theirs.isWaiting) this.#waiting.set(address, this.#node.elapsed());
+    const { isWaiting, waitingNodes: nodes } = theirs;
+    if (isWaiting && !nodes.includes(this.#node.address))
+      this.#waiting.set(address, { askedAt: this.#node.elapsed(), nodes });
     else this.#waiting.delete(address);
   }
 
   reached(address: string): void {
-    if (this.#matters(address) && !this.#refusals.has(address))
+    // Asking again is no doubt of its own, or nodes that ask each other at once would never agree.
+    if (this.#matters(address) && !this.#refusals.has(address) && !this.#waiting.has(address))
       this.#refusals.set(address, "connected, but no answer yet");
   }
 
@@ -114,8 +126,9 @@ export class Introductions implements Handshake {
   /** Each ping repeats the question, but the link may have been closed, as one of two in opposite directions is. */
   #askAgain(address: string): void {
     const node = this.#node;
-    if (node.elapsed() - (this.#waiting.get(address) ?? 0) < node.timing.ping) return;
-    this.#waiting.set(address, node.elapsed());
+    const waiting = this.#waiting.get(address);
+    if (waiting === undefined || node.elapsed() - waiting.askedAt < node.timing.ping) return;
+    waiting.askedAt = node.elapsed();
     if (node.gossip.server.isConnected(address)) node.gossip.connect(address);
     else node.dial(address);
   }
@@ -161,6 +174,16 @@ export class Introductions implements Handshake {
     return refusing === undefined ? joinList.doubt : `${refusing}: ${this.#refusals.get(refusing)}`;
   }
 
+  /** Another node's doubt is passed on only if all seeds are waiting, so that a brief one does not circulate. */
+  #waitingNodes(): string[] {
+    const { address, join, isAdmitted } = this.#node;
+    if (isAdmitted) return [];
+    if (this.#ownDoubt() !== null) return [address];
+    if (join.length === 0 || !join.every((seed) => this.#waiting.has(seed))) return [];
+    const nodes = new Set([address, ...join.flatMap((seed) => this.#waiting.get(seed)?.nodes ?? [])]);
+    return nodes.size > maxWaitingNodes ? [] : [...nodes];
+  }
+
   #seeds(): string[] {
     return [...this.#node.join, ...this.#remembered];
   }
@@ -190,9 +213,10 @@ function parseIntroduction(text: string): Introduction | null {
   const isListOf = (type: string, list: unknown) => Array.isArray(list) && list.every((one) => typeof one === type);
   if (text.length > 16_384) return null;
   try {
-    const { foundedAt, founders, seeds, isWaiting, joinHash } = JSON.parse(text) as Introduction;
-    const isValid = isListOf("number", foundedAt) && isListOf("string", founders) && isListOf("string", seeds);
-    return isValid ? { foundedAt, founders, seeds, isWaiting: isWaiting === true, joinHash } : null;
+    const { foundedAt, founders, seeds, isWaiting, waitingNodes = [], joinHash } = JSON.parse(text) as Introduction;
+    const isValid =
+      isListOf("number", foundedAt) && [founders, seeds, waitingNodes].every((list) => isListOf("string", list));
+    return isValid ? { foundedAt, founders, seeds, isWaiting: isWaiting === true, waitingNodes, joinHash } : null;
   } catch {
     return null;
   }

@@ -46,6 +46,28 @@ async function expectWaiting(node: Gossip, reason: string): Promise<void> {
   await expect.poll(() => node.ready({ timeout: 1 }).catch(String)).toContain(reason);
 }
 
+test.each([
+  [1, 0, true],
+  [3, 0, true],
+  [3, 1, true],
+  [3, 1, false],
+])(
+  "%i nodes start behind a balancer that leads each %i further (in their own lists: %s)",
+  async (count, shift, isListed) => {
+    const ports = await Promise.all(Array.from({ length: count }, freePort));
+    const starting = ports.map(async (port, index) => {
+      const backend = ports[(index + shift) % count]!;
+      const balancer = await serving((socket) => pipeline(socket, connect(backend, "127.0.0.1"), socket, () => {}));
+      const listen = `127.0.0.1:${port}`;
+      return start({ ...quick, listen, join: isListed ? [listen, balancer] : [balancer] });
+    });
+    for (const node of await Promise.all(starting)) {
+      await node.ready();
+      await expect.poll(() => node.members().length).toBe(shift === 0 ? 1 : count);
+    }
+  },
+);
+
 describe("a node founds no cluster", () => {
   test("while a lookup fails, nor does one that joins through it", async () => {
     const old = await start(quick);
@@ -54,9 +76,11 @@ describe("a node founds no cluster", () => {
     const node = await startListed(nameFor(old));
     const follower = await start({ ...quick, join: [node.address] });
     await Promise.all([expectWaiting(node, "EAI_AGAIN"), expectWaiting(follower, "is still looking for the cluster")]);
+    const last = await start({ ...quick, join: [follower.address] });
+    await expectWaiting(last, "is still looking for the cluster");
     lookup.mockResolvedValue(loopback);
     const read = (one: Gossip) => one.ready().then(() => one.getInfo("limit"));
-    expect(await Promise.all([node, follower].map(read))).toEqual(["chosen", "chosen"]);
+    expect(await Promise.all([node, follower, last].map(read))).toEqual(["chosen", "chosen", "chosen"]);
   });
 
   const pem = (name: string) => readFileSync(new URL(`../grpc/certs/${name}`, import.meta.url));

@@ -155,8 +155,24 @@ describe("introductions", () => {
     expect(dials).toEqual([0, 1, 1, 2]);
   });
 
-  test("a seed's doubt is shared, but not passed on", () => {
+  test.each([
+    [["seed", "far"], true, ["self", "seed", "far"]],
+    [["seed", "self"], false, []],
+    [[..."abcdefghijklmnop"], true, []],
+  ])("the only seed's doubt by way of %j is shared (%s), and passed on as %j", (waitingNodes, isShared, passed) => {
     const introductions = starting();
+    introductions.introduced("seed", answer({ isWaiting: true, waitingNodes }), true);
+    expect(introductions.doubt() !== null).toBe(isShared);
+    // Asking again changes nothing.
+    if (isShared) introductions.reached("seed");
+    expect(JSON.parse(introductions.introduction())).toMatchObject({
+      isWaiting: passed.length > 0,
+      waitingNodes: passed,
+    });
+  });
+
+  test("a seed's doubt is shared, but not passed on while another seed has none", () => {
+    const introductions = starting({ join: ["seed", "other"] });
     introductions.introduced("seed", answer({ isWaiting: true }), true);
     expect(introductions.doubt()).toBe("seed is still looking for the cluster");
     expect(JSON.parse(introductions.introduction()).isWaiting).toBe(false);
