@@ -129,3 +129,7 @@ test("there is no case without a value, for an event without a peer, or for a su
   for (const metric of ["membership.time", "settled.time"]) expect(caseOf(cockroach, metric, act)).toBeUndefined();
   expect(() => caseOf(cockroach, "bytes.total", act)).toThrow("bytes.total has no cases");
 });
+
+test("a metric can have a value without a single case", () => {
+  expect(caseOf(cockroach, "settled.time", (trace) => trace.connection(5, 1, dialled(3)))).toBeUndefined();
+});

@@ -86,3 +86,9 @@ test.for([
   const near = (value: number) => expect.closeTo((10_000 * value) / Math.max(...moved.flat()), -0.5);
   expect(siteLayout({ positions })).toEqual(moved.map(([x, y]) => ({ x: near(x), y: near(y) })));
 });
+
+test("latencies that fit no plane are all off by the same share, so short ones stay recognizable", () => {
+  // On a line, (x - 1)² / 1 + (y - 3)² / 3 + (x + y - 8)² / 8 is least at x = 4 / 3 and y = 4.
+  const [, near, far] = distances(byLatency([0, 1, 3, 1, 0, 8, 3, 8, 0]));
+  expect(far / near).toBeCloseTo(3, 1);
+});

@@ -116,3 +116,12 @@ test("a ticket is 64 bytes and the padded session, in place of an id of 32; TLS 
     { issued: 608, offered: 304 - 79 },
   ]);
 });
+
+test.each([
+  ["no id", []],
+  ["an empty id", [4, 0]],
+])("a session with %s is not cached", (_, id) => {
+  const cache = new SessionCache();
+  cache.add({ session: Buffer.of(0x30, 4 + id.length, 4, 2, 0x13, 1, ...id) });
+  expect(cache.offeredIn(Buffer.alloc(44))).toBeUndefined();
+});

@@ -439,3 +439,13 @@ describe("TLS", () => {
     await expectRefusal(() => echoServer().setTicketKeys(), "TLS with setTicketKeys");
   });
 });
+
+test("a datagram for a port that nobody has bound is dropped, and the node carries on", async () => {
+  const [sim, heard] = [clusterWith(), []];
+  await sim.run(1, () => void dgram.createSocket("udp4", (data) => heard.push(`${data}`)).bind(8));
+  for (const port of [7, 8]) {
+    await sim.run(2, () => dgram.createSocket("udp4").send(`to ${port}`, port, "node-1"));
+    await sim.advance("100 ms");
+  }
+  expect(heard).toEqual(["to 8"]);
+});
