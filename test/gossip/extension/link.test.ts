@@ -1,6 +1,10 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { flagId, flags, keyCountId } from "../../../src/gossip/extension/flags.ts";
 import { Reassembly } from "../../../src/gossip/extension/fragments.ts";
-import { addressOf, info, second, TestNode } from "../support.ts";
+import type { Info } from "../../../src/gossip/info.ts";
+import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
+import { makeResponse } from "../../../src/gossip/wire/messages.ts";
+import { addressOf, info, madeAt, second, TestNode } from "../support.ts";
 
 function libraryNode(nodeId: number) {
   const node = new TestNode({ nodeId, extension: { life: nodeId, isRetained: () => false } });
@@ -155,4 +159,86 @@ test.each([
   exchange();
   expect(client.hooks.reachedLimit).toHaveBeenCalledTimes(refusals);
   expect(client.extension.incompleteBytes - others).toBe(refusals === 0 ? 200 : 0);
+});
+
+test("only the first message after a ping is its answer", () => {
+  const { client, exchange } = setUp();
+  exchange(6);
+  expect(client.hooks.answered).toHaveBeenCalledOnce();
+});
+
+test("a copy that is sent in advance reaches the peer, but not its store", () => {
+  const { server, client, exchange } = setUp();
+  server.link().sendInAdvance(info({ key: "audit" }));
+  exchange(6);
+  expect(client.hooks.arrivedInAdvance!.mock.calls.map(([{ key }]) => key)).toEqual(["audit"]);
+  expect(client.gossip.getInfo("audit")).toBeUndefined();
+});
+
+describe("a client whose server is the test", () => {
+  function setUpClient() {
+    const { client } = setUp();
+    const receive = (stamps: [number, number][], delta: Info[] = []) => {
+      client.lastDialled.handler.received(
+        makeResponse({ kind: "response-delta", nodeId: 1, stamps: new StampList(stamps), delta }),
+      );
+      client.environment.settle();
+    };
+    return { client, receive };
+  }
+
+  test.each([0, flags.incomplete])(
+    "stays empty after a message without infos, and waits if more is promised (%i)",
+    (bits) => {
+      const { client, receive } = setUpClient();
+      receive([[flagId, flags.paces + bits]]);
+      expect([client.extension.phase, client.extension.isBusySince(0)]).toEqual(["empty", bits !== 0]);
+    },
+  );
+
+  test("reads the number of keys and of receipts from one message", () => {
+    const { client, receive } = setUpClient();
+    const confirmed = vi.spyOn(client.link().sender, "confirmed");
+    receive([
+      [keyCountId, 7],
+      [flagId, 3 * flags.receipt],
+    ]);
+    expect([client.link().keyCount, confirmed.mock.calls]).toEqual([7, [[3]]]);
+  });
+
+  test.each([
+    [0, [[5, 50]]],
+    [flags.incomplete, []],
+  ])("skips what a stamp covers only for a complete peer (flags: %i)", (bits, calls) => {
+    const { client, receive } = setUpClient();
+    receive([[flagId, flags.paces + bits]]);
+    const cover = vi.spyOn(client.link().sender.backlog, "cover");
+    receive([
+      [flagId, flags.paces + bits],
+      [5, 50],
+    ]);
+    expect(cover.mock.calls).toEqual(calls);
+  });
+
+  test.each([
+    ["sentinel", 1],
+    ["other", 0],
+  ])("reports each stamp of %s, and %i repeated sentinels", (key, repeats) => {
+    const { client, receive } = setUpClient();
+    const counts = [10, 20, 20].map((time) => {
+      receive([], [info({ key, nodeId: 5, value: madeAt(key, "v", time), originStamp: time })]);
+      expect(client.hooks.heard).toHaveBeenLastCalledWith(5, time);
+      return client.hooks.repeatedSentinel!.mock.calls.length;
+    });
+    expect(counts).toEqual([0, 0, repeats]);
+  });
+});
+
+test("a receipt gives a slow peer another 30 s, even if it makes no room", () => {
+  const { server, down } = setUp();
+  server.environment.advance(29 * second);
+  server.link().sender.confirmed(1);
+  server.environment.advance(29 * second);
+  server.write("more");
+  expect([down.sent.flatMap(({ delta }) => delta).length, down.isClosed]).toEqual([2, false]);
 });

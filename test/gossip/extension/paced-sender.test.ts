@@ -18,6 +18,7 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
   const environment = {
     elapsed: () => 0,
     activity: () => ({
+      stop() {},
       signal() {
         isSignalled = true;
       },
@@ -44,9 +45,9 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
     }
     return log.splice(0);
   };
-  const write = (keys: string[], size = 1) => {
+  const write = (keys: string[], size = 1, nodeId = 2) => {
     store.combineList(
-      keys.map((key) => info({ key, nodeId: 2, value: madeAt(key, "v".repeat(size), ++time) })),
+      keys.map((key) => info({ key, nodeId, value: madeAt(key, "v".repeat(size), ++time) })),
       2,
     );
     const part = sender.firstPart(store.deltaOf(keys.map((key) => store.keyTable.find(key)!.index)));
@@ -54,7 +55,7 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
     return sent();
   };
   if (peerFlags !== null) sender.heard(peerFlags);
-  return { sender, extension, write, sent };
+  return { sender, extension, records, write, sent };
 }
 
 test("small writes leave at once, and only the first has flags", () => {
@@ -152,4 +153,39 @@ test("all flags but routine receipts need the changed stamps", () => {
       [-1, bits],
     ]);
   expect([receipt, wantsReceipt, -1, moreFollows, goodbye].map(needs)).toEqual([false, false, false, true, true]);
+});
+
+test("a node that starts to catch up says so before its next delta, and until the first one after it", () => {
+  const { sender, extension, write, sent } = setUp();
+  const answerWhile = (phase: Extension["phase"]) => {
+    extension.phase = phase;
+    sender.oweReceipt();
+    return sent();
+  };
+  write(["a"]);
+  expect(answerWhile("catching up")).toEqual([["", receipt + incomplete]]);
+  write(["b"]);
+  expect(answerWhile("complete")).toEqual([["", receipt + incomplete]]);
+  expect(write(["c"])).toEqual([["c", undefined]]);
+});
+
+test("another origin's small value does not wait for all fragments of a large one", () => {
+  const { sender, write, sent } = setUp();
+  write(["large"], 200_000);
+  expect(write(["small"], 1, 3)).toEqual([]);
+  sender.confirmed(1);
+  expect(sent().map(([keys]) => keys)).toContain("small");
+});
+
+test("a new link gets the node's advance copies, once", () => {
+  const { sender, extension, sent } = setUp(null);
+  extension.pacing!.advanceCopies = () => [info({ key: "urgent" })];
+  expect([1, 2].map(() => sender.heard(paces) ?? sent().map(([keys]) => keys))).toEqual([["urgent"], []]);
+});
+
+test("a sender that stops frees its fragments, and the replaced versions that it had sent or queued", () => {
+  const { sender, records, write } = setUp();
+  for (const _ of [1, 2, 3]) write(["a"], 50_000);
+  sender.stop();
+  expect(records.infos.size).toBe(1);
 });

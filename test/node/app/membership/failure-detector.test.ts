@@ -209,3 +209,47 @@ test("an expired record makes a member only where no heartbeats are needed", () 
   rig.receiveRecord(8, {}, { ttlStamp: 1 });
   expect([5, 6, 7, 8].filter((id) => rig.roster.has(id))).toEqual([6, 7]);
 });
+
+test("a late member is dialled before it fails, and again if it answers and hangs up", () => {
+  const { rig, detector, lose } = setUp();
+  lose(2, "keepaliveTimeout");
+  expect(rig.wait(2) ?? rig.dialled).toEqual([2]);
+  const probe = Object.assign(rig.linkTo(2), { peerId: 2 });
+  probe.hangUp("");
+  detector.lost(probe, "reset");
+  expect([rig.wait(1) ?? rig.dialled, rig.leaves]).toEqual([[2, 2], []]);
+});
+
+test("a roll call follows the failure of a member with a child", () => {
+  const { rig, lose } = setUp();
+  lose(3, "keepaliveTimeout");
+  expect(rig.wait(7) ?? rig.published(rollCallKey)).toEqual([rollCallKey]);
+});
+
+test("without heartbeats, a member outlives its record's ttl", () => {
+  const { rig } = setUp();
+  rig.receiveRecord(2, { parent: 1 }, { ttlStamp: rig.now + 12 * second });
+  expect(rig.wait(30) ?? rig.leaves).toEqual([]);
+});
+
+test("when the last legacy member fails, a heartbeat that is due just after it is no longer expected", () => {
+  const { rig } = setUp();
+  rig.receiveRecord(5, { foundedAt: null }, { ttlStamp: rig.now + 11.999 * second });
+  rig.wait(0.5);
+  for (const id of [2, 3, 4]) rig.receiveRecord(id, { parent: 1 }, { ttlStamp: rig.now + 12 * second });
+  expect(rig.wait(13) ?? rig.leaves).toEqual(["5 failed"]);
+});
+
+test("the announced goodbye of a stranger does not count for a later member", () => {
+  const { rig, detector } = setUp();
+  detector.expectGoodbye(info({ key: memberKey(5) }));
+  for (const start of [50, 60]) rig.receiveRecord(5, { startedAt: unixTimeAt(start) });
+  expect(rig.leaves).toEqual(["5 failed"]);
+});
+
+test("a record with the very time of a suspicion does not refute it", () => {
+  const { rig, detector } = setUp();
+  rig.receive(suspectKey(2), empty, { time: 500 * second });
+  rig.receiveRecord(2, { parent: 1 }, { time: 500 * second });
+  expect(detector.isChallenged(2)).toBe(true);
+});

@@ -78,3 +78,11 @@ test("a node that everybody refuses dials eight members and eight join addresses
   rig.wait(0.5);
   expect([dial.mock.calls.length, done.mock.calls]).toEqual([16, [[false]]]);
 });
+
+test("members that have said goodbye use up none of the eight dials", () => {
+  const ids = Array.from({ length: 20 }, (_, at) => at + 2);
+  const rig = new Rig().withMembers(Object.fromEntries(ids.map((id) => [id, 1])));
+  handOver(rig, () => {});
+  for (const id of ids) if (id !== 7) rig.replica.remove(memberKey(id));
+  expect(rig.wait(1) ?? rig.dialled).toEqual([7]);
+});

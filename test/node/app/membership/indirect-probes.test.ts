@@ -68,3 +68,9 @@ test("between two sides of 64, every pair is tried a tick before the deadline", 
   rig.wait(4);
   expect(new Set(rig.dialled).size).toBe(64);
 });
+
+test.each([0, 0.5, 0.99])("the late member is dialled before those behind it (draw: %d)", (draw) => {
+  const { rig } = setUp({ 2: 1, 3: 2, 4: 2, 5: 2, 6: 2, 7: 2 });
+  rig.platform.random = () => draw;
+  expect(rig.wait(2) ?? rig.dialled[0]).toBe(2);
+});

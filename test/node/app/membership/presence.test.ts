@@ -1,9 +1,12 @@
-import { expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { stampOfLife } from "../../../../src/gossip/extension/life.ts";
 import { AppNode } from "../../../../src/node/app/app-node.ts";
-import { memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
+import { auditKey, inventoryKey, memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
+import { limits } from "../../../../src/node/app/limits.ts";
 import { parseMemberRecord } from "../../../../src/node/app/member-record.ts";
+import { Seeds } from "../../../../src/node/app/membership/seeds.ts";
 import { timingOf } from "../../../../src/node/app/platform.ts";
-import { info, madeAt, second } from "../../../gossip/support.ts";
+import { addressOf, info, madeAt, second } from "../../../gossip/support.ts";
 import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
 /** A whole node on a manual clock. The test plays its peers. */
@@ -156,4 +159,165 @@ test("a prefix, a callback or a codec of the wrong kind is refused", () => {
   expect(() => node.getInfos(1 as never)).toThrow("getInfos: expected a string, found 1");
   expect(() => node.subscribe("", null as never)).toThrow("subscribe: expected a function, found null");
   expect(() => node.addInfo("k", 1, { codec: { encode: String } as never })).toThrow("has to return a Uint8Array");
+});
+
+test.each([
+  [true, null, 1],
+  [false, "a name has not resolved", 1],
+  [false, null, 0],
+])(
+  "only a node that may found (%s) or has a doubt (%s) checks within 25 ms whether it can enter",
+  (founds, doubt, entries) => {
+    const isSettled = vi.spyOn(Seeds.prototype, "isSettled").mockReturnValue(false);
+    onTestFinished(() => isSettled.mockRestore());
+    const { rig, calls } = setUp({ founds, doubt: () => doubt });
+    isSettled.mockReturnValue(true);
+    expect([0.025, 0.225].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length)).toEqual([
+      entries,
+      1,
+    ]);
+  },
+);
+
+describe("a value that its writer's restart hides", () => {
+  const [before, after] = [stampOfLife(10 * second, 1), stampOfLife(30 * second, 2)];
+  const restart = (rig: Rig) => rig.receiveRecord(2, { startedAt: unixTimeAt(30) }, { originStamp: after });
+
+  test.each<[string, (made: ReturnType<typeof setUp>) => unknown]>([
+    ["after a wait", ({ rig }) => [restart(rig), rig.wait(1)]],
+    ["at once if the node stops", ({ rig, node }) => [restart(rig), node.stop()]],
+    ["during the handover", ({ rig, node, hooks }) => [node.stop(), hooks.heard(2, after), rig.wait(1)]],
+  ])("is adopted %s", (_, happen) => {
+    const made = setUp();
+    made.rig.receiveRecord(2, {}, { originStamp: stampOfLife(second, 1) });
+    made.rig.receive("k", text("v"), { originStamp: before });
+    expect(made.rig.wait(1) ?? made.rig.published("k")).toEqual([]);
+    happen(made);
+    expect(made.rig.published("k")).toEqual(["k"]);
+  });
+});
+
+test("a node records the lifespan of a member that fails, and its own when it stops", () => {
+  const { rig, node } = setUp();
+  const origins = () => rig.published("gossip-lifespan").map((key) => key.split(":")[1]);
+  rig.receiveRecord(2);
+  rig.receive(suspectKey(2), empty, { nodeId: 3 });
+  expect(rig.wait(7) ?? origins()).toEqual(["2"]);
+  expect(node.metrics()).toMatchObject({
+    gauges: { members: 1 },
+    counters: { membersJoined: 1, membersFailed: 1, membersLeft: 0 },
+  });
+  node.stop();
+  expect(origins()).toEqual(["1", "2"]);
+});
+
+test("a node discards its tombstones within three hours", () => {
+  const { rig, node } = setUp({ timing: timingOf(3600 * second) });
+  node.removeInfo("k");
+  expect([1, 3 * 3600].map((seconds) => rig.wait(seconds) ?? rig.replica.keys("k"))).toEqual([["k"], []]);
+});
+
+test.each([
+  ["a roll call", rollCallKey, true],
+  ["a failure", suspectKey(3), true],
+  ["a goodbye", memberKey(3), false],
+])("stores that matched are compared again soon after %s (%s): %s", (_, key, isCompared) => {
+  const { rig, hooks } = setUp();
+  const sent: string[] = [];
+  // The node gets its own messages back, as from a peer with the same store.
+  const link = rig.link(3, {
+    sendInAdvance(copy) {
+      sent.push(copy.key);
+      rig.timers.after(1, () => hooks.arrivedInAdvance(copy, link));
+    },
+  });
+  rig.receiveRecord(3, { parent: 1 });
+  rig.receive("k", text("v"));
+  expect(rig.wait(3) ?? sent.splice(0).slice(-2)).toEqual([auditKey, inventoryKey]);
+  rig.receive(key, empty, { nodeId: 3 });
+  expect(rig.wait(7.5) ?? sent.includes(auditKey)).toBe(isCompared);
+});
+
+describe("a node that hears the root 3 through node 2", () => {
+  function setUpChild(sentinel = new Uint8Array(16)) {
+    const made = setUp();
+    const link = made.rig.link(2);
+    made.rig.receiveRecord(3);
+    made.rig.receiveRecord(2, { parent: 3 });
+    made.rig.receive("sentinel", sentinel, { nodeId: 3 });
+    return { ...made, link };
+  }
+
+  test.each(["hangs up", "says goodbye"])("moves to the root at once when that parent %s", (how) => {
+    const { rig, hooks, link, parent } = setUpChild();
+    if (how === "says goodbye") rig.receive(memberKey(2), empty);
+    else {
+      link.hangUp("");
+      hooks.closed(link, "reset");
+    }
+    expect([rig.wait(0) ?? rig.dialled, parent()]).toEqual([[3], 2]);
+    hooks.answered(Object.assign(rig.linkTo(3), { peerId: 3 }));
+    expect(rig.wait(0) ?? parent()).toBe(3);
+  });
+
+  test("drops a link that repeats a pruning sentinel", () => {
+    const { rig, hooks, link } = setUpChild(new Uint8Array(17));
+    hooks.repeatedSentinel(rig.link(4));
+    expect(rig.wait(0) ?? [...rig.extension.links]).toEqual([link]);
+  });
+});
+
+test("a joiner enters, once, as soon as its first transfer has arrived", () => {
+  const { rig, calls } = setUp({ founds: false });
+  rig.extension.phase = "complete";
+  rig.receiveRecord(2);
+  expect([0, 1].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length)).toEqual([1, 1]);
+});
+
+test.each([
+  [false, second / 4],
+  [true, undefined],
+])("a node (legacy: %s) paces its links to a delay of %s ns", (isLegacy, delay) => {
+  expect(setUp({ isLegacy }).rig.extension.pacing?.targetDelay).toBe(delay);
+});
+
+test("a node that stops remembers a member that has only just joined", () => {
+  const remember = vi.fn();
+  const { rig, node } = setUp({ remember });
+  rig.receiveRecord(2);
+  node.stop();
+  expect(remember).toHaveBeenLastCalledWith([addressOf(2)]);
+});
+
+test("the keys of peers count towards the cluster's limit", () => {
+  const [{ rig, node }, { keys }] = [setUp(), limits];
+  Object.assign(limits, { keys: 1 });
+  onTestFinished(() => void Object.assign(limits, { keys }));
+  rig.receive("theirs", text("v"));
+  expect(() => node.addInfo("own", 1)).toThrow("no room");
+});
+
+test.each(["stop", "crash"] as const)("after a %s, a node refuses writes, and its values no longer change", (end) => {
+  const { rig, node } = setUp();
+  node.addInfo("k", "own");
+  node[end]();
+  rig.receive("k", text("later"), { time: rig.now + second });
+  expect(node.getInfo("k")).toBe("own");
+  expect(() => node.removeInfo("k")).toThrow("removeInfo: the node has stopped");
+});
+
+test("waiting for readiness ends with a signal, a timeout or a stop, and says why", () => {
+  const { rig, node } = setUp({ founds: false, doubt: () => "no such name" });
+  const errors: string[] = [];
+  for (const options of [{}, { timeout: "1 s" }, { signal: AbortSignal.abort(new Error("aborted")) }])
+    node.ready(options).then(null, ({ message }) => errors.push(message));
+  rig.wait(1);
+  node.stop();
+  expect(errors).toEqual([
+    "aborted",
+    "the node is not ready after 1 s: no such name",
+    "the node has stopped before it was ready",
+  ]);
+  expect(() => node.ready(5 as never)).toThrow("expected an object");
+  expect(() => node.ready({ signal: {} as never })).toThrow("expected an AbortSignal");
 });

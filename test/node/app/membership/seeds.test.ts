@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Seeds } from "../../../../src/node/app/membership/seeds.ts";
+import { timingOf } from "../../../../src/node/app/platform.ts";
 import { addressOf, second } from "../../../gossip/support.ts";
 import { Rig, text } from "../rig.ts";
 
@@ -90,4 +91,17 @@ test.each([
 
 test.each([true, false])("among CockroachDB's nodes, only a founder (%s) starts at once", (founds) => {
   expect(setUp({ founds, isGuest: () => true }).isSettledAfter(0)).toBe(founds);
+});
+
+test.each([0, 0.5, 0.99])("the join address is dialled first whatever is drawn (%d)", (draw) => {
+  const { rig } = setUp({ join: [addressOf(2)], remembered: [3, 4, 5].map(addressOf), random: () => draw });
+  expect(rig.wait(0.1) ?? rig.dialled).toEqual([2]);
+});
+
+test.each([
+  [4, 2],
+  [60, 6],
+])("with a failure timeout of %i s, a silent seed gets %i s", (timeout, seconds) => {
+  const { isSettledAfter } = setUp({ join: [addressOf(2)], timing: timingOf(timeout * second) });
+  expect([0, seconds - 0.1, 0.1].map(isSettledAfter)).toEqual([false, false, true]);
 });

@@ -116,3 +116,21 @@ test("a new root names its former parent for as long as that link lasts", () => 
   parent.hangUp("");
   expect(upstream.parent).toBe(0);
 });
+
+test.each(["a sentinel", "a takeover"])("a search that has ended with %s does not block the next one", (end) => {
+  const { rig, upstream, parent } = setUp();
+  upstream.search();
+  rig.wait(0);
+  if (end === "a sentinel") upstream.heardFrom(2);
+  rig.wait(20);
+  upstream.search();
+  expect(rig.wait(0) ?? parent.ping).toHaveBeenCalledTimes(2);
+});
+
+test("the root neither searches nor takes a server for its parent", () => {
+  const [rig, takeOver] = [new Rig().withMembers({ 2: 0 }), vi.fn()];
+  const upstream = new Upstream(rig, { holder: 1, takeOver });
+  upstream.answered(rig.link(2, { dialled: addressOf(2) }));
+  upstream.search();
+  expect([rig.wait(20) ?? upstream.parent, takeOver.mock.calls]).toEqual([0, []]);
+});

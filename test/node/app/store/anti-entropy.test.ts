@@ -118,3 +118,25 @@ test("in a bucket that differs, equal versions and recent writes are left alone"
   wait(3);
   expect(one.rig.published("k:")).toEqual([missing]);
 });
+
+test("a value that is lost while an audit is under way is repaired by that audit", () => {
+  const { one, wait } = setUp();
+  const [first, late] = Array.from({ length: 300 }, (_, at) => `k:${at}`).filter((key) => bucketOf(key) === 0);
+  one.write(first!, 1000);
+  wait(3);
+  one.write(late!, 2000);
+  wait(6);
+  expect(one.rig.published("k:")).toEqual([first, late].sort());
+});
+
+test("an inventory that arrives during a transfer is ignored", () => {
+  const { one, other, wait } = setUp();
+  one.write("k:large", 1000);
+  wait(5);
+  other.link.sendInAdvance = (sent) => {
+    one.link.isTransferring = true;
+    one.audits.received(sent, one.link);
+  };
+  wait(3);
+  expect(one.rig.published()).toEqual([]);
+});

@@ -146,3 +146,45 @@ test("beyond 2,000 former writers, their values are adopted, and no member's", (
   orphans.arrived(infos.at(-1)!);
   expect(rig.wait(601) ?? adoptions).toBe(2001);
 });
+
+test("an info whose stamp overlaps another process's shows the clash by itself", () => {
+  const { write, adopted } = setUp();
+  write(15, 2);
+  expect(adopted()).toEqual(["k10", "k15", "k20"]);
+});
+
+test("after a higher stamp of its own id, a node restamps at once, and its next write is not hidden", () => {
+  const { rig, orphans } = setUp();
+  const isAbove = (key: string) => rig.replica.stored(key)!.originStamp > stampAt(900, 3);
+  rig.replica.write("before", text("v"), 0);
+  orphans.heard(1, stampAt(900, 3));
+  rig.replica.write("after", text("v"), 0);
+  expect([isAbove("after"), rig.wait(0) ?? isAbove("before")]).toEqual([true, true]);
+});
+
+test("a node that has stopped reads the successor's record, and adopts only what that did not inherit", () => {
+  const { rig, orphans, start } = setUp();
+  rig.timers.stop();
+  rig.onArrival = () => {};
+  orphans.heard(2, stampAt(30, 2));
+  start(30, 2, { inherited: stampAt(10, 1) });
+  // A writer without a record.
+  rig.receive("other", text("v"), { nodeId: 3, originStamp: stampAt(10, 1) });
+  orphans.heard(3, stampAt(30, 2));
+  orphans.flushIfHidden();
+  expect(rig.published("k")).toEqual(["k20"]);
+});
+
+test("neither an heir's renewed record nor an old sentinel leads to an adoption", () => {
+  const { rig, start } = setUp();
+  rig.receive("sentinel", new Uint8Array(16), { originStamp: stampAt(21, 1) });
+  for (const _ of [1, 2]) start(30, 2, { inherited: stampAt(20, 1) });
+  expect(rig.wait(5) ?? rig.published()).toEqual([]);
+});
+
+test("an adoption waits for a tick after a transfer", () => {
+  const { rig, start } = setUp();
+  start(30, 2);
+  rig.extension.transferredAt = rig.now;
+  expect([0.9, 0.3].map((seconds) => rig.wait(seconds) ?? rig.published("k").length)).toEqual([0, 2]);
+});

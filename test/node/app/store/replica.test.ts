@@ -192,3 +192,21 @@ test.each([
   const { record } = info({ key, value: madeAt(key, data, 1), ttlStamp });
   expect([isShared(record), isRetained(record)]).toEqual([shared, retained]);
 });
+
+test.each([
+  [10, 20],
+  [30, 30],
+])("of an advance copy from %i and a stored version from 20, that from %i is known", (time, known) => {
+  const rig = new Rig();
+  rig.receive("k", text("v"), { time: 20 });
+  rig.replica.ahead.set("k", info({ key: "k", value: madeAt("k", "v", time) }));
+  expect(rig.replica.known("k")!.value.time).toBe(known);
+});
+
+test("a store with twice the limit of keys still adopts, without a provenance", () => {
+  limitTo({ keys: 1 });
+  const rig = new Rig();
+  rig.receive("other", text("v"));
+  rig.replica.republish(rig.receive("k", text("v")));
+  expect(rig.published()).toEqual(["k"]);
+});

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { memberKey, rollCallKey } from "../../../../src/node/app/keys.ts";
 import { encodeCheckpoint, keyHash, parseCheckpoint } from "../../../../src/node/app/store/checkpoint.ts";
 import { Lifespans } from "../../../../src/node/app/store/lifespans.ts";
@@ -152,4 +152,48 @@ test.each([
   rig.receive("k", text("v"), { originStamp: 50 });
   rig.receive("foreign", Uint8Array.of(8), { originStamp: 55 });
   expect(["k", "foreign"].map((key) => rig.replica.live(key) !== undefined)).toEqual([survives, true]);
+});
+
+test("the store is reviewed early once for each 4 MiB of expiring values, not for each value", () => {
+  const rig = setUp();
+  const reviews = vi.spyOn(rig.replica, "evict");
+  const large = dataOf("", new Uint8Array(2 ** 20));
+  const counts = [large, large, large, large, text("v")].map((data) => {
+    rig.receive("k", data, { ttlStamp: rig.now + second });
+    return reviews.mock.calls.length;
+  });
+  expect(counts).toEqual([0, 0, 0, 1, 1]);
+});
+
+test("under a fast clock, a value is kept for its ttl from its arrival, however old the node is", () => {
+  const rig = setUp();
+  rig.wait(10 * hours);
+  rig.clockOffset = 48 * hours;
+  rig.receive("k", text("v"), { ttlStamp: rig.now + 4 * hours * second });
+  expect([3.9, 0.4].map((span) => rig.wait(span * hours) ?? rig.replica.keys("k"))).toEqual([["k"], []]);
+});
+
+test.each([
+  ["lifespans", "gossip-lifespan:2:1:1", 16],
+  ["values", "other", 13],
+])("with %s (%s) just before each review, a tombstone goes in review %i", (_, key, review) => {
+  const rig = setUp();
+  rig.replica.remove("k");
+  const counts = Array.from({ length: 20 }, () => {
+    rig.wait(599);
+    rig.receive(key, text("v"));
+    return rig.wait(1) ?? rig.replica.keys("k").length;
+  });
+  expect(counts.indexOf(0) + 1).toBe(review);
+});
+
+test("a checkpoint removes no member's record, and no value once it is retracted", () => {
+  const rig = setUp();
+  const lifespans = [{ origin: 9, from: 0, to: 60, life: null }];
+  const checkpoint = { from: 0, covered: new Map([[9, 60]]), lifespans, keys: new Set<number>() };
+  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint(checkpoint));
+  rig.receiveRecord(9, {}, { originStamp: 40 });
+  rig.receive("gossip-checkpoint:2:1", empty);
+  rig.receive("k", text("v"), { nodeId: 9, originStamp: 50 });
+  expect(rig.published()).toEqual([]);
 });
