@@ -196,6 +196,13 @@ describe("a client whose server is the test", () => {
     },
   );
 
+  test("takes only the stamp of its own id as a confirmation", () => {
+    const { client, receive } = setUpClient();
+    receive([[2, 10]]);
+    receive([[5, 50]]);
+    expect(client.link().confirmed).toBe(10);
+  });
+
   test("reads the number of keys and of receipts from one message", () => {
     const { client, receive } = setUpClient();
     const confirmed = vi.spyOn(client.link().sender, "confirmed");

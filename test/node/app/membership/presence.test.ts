@@ -284,9 +284,9 @@ test.each([
 test("a node that stops remembers a member that has only just joined", () => {
   const remember = vi.fn();
   const { rig, node } = setUp({ remember });
-  rig.receiveRecord(2);
+  for (const id of [2, 3]) rig.receiveRecord(id);
   node.stop();
-  expect(remember).toHaveBeenLastCalledWith([addressOf(2)]);
+  expect(remember.mock.lastCall![0].toSorted()).toEqual([2, 3].map(addressOf));
 });
 
 test("the keys of peers count towards the cluster's limit", () => {

@@ -188,3 +188,10 @@ test("an adoption waits for a tick after a transfer", () => {
   rig.extension.transferredAt = rig.now;
   expect([0.9, 0.3].map((seconds) => rig.wait(seconds) ?? rig.published("k").length)).toEqual([0, 2]);
 });
+
+test("an old resend marker does not narrow a pending adoption", () => {
+  const { rig, start, adopted } = setUp();
+  start(30, 2);
+  rig.receive("gossip-resend:2", empty, { nodeId: 3, time: 15 * second });
+  expect(adopted()).toEqual(["k10", "k20"]);
+});

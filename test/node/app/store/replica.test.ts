@@ -210,3 +210,11 @@ test("a store with twice the limit of keys still adopts, without a provenance", 
   rig.replica.republish(rig.receive("k", text("v")));
   expect(rig.published()).toEqual(["k"]);
 });
+
+test("a value that arrives under a fast clock shows again when the clock is corrected", () => {
+  const rig = new Rig();
+  rig.clockOffset = 60;
+  rig.receive("k", text("v"), { ttlStamp: rig.now + 10 * second });
+  rig.clockOffset = 0;
+  expect(rig.wait(9) ?? rig.replica.live("k")).toBeDefined();
+});

@@ -197,3 +197,12 @@ test("a checkpoint removes no member's record, and no value once it is retracted
   rig.receive("k", text("v"), { nodeId: 9, originStamp: 50 });
   expect(rig.published()).toEqual([]);
 });
+
+test("a checkpoint tells the life 0 from a lifespan of any life", () => {
+  const lifespans = [0, null].map((life) => ({ origin: 2, from: 0, to: 60, life }));
+  const { value } = new Rig().receive(
+    "k",
+    encodeCheckpoint({ from: 0, covered: new Map(), lifespans, keys: new Set() }),
+  );
+  expect(parseCheckpoint(value.bytes)!.lifespans).toEqual(lifespans);
+});
