@@ -53,7 +53,8 @@ describe("the gossipsim process", () => {
   });
 
   test("runs a scenario with gRPC servers in threads of their own", async () => {
-    const folder = folderWith({ "tiny.yaml": tiny });
+    // Here the duration is real time, and the run ends as soon as the nodes have met.
+    const folder = folderWith({ "tiny.yaml": tiny.replace("duration: 3 s", "duration: 2 min") });
     const { code, out } = await outcome(start(folder, ["run", "tiny.yaml", "--real", "--seeds", "2", "--json", "-q"]));
     expect(code).toBe(0);
     const { runs } = JSON.parse(out) as Report;
