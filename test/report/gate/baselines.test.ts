@@ -158,7 +158,7 @@ describe("corrections", () => {
 
   const workload = [{ key: "a", from: 1, size: "1 B", every: "1 s" }];
   const faults = [{ at: "1 s", crash: [1] }];
-  const library = { workload: [{ module: "app.mjs" }] };
+  const application = { workload: [{ module: "app.mjs" }] };
   const preset = (preset) => ({ protocol: { preset } });
   const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
 
@@ -171,11 +171,11 @@ describe("corrections", () => {
     ["held back", degraded({ rate: "1 Mbit/s" }), degraded({ loss: "1 %" })],
     ["dskit", { ...preset("dskit"), faults }, preset("dskit")],
     ["dskit", { ...preset("dskit"), faults }, { faults }],
-    ["send less", library, { workload }],
-    ["forgets its peers", library, { ...library, host: { persistAddresses: true } }],
-    ["members()", library, { workload }],
-    ["library's repairs", { ...library, faults }, library],
-    ["library's repairs", { ...library, faults }, { faults }],
+    ["send less", application, { workload }],
+    ["forgets its peers", application, { ...application, host: { persistAddresses: true } }],
+    ["members()", application, { workload }],
+    ["library's repairs", { ...application, faults }, application],
+    ["library's repairs", { ...application, faults }, { faults }],
     ["Consul", preset("consul-lan"), preset("memberlist-lan")],
   ])("about %s apply only to scenarios like %j", (words, affected, other) => {
     const applies = (fields) => since("0.3.0", scenarioOf(fields)).some(({ reason }) => reason.includes(words));
