@@ -18,7 +18,12 @@ async function serve(order: object): Promise<object[]> {
     use({ parentPort, workerData });
     provideProgramRuntime(undefined);
   });
-  use({ parentPort: { postMessage: (message) => posted.push(message) }, workerData: { disks: folderWith({}) } });
+  // Stryker runs tests in a thread, where Vitest loads modules through the same port.
+  const postMessage = (message) =>
+    ["uses", "progress", "value", "error"].some((key) => key in message)
+      ? posted.push(message)
+      : parentPort.postMessage(message);
+  use({ parentPort: { postMessage }, workerData: { disks: folderWith({}) } });
   const { serveProgram } = await import("../../../src/runner/programs/thread.ts");
   await Promise.all([new Promise((wait) => Object.assign(Atomics, { wait })), serveProgram(order)]);
   return posted.filter((message) => !("progress" in message));
