@@ -48,6 +48,10 @@ describe("timers", () => {
     ["a wait", 4000, () => timers.scheduler.wait(4)],
     ["a signal's timeout", 5000, () => once(AbortSignal.timeout(5), "abort")],
     ["a key derivation", 1, () => promisify(crypto.pbkdf2)("a", "b", 1, 8, "sha1")],
+    ["scrypt", 1, () => promisify(crypto.scrypt)("a", "b", 8, { N: 2 })],
+    ["hkdf", 1, () => promisify(crypto.hkdf)("sha1", "a", "b", "c", 8)],
+    ["generating a key", 1, () => promisify(crypto.generateKey)("aes", { length: 128 })],
+    ["generating and checking a prime", 2, () => promisify(crypto.generatePrime)(8).then(promisify(crypto.checkPrime))],
     ["a file operation", 1, () => fs.promises.stat(".")],
     ["compressing and flushing", 2, () => promisify(zlib.gzip)("")],
   ])("%s takes %d µs", async (_, expected, wait) => expect(await timeOf(wait)).toBe(expected));
@@ -166,6 +170,8 @@ describe("clocks and the machine", () => {
         [+date, `${date}`, date.toDateString(), date.toTimeString()],
         [date.getTimezoneOffset(), date.getYear(), date.getDay(), date.getMinutes(), date.setHours(1, 2)],
       ]),
+      new Date(0).toLocaleDateString("en-US"),
+      new Date(0).toLocaleTimeString("en-US"),
       new Date(0).toLocaleString("en-US"),
       [undefined, { timeZone: "Asia/Tokyo" }].map((options) =>
         new Intl.DateTimeFormat("de", { ...options, hour: "numeric" }).format(0),
@@ -244,6 +250,8 @@ describe("cryptography", () => {
     const draw = async () => [
       ...[Math.random(), crypto.randomUUID(), crypto.webcrypto.randomUUID(), crypto.randomInt(2 ** 40)],
       ...[
+        crypto.pseudoRandomBytes(8),
+        crypto.randomFillSync(Buffer.alloc(8)),
         crypto.randomBytes(8),
         await promisify(crypto.randomFill)(Buffer.alloc(8)),
         crypto.getRandomValues(new Uint32Array(2)),
@@ -351,6 +359,18 @@ describe("files", () => {
   test.each(
     Object.entries({
       rm: (outside) => fs.promises.rm(outside),
+      writeFile: (outside) => fs.writeFileSync(outside, "a"),
+      appendFile: (outside) => fs.promises.appendFile(outside, "a"),
+      truncate: (outside) => fs.truncateSync(outside),
+      unlink: (outside) => promisify(fs.unlink)(outside),
+      utimes: (outside) => fs.utimesSync(outside, 1, 1),
+      mkdir: (outside) => fs.mkdirSync(`${outside}b`),
+      mkdtemp: (outside) => fs.mkdtempSync(outside),
+      "open with a": (outside) => fs.promises.open(outside, "a"),
+      "open with w": (outside) => fs.openSync(outside, "w"),
+      "open with O_WRONLY": (outside) => fs.openSync(outside, fs.constants.O_WRONLY),
+      "open with O_CREAT": (outside) => fs.openSync(outside, fs.constants.O_CREAT),
+      "open with O_TRUNC": (outside) => fs.openSync(outside, fs.constants.O_TRUNC),
       "open with r+": (outside) => fs.openSync(outside, "r+"),
       "open with O_RDWR": (outside) => fs.openSync(outside, fs.constants.O_RDWR),
       "readFile with w+": (outside) => fs.readFileSync(outside, { flag: "w+" }),
@@ -454,6 +474,10 @@ describe("shared state", () => {
   test.each(
     Object.entries({
       "a child process (child_process.spawn)": () => children.spawn(),
+      "a child process (child_process.execSync)": () => children.execSync(),
+      "a child process (child_process.fork)": () => children.fork(),
+      "Atomics.waitAsync": () => Atomics.waitAsync(),
+      "fs.watchFile": () => fs.watchFile(),
       "a worker thread": () => new threads.Worker(),
       "a MessageChannel": () => new MessageChannel().port2.postMessage(),
       "a native add-on (process.dlopen)": () => process.dlopen(),

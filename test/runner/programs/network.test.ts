@@ -12,6 +12,7 @@ import timers from "node:timers/promises";
 import tls from "node:tls";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
+import { metricOf } from "../../../src/index.ts";
 import { cases, credentials, handshakes } from "./cases.mjs";
 import { clusterWith, expectRefusal, onNode, outcomeOf, useRuntime } from "./cluster.ts";
 
@@ -110,6 +111,29 @@ describe("TCP", () => {
     expect(reads).toEqual(expected);
   });
 
+  test("Nagle's algorithm can be turned back on", async () => {
+    const [{ act, client, server }, reads] = [await connected({ noDelay: true }), []];
+    await act(1, () => server.resume().on("data", ({ length }) => reads.push(length)));
+    await act(2, () => client.setNoDelay(false));
+    await act(2, () => Array.from({ length: 30 }, () => client.write("a")));
+    expect(reads).toEqual([1, 29]);
+  });
+
+  test("the payload is the bytes that both ends wrote", async () => {
+    const { sim, act, client, server } = await connected();
+    await act(2, () => client.write(Buffer.alloc(70_000)));
+    await act(1, () => server.write("é"));
+    expect(metricOf(await sim.stop(), "bytes.total")).toBe(70_002);
+  });
+
+  test("destroying a socket completes its blocked write", async () => {
+    const { act, client, log } = await connected();
+    await act(2, () => client.write(Buffer.alloc(1e6), () => log.push("write ended")));
+    expect(log).toEqual([]);
+    await act(2, () => client.destroy());
+    expect(log).toEqual(["write ended"]);
+  });
+
   test("a large write is read in whole segments, but at once if it has piled up", async () => {
     const [{ sim, act, client, server }, reads] = [await connected(), []];
     await act(2, () => client.setNoDelay().write(Buffer.alloc(2000)));
@@ -177,6 +201,38 @@ describe("TCP", () => {
     await sim.fault({ [kind]: 1, ...(kind === "pause" && { for: "2 min" }) });
     await sim.advance("1 min");
     expect(log).toEqual([]);
+  });
+
+  test("data from the peer postpones the keepalive probe", async () => {
+    const { sim, act, server, log } = await connected({ keepAlive: true, keepAliveInitialDelay: 4000 });
+    await sim.advance("2 s");
+    // Data at 2.1 s moves the probe from 4 s to 6.1 s, and its failure to 16.1 s.
+    await act(1, () => server.write("a"));
+    await sim.fault({ powerOff: 1 });
+    await sim.advance("12500 ms");
+    expect(log).toEqual([]);
+    await sim.advance("1 s");
+    expect(log).toEqual(["client ETIMEDOUT"]);
+  });
+
+  test("keepalive goes on probing a paused peer, and notices when it loses power", async () => {
+    const { sim, log } = await connected({ keepAlive: true, keepAliveInitialDelay: 4000 });
+    await sim.fault({ pause: 1, for: "2 min" });
+    await sim.advance("20 s");
+    await sim.fault({ powerOff: 1 });
+    await sim.advance("15 s");
+    expect(log).toEqual(["client ETIMEDOUT"]);
+  });
+
+  test("what a program writes in `stop` arrives before its connection ends", async () => {
+    const { sim, act, client, server, log } = await connected();
+    await act(1, () => server.resume().on("data", (data) => log.push(`${data}`)));
+    await sim.run(2, (_, node) => {
+      node.stop = () => process.nextTick(() => client.write("goodbye"));
+    });
+    await sim.fault({ stop: 2, drain: "9 s" });
+    await sim.advance("1 s");
+    expect(log).toEqual(["goodbye", "server end"]);
   });
 
   test("an idle timeout counts from the last write, and ends with 0 or with the socket", async () => {
@@ -277,6 +333,14 @@ describe("HTTP", () => {
       },
     );
   });
+
+  asInNode("the global agents' pooling", () =>
+    [http, https].map(({ globalAgent: { keepAlive, scheduling, options } }) => [
+      keepAlive,
+      scheduling,
+      options.timeout,
+    ]),
+  );
 
   test("each node has its own global agents", async () => {
     const agents = new Set();

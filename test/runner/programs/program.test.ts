@@ -10,7 +10,8 @@ useRuntime();
 const fail = () => {
   throw new Error("bug");
 };
-const running = (source: string) => clusterWith({ protocol: { program: `${folderWith({ "a.mjs": source })}/a.mjs` } });
+const running = (source: string, fields = {}) =>
+  clusterWith({ ...fields, protocol: { program: `${folderWith({ "a.mjs": source })}/a.mjs` } });
 const isUp = (sim, id = 1) => sim.run(id, () => true).catch(() => false);
 
 /** Stands in for standard error: a pipe that takes a few bytes at a time, and first gives these errors. */
@@ -63,6 +64,12 @@ describe("the host", () => {
     expect(["published", "complete"].map((name) => metricOf(run, `dissemination.${name}`))).toEqual([3, 2]);
   });
 
+  test("a method's error rejects the call, and leaves the node running", async () => {
+    const sim = clusterWith();
+    await expect(sim.run(1, fail)).rejects.toThrow("bug");
+    expect(await isUp(sim)).toBe(true);
+  });
+
   test("views and gauges reach the report", async () => {
     const sim = clusterWith({ protocol: { program, membership: true } });
     await sim.advance("2 s");
@@ -101,6 +108,28 @@ describe("starting", () => {
     await sim.restart(2);
     await sim.advance(`${after} s`);
     expect(await sim.stop().then(() => "fine", String)).toMatch(isStuck ? /a.mjs:3: node 2 .*never settled/ : /^fine$/);
+  });
+
+  test("a pending start is not stuck while its process is paused, or once it has crashed", async () => {
+    const sim = running("export default () => new Promise(() => {});");
+    await sim.advance("2 s");
+    await sim.fault({ pause: 1, for: "1 min" });
+    await sim.fault({ crash: 2 });
+    await sim.advance("9 s");
+    expect(await sim.stop().then(() => "fine", String)).toBe("fine");
+  });
+
+  test("updates wait for the start to settle, and keep their order", async () => {
+    const source = `export default async () => {
+      await new Promise((done) => setTimeout(done, 5000));
+      const keys = [];
+      return { publish: (key) => keys.push(key), keys: () => keys };
+    };`;
+    const sim = running(source, {
+      workload: [2, 3].map((at) => ({ key: `k${at}`, size: "9 B", from: 1, at: `${at} s` })),
+    });
+    await sim.advance("4 s");
+    expect(await sim.node(1).keys()).toEqual(["k2", "k3"]);
   });
 
   test("a group's own program is named in its errors", async () => {
@@ -179,6 +208,21 @@ describe("stopping", () => {
     await sim.advance("1 s");
     await expect(sim.node(1).any()).rejects.toThrow("is down");
     expect(output()).toBe("");
+  });
+
+  test("an error in `stop` ends the run", async () => {
+    const sim = clusterWith({ faults: [{ stop: 1, at: "2 s", drain: "1 s" }] });
+    await sim.run(1, (_, node) => void Object.assign(node, { stop: async () => fail() }));
+    await expect(sim.advance("3 s")).rejects.toThrow("bug");
+  });
+
+  test("a paused process that is stopped without a drain hears nothing", async () => {
+    const [sim, log] = [clusterWith(), []];
+    await sim.run(1, () => void process.on("SIGTERM", (signal) => log.push(signal)));
+    await sim.fault({ pause: 1, for: "1 s" });
+    await sim.fault({ stop: 1, drain: "0 s" });
+    await sim.advance("2 s");
+    expect([log, await isUp(sim)]).toEqual([[], false]);
   });
 
   test("a signal to itself reaches a listener, or ends the process", async () => {
